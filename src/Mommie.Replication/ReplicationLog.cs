@@ -62,9 +62,16 @@ internal static partial class ReplicationLog
     private static partial void Lossy(ILogger logger, string node, string format, string member, int next);
 
     public static void Lossy(ILogger logger, string node, int codecFormat, string member) =>
-        Lossy(logger, node, codecFormat == 1 ? "1" : "2 or 3", member, codecFormat == 1 ? 3 : 4);
+        Lossy(logger, node, codecFormat == 1 ? "1" : "2 or 3", member, codecFormat == 1 ? 3 : 5);
 
-    [LoggerMessage(108, LogLevel.Information, "{Node} verifies values by reading them back, which takes time: {Cause}")]
+    [LoggerMessage(115, LogLevel.Warning, "{Node}: {Caution}")]
+    public static partial void Caution(ILogger logger, string node, string caution);
+
+    [LoggerMessage(
+        108,
+        LogLevel.Information,
+        "{Node} verifies values by reading them back, which takes time: {Cause}. On a running service, a new converter needs [Versioned(ConverterAddedIn = N)]"
+    )]
     public static partial void Verifying(ILogger logger, string node, string cause);
 
     [LoggerMessage(

@@ -59,8 +59,7 @@ internal sealed class Witness(
         return (lineage.Find(BitConverter.ToInt32(parts[0][0].Bytes.Span))!, parts[1]);
     }
 
-    public static Call CallOf(ReadOnlyMemory<byte> payload) =>
-        new(CodecContext.Current!.IsVerifying ? CallKind.VerifiedCommand : CallKind.ExactCommand, payload);
+    public static Call CallOf(ReadOnlyMemory<byte> payload) => Call.Command(CodecContext.Current!.Format, payload);
 
     public Tagged Apply(Tagged command)
     {

@@ -19,14 +19,18 @@ namespace Mommie.Replication;
 /// <typeparam name="TResult">What it returns.</typeparam>
 public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
 {
+    private const long QuestionMilliseconds = 1_000;
+
     private readonly ICodec<TCommand> commands;
     private readonly ICodec<TResult> results;
 
     private readonly Action<int, string> warn;
+    private readonly CodecObserver observer;
 
-    // The format that the service is believed to have, and whether an answer has shown that it has format 4.
+    // The format that the service is believed to have, and the latest one that an answer has shown it to accept.
     private volatile CodecContext format;
-    private volatile bool isConfirmed;
+    private volatile int confirmed;
+    private long nextQuestion;
 
     /// <summary>Reads a credential, and connects in the background.</summary>
     /// <param name="options">The keys, and which clients this process uses.</param>
@@ -45,13 +49,19 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     {
         ArgumentNullException.ThrowIfNull(options);
 
+        var log = logger ?? NullLogger.Instance;
+        observer = new(
+            _ => { },
+            caution => ReplicationLog.Caution(log, Connection?.Clients[0] ?? "the client", caution)
+        );
+
         // In this context the default codec inspects its type at once, and so fails now if the application was trimmed.
-        using var scope = new CodecContext(ServiceFormat.Latest) { Verified = _ => { } }.Enter();
+        using var scope = new CodecContext(ServiceFormat.Latest) { Observer = observer }.Enter();
         (commands, results) = (
             JsonCodec<TCommand>.For(Usage.Command, commandCodec),
             resultCodec ?? Codec.Json<TResult>()
         );
-        var log = logger ?? NullLogger.Instance;
+
         Connection = ServiceConnection.OfCaller(options, log);
         warn = (old, member) => ReplicationLog.Lossy(log, Clients[0], old, member);
         format = ContextOf(Connection.CodecFormat);
@@ -97,29 +107,46 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
 
     private async Task<TResult> CallAsync(TCommand command, bool isQuery, CancellationToken cancellation)
     {
+        var context = format;
         while (true)
         {
-            var (context, wasConfirmed) = (format, isConfirmed);
+            var wasConfirmed = context.Format <= confirmed;
             if (!TryEncode(command, context, out var call, out var refusal))
             {
-                format = await OtherFormatAsync(command, context, cancellation).NoContext() ?? throw refusal;
+                context = await OtherFormatAsync(command, context, cancellation).NoContext() ?? throw refusal;
+                continue;
+            }
+
+            // A running caller keeps its encoding when the service is upgraded, unless that encoding gets one of its values wrong.
+            if (
+                observer.NeedsPortableFormat
+                && !context.IsPortable
+                && Clock.Milliseconds >= nextQuestion
+                && await AskFormatAsync(cancellation).NoContext() is { IsPortable: true } raised
+            )
+            {
+                context = raised;
                 continue;
             }
 
             var answer = await (
                 isQuery ? Connection.QueryAsync(call, cancellation) : Connection.SendAsync(call, cancellation)
             ).NoContext();
-            if (answer.Status == AnswerStatus.Outdated && (isQuery || context.IsLegacy))
+            if (answer.Status == AnswerStatus.Outdated && isQuery)
             {
-                (format, isQuery) = (isQuery ? format : ContextOf(ServiceFormat.Latest), false);
+                isQuery = false;
+            }
+            else if (answer.Status == AnswerStatus.Outdated && context.IsLegacy)
+            {
+                context = format = ContextOf(ServiceFormat.Latest);
             }
             else if (
                 context.IsVerifying
                 && !wasConfirmed
-                && await LacksFormat4Async(answer, isQuery, cancellation).NoContext()
+                && await OlderFormatAsync(answer, context, isQuery, cancellation).NoContext() is { } older
             )
             {
-                format = ContextOf(ServiceFormat.Exact);
+                context = older;
             }
             else
             {
@@ -128,20 +155,44 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         }
     }
 
-    private CodecContext ContextOf(int number) => new(number, member => warn(number, member));
+    private CodecContext ContextOf(int number) =>
+        new CodecContext(number, member => warn(number, member)) { Observer = observer }.ForCall(
+            number,
+            isInput: false
+        );
 
-    // An older service rejects the kind of a command without executing it. It reads a query as format 2, which may fail.
-    private async Task<bool> LacksFormat4Async(Answer answer, bool isQuery, CancellationToken cancellation)
+    private async Task<CodecContext> AskFormatAsync(CancellationToken cancellation)
     {
-        if (isQuery ? answer.Status != AnswerStatus.Rejected : answer.RejectsKind)
+        var actual = Math.Min(await Connection.AskFormatAsync(cancellation).NoContext(), ServiceFormat.Latest);
+        confirmed = actual;
+        nextQuestion = Clock.Milliseconds + QuestionMilliseconds;
+        return format = ContextOf(actual);
+    }
+
+    // An older service rejects the kind of a command without executing it. It reads a query in its own format, which may fail.
+    private async Task<CodecContext?> OlderFormatAsync(
+        Answer answer,
+        CodecContext tried,
+        bool isQuery,
+        CancellationToken cancellation
+    )
+    {
+        if (isQuery)
         {
-            return !isQuery;
+            return
+                answer.Status == AnswerStatus.Rejected
+                && await AskFormatAsync(cancellation).NoContext() is var actual
+                && actual.Format < tried.Format
+                ? actual
+                : null;
         }
 
-        isConfirmed |= isQuery
-            ? await Connection.AskFormatAsync(cancellation).NoContext() == ServiceFormat.Latest
-            : answer.Status == AnswerStatus.Ok;
-        return isQuery && !isConfirmed;
+        if (answer.Status == AnswerStatus.Ok)
+        {
+            confirmed = tried.Format;
+        }
+
+        return answer.RejectsKind ? format = ContextOf(ServiceFormat.Of(tried.Format - 1).Encoding) : null;
     }
 
     // The service's real format, if the command is refused only because this client is wrong about that.
@@ -151,21 +202,19 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         CancellationToken cancellation
     )
     {
-        CodecContext[] others = [CodecContext.Exact, CodecContext.Latest];
-        if (
-            isConfirmed
-            || !Array.Exists(
-                others,
-                other => other.Format != refusing.Format && TryEncode(command, other, out _, out _)
+        int[] encodings = [ServiceFormat.Exact, ServiceFormat.Verified, ServiceFormat.Portable];
+        return
+            Array.Exists(
+                encodings,
+                other =>
+                    other >= confirmed
+                    && other != refusing.Format
+                    && TryEncode(command, new CodecContext(other).ForCall(other, isInput: false), out _, out _)
             )
-        )
-        {
-            return null;
-        }
-
-        var actual = await Connection.AskFormatAsync(cancellation).NoContext();
-        isConfirmed |= actual == refusing.Format && refusing.IsVerifying;
-        return actual == refusing.Format ? null : ContextOf(actual);
+            && await AskFormatAsync(cancellation).NoContext() is var actual
+            && actual.Format != refusing.Format
+            ? actual
+            : null;
     }
 
     private bool TryEncode(
@@ -178,15 +227,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         try
         {
             using var scope = context.Enter();
-            (call, refusal) = (
-                new(
-                    context.IsLegacy ? CallKind.Command
-                        : context.IsVerifying ? CallKind.VerifiedCommand
-                        : CallKind.ExactCommand,
-                    commands.Encode(command)
-                ),
-                null
-            );
+            (call, refusal) = (Call.Command(context.Format, commands.Encode(command)), null);
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {

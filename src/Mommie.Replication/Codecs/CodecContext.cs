@@ -1,74 +1,104 @@
+using Mommie.Replication.Codecs.Shapes;
+
 namespace Mommie.Replication.Codecs;
 
 /// <summary>
-/// The service format in which the JSON codec works on this thread. It is ambient because applications create their own
-/// codecs and dictionaries, which have no link to the replica that runs them.
+/// The service format and application version in which the JSON codec works on this thread. It is ambient because applications create
+/// their own codecs and dictionaries, which have no link to the replica that runs them.
 /// </summary>
 internal sealed class CodecContext(int format, Action<string>? warn = null)
 {
     [ThreadStatic]
     private static CodecContext? current;
 
+    private CodecContext?[]? forCalls;
+    private CodecContext? settled;
+
     /// <summary>The context outside any service.</summary>
     public static CodecContext Latest { get; } = new(ServiceFormat.Latest);
-
-    /// <summary>Format 2 for a client that does not know a later one, or whose service does not.</summary>
-    public static CodecContext Exact { get; } = new(ServiceFormat.Exact);
-
-    /// <summary>For decoding a command in a service of format 4.</summary>
-    public static CodecContext Input { get; } = new(ServiceFormat.Verified) { IsInput = true };
-
-    /// <summary>The same for the command of a client that writes format 2.</summary>
-    public static CodecContext ExactInput { get; } = new(ServiceFormat.Exact) { IsInput = true };
-
-    /// <summary>The same for format 1.</summary>
-    public static CodecContext LegacyInput { get; } =
-        new(ServiceFormat.Legacy) { Legacy = LegacyJson.Portable, IsInput = true };
-
-    /// <summary>Format 1 for a client of a later service, whose replicas must agree in any time zone.</summary>
-    public static CodecContext OfOldClient { get; } = new(ServiceFormat.Legacy) { Legacy = LegacyJson.Portable };
 
     /// <summary>Null unless a replica, a client or a dictionary has entered one.</summary>
     public static CodecContext? Current => current;
 
-    public int Format => format;
+    public static CodecContext CurrentOrLatest => current ?? Latest;
 
-    public bool IsLegacy => format == ServiceFormat.Legacy;
+    public int Format { get; private set; } = format;
 
-    public bool IsVerifying => ServiceFormat.Of(format).IsVerifying;
+    /// <summary>The application version. Only a replica knows it.</summary>
+    public int Version { get; init; } = VersionView.Any;
 
-    /// <summary>Whether the bytes to decode come from a caller, even if the application's own codec passes them on.</summary>
-    public bool IsInput { get; private init; }
+    /// <summary>What the names of earlier formats stand for. Null except at a replica whose service has format 5.</summary>
+    public StaticTable? Table { get; init; }
+
+    /// <summary>Null outside replicas and clients.</summary>
+    public CodecObserver? Observer { get; init; }
+
+    public bool IsLegacy => Format == ServiceFormat.Legacy;
+
+    public bool IsVerifying => ServiceFormat.Of(Format).IsVerifying;
+
+    public bool IsPortable => ServiceFormat.Of(Format).IsPortable;
+
+    /// <summary>Whether the bytes to decode are hostile, even if the application's own codec passes them on.</summary>
+    public bool IsInput { get; private set; }
 
     /// <summary>Whether it only applies to one call's command or result.</summary>
-    public bool IsForCall => IsInput || this == Exact || this == OfOldClient;
+    public bool IsForCall { get; private set; }
 
     /// <summary>The serializer for the legacy format.</summary>
-    public LegacyJson Legacy { get; private init; } = LegacyJson.Format1;
+    public LegacyJson Legacy { get; private set; } = LegacyJson.Format1;
 
     /// <summary>Takes the description of a value that an old format does not preserve.</summary>
-    public Action<string>? Warn => warn;
-
-    /// <summary>Takes the description of a member that is not plain, perhaps many times.</summary>
-    public Action<string>? Verified { get; init; }
+    public Action<string>? Warn { get; private set; } = warn;
 
     /// <summary>Whether a snapshot is being read, so that an unknown member means lost data.</summary>
-    public bool IsRestoring { get; private init; }
+    public bool IsRestoring { get; private set; }
 
-    /// <summary>The format that the bytes to decode still have; null if it is the present one.</summary>
-    public int? OldFormat { get; private init; }
+    /// <summary>The context that reads the bytes to decode, if they were written in another format or version.</summary>
+    public CodecContext? Source { get; private set; }
 
-    public bool IsMigrating => OldFormat is not null;
+    public bool IsMigrating => Source is not null;
 
     /// <summary>Counts the values that were decoded while migrating.</summary>
     public int Migrated { get; set; }
 
-    /// <summary>This context once the restore or migration is over.</summary>
-    public CodecContext Settled => IsRestoring || IsMigrating ? new(format, warn) { Verified = Verified } : this;
+    /// <summary>This context once the call, restore or migration is over.</summary>
+    public CodecContext Settled => settled ?? this;
 
-    public CodecContext Restoring() => new(format, warn) { Verified = Verified, IsRestoring = true };
+    /// <summary>Logs a warning once, if a replica or client is listening.</summary>
+    public static void Caution(string message) => current?.Observer?.Caution(message);
 
-    public CodecContext MigratingFrom(int old) => new(format) { Verified = Verified, OldFormat = old };
+    /// <summary>The context of a command or result in a caller's format, which may be older than the service's.</summary>
+    public CodecContext ForCall(int callerFormat, bool isInput)
+    {
+        forCalls ??= new CodecContext?[2 * (ServiceFormat.Latest + 1)];
+        return forCalls[(2 * callerFormat) + (isInput ? 1 : 0)] ??= NewForCall(callerFormat, isInput);
+    }
+
+    public CodecContext Restoring()
+    {
+        var restoring = Derive();
+        restoring.IsRestoring = true;
+        return restoring;
+    }
+
+    /// <summary>The context that decodes what another has written, and encodes as this one does.</summary>
+    public CodecContext MigratingFrom(CodecContext old)
+    {
+        var migrating = Derive();
+        migrating.Warn = null;
+        migrating.Source = new(old.Format)
+        {
+            Version = old.Version,
+            Table = Table,
+            Observer = Observer,
+        };
+        return migrating;
+    }
+
+    /// <summary>Whether a value has the same stored bytes in both contexts.</summary>
+    public bool StoresLike(CodecContext other) =>
+        Format == other.Format && !ApplicationVersions.Differ(Version, other.Version);
 
     public Scope Enter()
     {
@@ -76,6 +106,28 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
         current = this;
         return scope;
     }
+
+    private CodecContext NewForCall(int callerFormat, bool isInput)
+    {
+        var call = Derive();
+        (call.Format, call.IsForCall, call.IsInput) = (callerFormat, true, isInput && IsVerifying);
+        if (callerFormat != Format)
+        {
+            // The replicas of a later service must agree in any time zone.
+            (call.Legacy, call.Warn) = (LegacyJson.Portable, null);
+        }
+
+        return call;
+    }
+
+    private CodecContext Derive() =>
+        new(Format, Warn)
+        {
+            Version = Version,
+            Table = Table,
+            Observer = Observer,
+            settled = Settled,
+        };
 
     /// <summary>Returns to the enclosing context.</summary>
     internal readonly struct Scope(CodecContext? outer) : IDisposable

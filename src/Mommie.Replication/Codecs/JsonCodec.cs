@@ -18,27 +18,27 @@ internal sealed class JsonCodec<T> : ICodec<T>
     // System.Text.Json fills a set before its keys can be tested for collisions.
     private const int MaxUncheckedBytes = 128 << 10;
 
-    private static Shape<T>? exactShape;
+    private static bool hasSurveyed;
     private static bool? hasFSharpParts;
 
     private readonly Usage usage;
     private long encoded;
     private bool hasWarned;
+    private CodecObserver? observer;
 
     /// <exception cref="PlatformNotSupportedException">A replica or client makes it, and the application was trimmed or cannot emit code.</exception>
     public JsonCodec(Usage usage)
     {
         this.usage = usage;
-        if (CodecContext.Current is { IsVerifying: true, Verified: { } note } && Cost(usage) is { } cost)
-        {
-            note(cost);
-        }
+        Observe(CodecContext.CurrentOrLatest);
     }
 
     /// <summary>Whether format 2 refuses some values of this type.</summary>
     public static bool MayRefuse => !ExactShape.IsTotal;
 
-    private static Shape<T> ExactShape => exactShape ??= ShapeSet.Format2.Of<T>();
+    private static Shape<T> ExactShape => Exact.Shape;
+
+    private static RootShape<T> Exact => RootShape<T>.In(ServiceFormat.Exact, CodecContext.CurrentOrLatest);
 
     private static bool HasFSharpParts =>
         hasFSharpParts ??= ExactShape.Reachable().Any(part => FSharpCollections.IsPart(part.Type));
@@ -63,9 +63,48 @@ internal sealed class JsonCodec<T> : ICodec<T>
     public static ICodec<T> For(Usage usage, ICodec<T>? given) =>
         given is null or JsonCodec<T> ? new JsonCodec<T>(usage) : given;
 
+    /// <summary>Whether a migration may change the bytes of a value.</summary>
+    public static bool MayChangeIn(CodecContext migration) =>
+        migration.Source!.Format != migration.Format
+        || (
+            !migration.IsLegacy
+            && RootShape<T>
+                .In(migration.Format, migration)
+                .Shape.Reaches(part => !ApplicationTypes.IsFramework(part.Type))
+        );
+
+    /// <summary>Makes the type known to the replica or client that uses this codec, which may have been made outside it.</summary>
+    public void Observe(CodecContext context)
+    {
+        if (context.Observer is not { } listener || listener == observer || context.IsLegacy)
+        {
+            return;
+        }
+
+        observer = listener;
+        if (!listener.AddRoot(typeof(T), context.IsInput ? Usage.Command : usage))
+        {
+            return;
+        }
+
+        if (context.IsVerifying && Cost(usage) is { } cost)
+        {
+            listener.Cost(cost);
+        }
+
+        // Also for the formats and versions that the service may yet move to, since commands may have changed the objects by then.
+        foreach (var version in hasSurveyed ? [] : Exact.Shapes.Versions)
+        {
+            ShapeSet.For(typeof(T), ServiceFormat.Portable, version).Statics.Survey(typeof(T));
+        }
+
+        hasSurveyed = true;
+    }
+
     public byte[] Encode(T value)
     {
-        var context = CodecContext.Current ?? CodecContext.Latest;
+        var context = CodecContext.CurrentOrLatest;
+        Observe(context);
         if (context.IsVerifying)
         {
             return VerifyingJson<T>.Encode(value, usage);
@@ -83,7 +122,8 @@ internal sealed class JsonCodec<T> : ICodec<T>
 
     public T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held)
     {
-        var context = CodecContext.Current ?? CodecContext.Latest;
+        var context = CodecContext.CurrentOrLatest;
+        Observe(context);
         if (
             context.IsInput
             && (context.IsLegacy || bytes is [LegacyMark, ..])
@@ -109,7 +149,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     private T Decode(ReadOnlySpan<byte> bytes, HeldObjects? held, CodecContext context)
     {
         context.Migrated += context.IsMigrating ? 1 : 0;
-        if (context.IsLegacy || context.OldFormat == ServiceFormat.Legacy)
+        if ((context.Source ?? context).IsLegacy)
         {
             return usage == Usage.State && bytes is [ExactMark, ..] ? DecodeExact(bytes[1..], usage)
                 : context.IsMigrating ? Migrate(bytes)
@@ -121,8 +161,9 @@ internal sealed class JsonCodec<T> : ICodec<T>
             : context.IsInput ? Usage.Command
             : context.IsRestoring || context.IsMigrating ? Usage.Value
             : usage;
-        return context.IsMigrating ? MigrateExact(bytes, use)
-            : context.IsVerifying ? DecodeLatest(bytes, use, held)
+        using var scope = context.Source?.Enter();
+        return (context.Source ?? context).IsVerifying ? DecodeVerified(bytes, use, held)
+            : context.IsMigrating ? MigrateExact(bytes, use)
             : DecodeExact(bytes, use, context.IsInput);
     }
 
@@ -131,7 +172,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     {
         try
         {
-            ValueWriter.Check(ExactShape, value, new(ShapeSet.Format2, usage));
+            ValueWriter.Check(ExactShape, value, ExactCoding(usage));
         }
         catch (UnsupportedValueException)
         {
@@ -139,11 +180,13 @@ internal sealed class JsonCodec<T> : ICodec<T>
         }
     }
 
+    private static Coding ExactCoding(Usage usage) => new(Exact.Shapes, usage) { Table = CodecContext.Current?.Table };
+
     private static string? Cost(Usage usage) =>
         Costs.GetOrAdd(usage, static use => Verification.CostOf(VerifyingJson<T>.Shape, use));
 
     // Applications also decode what they stored themselves with an earlier release.
-    private static T DecodeLatest(ReadOnlySpan<byte> bytes, Usage usage, HeldObjects? held)
+    private static T DecodeVerified(ReadOnlySpan<byte> bytes, Usage usage, HeldObjects? held)
     {
         try
         {
@@ -153,7 +196,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
         }
         catch (Exception e) when (usage != Usage.Command && e is JsonException or UnsupportedValueException)
         {
-            if (usage != Usage.Command && !HasLatestMarks(bytes) && TryDecodeExact(bytes, usage, out var value))
+            if (usage != Usage.Command && !HasLaterMarks(bytes) && TryDecodeExact(bytes, usage, out var value))
             {
                 return value;
             }
@@ -163,12 +206,18 @@ internal sealed class JsonCodec<T> : ICodec<T>
     }
 
     // Format 2 would skip these as unknown members, and return an empty object.
-    private static bool HasLatestMarks(ReadOnlySpan<byte> bytes) =>
+    private static bool HasLaterMarks(ReadOnlySpan<byte> bytes) =>
         bytes.IndexOf("\"$held\""u8) >= 0 || bytes.IndexOf("\"$like\""u8) >= 0;
 
     // Format 2 has written some values that only format 4 can read, such as a Collection that overrides InsertItem.
-    private static T MigrateExact(ReadOnlySpan<byte> bytes, Usage usage) =>
-        TryDecodeExact(bytes, usage, out var value) ? value : VerifyingJson<T>.Decode(bytes, usage);
+    private static T MigrateExact(ReadOnlySpan<byte> bytes, Usage usage)
+    {
+        var context = CodecContext.Current!;
+        var root = RootShape<T>.In(ServiceFormat.Verified, context);
+        return TryDecodeExact(bytes, usage, out var value)
+            ? value
+            : ValueReader.Read(root.Shape, bytes, new(root.Shapes, usage) { Table = context.Table });
+    }
 
     private static bool TryDecodeExact(ReadOnlySpan<byte> bytes, Usage usage, out T value)
     {
@@ -192,11 +241,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
             return value;
         }
 
-        return Reproduces(
-            text => ValueReader.Read(ExactShape, text, new(ShapeSet.Format2, Usage.General)),
-            bytes,
-            out value
-        )
+        return Reproduces(text => ValueReader.Read(ExactShape, text, ExactCoding(Usage.General)), bytes, out value)
             ? value
             : LegacyJson.Format1.Decode<T>(bytes);
     }
@@ -224,7 +269,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
 
         try
         {
-            return ValueReader.Read(ExactShape, bytes, new(ShapeSet.Format2, usage) { IsGuarded = isGuarded });
+            return ValueReader.Read(ExactShape, bytes, ExactCoding(usage) with { IsGuarded = isGuarded });
         }
         catch (Exception e) when (usage != Usage.Command && e is JsonException or UnsupportedValueException)
         {
@@ -247,7 +292,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     {
         try
         {
-            var coding = new Coding(ShapeSet.Format2, usage);
+            var coding = ExactCoding(usage);
             var written = ValueWriter.Write(ExactShape, value, coding);
             if (usage == Usage.Command && written.HasReferences)
             {

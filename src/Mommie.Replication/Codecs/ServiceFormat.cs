@@ -19,14 +19,19 @@ internal readonly record struct ServiceFormat(int Number)
     /// <summary>A value is plain or verified, and commands are hostile input.</summary>
     public const int Verified = 4;
 
+    /// <summary>Only constants travel by name, so a value means the same in every process.</summary>
+    public const int Portable = 5;
+
     /// <summary>The format of new services, and the highest that this build can run.</summary>
-    public const int Latest = Verified;
+    public const int Latest = Portable;
 
     public bool IsKnown => Number is >= Legacy and <= Latest;
 
     public bool HasSessions => Number >= Sessions;
 
     public bool IsVerifying => Number >= Verified;
+
+    public bool IsPortable => Number >= Portable;
 
     /// <summary>The earliest format that encodes values as this one does.</summary>
     public int Encoding => Number == Sessions ? Exact : Number;

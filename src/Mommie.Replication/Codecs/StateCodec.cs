@@ -6,22 +6,14 @@ namespace Mommie.Replication.Codecs;
 internal sealed class StateCodec<T>(object machine)
 {
     private readonly JsonCodec<T> codec = new(Usage.State);
-    private InitialContents? initial;
+    private readonly Dictionary<ShapeSet, (HeldObjects Objects, InitialContents Initial)> held = [];
 
     /// <summary>Whether some states of this type are refused, or have to be verified.</summary>
     public static bool NeedsCheck => IsVerifying ? !VerifyingJson<T>.Shape.IsTotal : JsonCodec<T>.MayRefuse;
 
-    private static bool IsVerifying => (CodecContext.Current ?? CodecContext.Latest).IsVerifying;
+    private static bool IsVerifying => CodecContext.CurrentOrLatest.IsVerifying;
 
-    private HeldObjects Held
-    {
-        get
-        {
-            field ??= VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, machine);
-            initial ??= new(VerifyingJson<T>.Shapes, field);
-            return field;
-        }
-    }
+    private HeldObjects Held => HeldIn(VerifyingJson<T>.Shapes).Objects;
 
     /// <summary>
     /// A copy of a state that is a static template, such as <c>Ledger.Initial</c>, since the replicas in one process would all change
@@ -35,17 +27,18 @@ internal sealed class StateCodec<T>(object machine)
         }
 
         var statics = VerifyingJson<T>.Shapes.Statics.ForState(VerifyingJson<T>.Shape, null);
-        if (typeof(T).IsValueType || state is null || statics.Find(state) is null || !IsTemplate(state.GetType()))
-        {
-            return state;
-        }
-
         try
         {
-            var named = new HeldObjects(
-                statics.All.Where(held => held.IsDirect && !ReferenceEquals(held.Value, state))
+            if (state is null || statics.IsEmpty || SharedAfterCopying(state, statics) is not { } shared)
+            {
+                return state;
+            }
+
+            return VerifyingJson<T>.Decode(
+                VerifyingJson<T>.Encode(state, Usage.State, shared, VerifyingJson<T>.Shapes.IsPortable ? state : null),
+                Usage.State,
+                shared
             );
-            return VerifyingJson<T>.Decode(VerifyingJson<T>.Encode(state, Usage.State, named), Usage.State, named);
         }
         catch (UnsupportedValueException)
         {
@@ -60,18 +53,16 @@ internal sealed class StateCodec<T>(object machine)
     /// <summary>Decodes the state that replaces the present one.</summary>
     public T Decode(ReadOnlySpan<byte> bytes, T present)
     {
-        if (CodecContext.Current is { IsMigrating: true })
+        var context = CodecContext.CurrentOrLatest;
+        var writer = context.Source ?? context;
+        if (!writer.IsVerifying)
         {
-            return Detached(codec.Decode(bytes));
+            return context.IsMigrating ? Detached(codec.Decode(bytes)) : codec.Decode(bytes);
         }
 
-        var held = IsVerifying ? Held : null;
-        if (held is not null)
-        {
-            initial!.Reset(present);
-        }
-
-        return codec.Decode(bytes, held);
+        var (objects, initial) = HeldIn(RootShape<T>.In(writer.Format, writer).Shapes);
+        initial.Reset(present);
+        return codec.Decode(bytes, objects);
     }
 
     /// <inheritdoc cref="VerifyingJson{T}.Settle"/>
@@ -84,6 +75,57 @@ internal sealed class StateCodec<T>(object machine)
 
         codec.Check(state);
         return null;
+    }
+
+    // The static objects that a copy of the initial state keeps; null if it needs no copy.
+    private static HeldObjects? SharedAfterCopying(object state, HeldObjects statics)
+    {
+        var shapes = VerifyingJson<T>.Shapes;
+        if (statics.Find(state) is not null && IsTemplate(state.GetType()))
+        {
+            return new(statics.All.Where(one => one.IsDirect && !ReferenceEquals(one.Value, state)));
+        }
+
+        // `Zone.Empty with { … }` is a new object of the template's type, which shares the template's parts.
+        var objects = shapes.IsPortable ? ValueWriter.Survey(shapes, VerifyingJson<T>.Shape, state).Objects : [];
+        var cloned = objects
+            .Append(state)
+            .Where(one => statics.Find(one) is null)
+            .Select(one => one.GetType())
+            .Where(TypeTraits.HasValueEquality)
+            .ToHashSet();
+        var used = objects.Select(statics.Find).OfType<HeldObject>().ToList();
+        var copied = used.Where(one =>
+                cloned.Contains(one.Field!.FieldType)
+                && !used.Exists(whole => whole.IsDirect && whole.Field == one.Field)
+                && IsTemplate(one.Value.GetType())
+            )
+            .Select(one => one.Value)
+            .ToHashSet(ReferenceEqualityComparer.Instance);
+        return copied.Count == 0 ? null : new(statics.All.Where(one => !copied.Contains(one.Value)), statics.Lazies);
+    }
+
+    // Objects are labelled by their initial contents, so the first call also covers the formats and versions that may follow.
+    private (HeldObjects Objects, InitialContents Initial) HeldIn(ShapeSet wanted)
+    {
+        if (!held.ContainsKey(wanted))
+        {
+            int[] formats = wanted.IsPortable
+                ? [ServiceFormat.Portable]
+                : [ServiceFormat.Verified, ServiceFormat.Portable];
+            var later =
+                from format in formats
+                from version in wanted.Versions
+                where version >= wanted.View.Version
+                select ShapeSet.For(typeof(T), format, version);
+            foreach (var shapes in later.Prepend(wanted).Where(shapes => !held.ContainsKey(shapes)))
+            {
+                var objects = shapes.Statics.ForState(shapes.Of<T>(), machine);
+                held[shapes] = (objects, new(shapes, objects));
+            }
+        }
+
+        return held[wanted];
     }
 
     // As opposed to a constant such as `Phase.Idle`, which commands replace and compare by reference.

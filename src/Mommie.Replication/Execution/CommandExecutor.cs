@@ -67,16 +67,11 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         }
     }
 
-    // Clients of earlier releases still call in their own formats. Null for that of the service.
+    // Clients of earlier releases still call in their own formats. A query in a later one is read in the service's.
     private static CodecContext? FormatOf(Call call, bool isInput) =>
-        (call.Kind, CodecContext.Current) switch
-        {
-            (CallKind.Command, { IsVerifying: true }) when isInput => CodecContext.LegacyInput,
-            (CallKind.Command, { IsLegacy: false }) => CodecContext.OfOldClient,
-            (CallKind.ExactCommand, { IsVerifying: true }) => isInput ? CodecContext.ExactInput : CodecContext.Exact,
-            (_, { IsVerifying: true }) when isInput => CodecContext.Input,
-            _ => null,
-        };
+        CodecContext.Current?.Settled is { } service
+            ? service.ForCall(Math.Min(call.CommandFormat, service.Format), isInput)
+            : null;
 
     private TCommand Decode(Call call)
     {
@@ -104,9 +99,13 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             ReplicationLog.CommandFailed(logger, node, reason, cause);
         }
 
+        // Two builds may fail to decode a command for different reasons, and must give the same answer.
+        var hasFixedText =
+            CodecContext.Current is { } context
+            && (context.IsLegacy || (context.IsPortable && status == AnswerStatus.Rejected));
         return Answer.Error(
             status,
-            cause is UnsupportedValueException && CodecContext.Current is not { IsLegacy: true }
+            cause is UnsupportedValueException && !hasFixedText
                 ? $"{reason}: {cause.Message}"
                 : $"{reason}; the replicas' logs have the details"
         );

@@ -1,6 +1,7 @@
 using System.Globalization;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
 
@@ -12,7 +13,7 @@ internal sealed class MachineRunner
     private readonly ICommandExecutor machine;
     private readonly string node;
     private readonly ILogger logger;
-    private readonly HashSet<string> costs = [];
+    private readonly CodecObserver observer;
     private CodecContext context;
     private CommandJournal? journal;
 
@@ -23,7 +24,11 @@ internal sealed class MachineRunner
     public MachineRunner(Func<ICommandExecutor> create, int format, string node, ILogger logger)
     {
         (this.node, this.logger) = (node, logger);
-        context = ContextOf(format);
+        observer = new(
+            cost => ReplicationLog.Verifying(logger, node, cost),
+            caution => ReplicationLog.Caution(logger, node, caution)
+        );
+        context = ContextOf(format, 1, ServiceFormat.Of(format).IsPortable ? StaticTable.Empty : null);
         using var scope = Enter();
         machine = create();
         journal = NewJournal();
@@ -33,30 +38,34 @@ internal sealed class MachineRunner
 
     public bool IsLegacy => context.IsLegacy;
 
-    public int Version { get; private set; } = 1;
+    public int Version => context.Version;
 
     public int LatestVersion => machine.LatestVersion;
 
     /// <summary>Must enclose <see cref="Apply"/>, <see cref="Query"/> and <see cref="Commit"/>.</summary>
     public Scope Enter() => new(context);
 
-    public Answer Apply(Call command) => journal is null ? machine.Apply(command) : journal.Apply(command);
+    public Answer Apply(Call command)
+    {
+        // An earlier call of the batch may have raised the version.
+        using var scope = context.Enter();
+        return journal is null ? machine.Apply(command) : journal.Apply(command);
+    }
 
     public Answer Query(Call query) => machine.Query(query);
 
     /// <inheritdoc cref="CommandJournal.Commit"/>
-    public string? Commit() => journal?.Commit();
-
-    public IReadOnlyList<Page> Snapshot()
+    public string? Commit()
     {
-        using var scope = Enter();
-        var pages = machine.Snapshot();
-        journal?.Rebase(pages);
-        return pages;
+        using var scope = context.Enter();
+        return journal?.Commit();
     }
 
+    /// <summary>The state machine's pages. In format 5, the table of static objects precedes them.</summary>
+    public IReadOnlyList<Page> Snapshot() => WithTable(OwnSnapshot());
+
     /// <summary>
-    /// A snapshot, or in format 4 the journal if there is none. The protocols discard their logs after a snapshot, so one that cannot be
+    /// A snapshot, or from format 4 on the journal if there is none. The protocols discard their logs after a snapshot, so one that cannot be
     /// taken would stop the service for good.
     /// </summary>
     public MachinePages Capture()
@@ -79,16 +88,100 @@ internal sealed class MachineRunner
                 ReplicationLog.Journaling(logger, node, e.Message.TrimEnd('.'), e);
             }
 
-            return new(pages, IsJournal: true);
+            return new(WithTable(pages), IsJournal: true);
         }
     }
 
     public void Restore(MachinePages snapshot, int format, int version)
     {
-        context = format == Format ? context : ContextOf(format);
+        var table = ServiceFormat.Of(format).IsPortable
+            ? StaticTable.Decode(snapshot.Pages.Count > 0 ? snapshot.Pages[0].Bytes : default)
+            : null;
+        Load(
+            table is null ? snapshot : snapshot with { Pages = [.. snapshot.Pages.Skip(1)] },
+            ContextOf(format, version, table)
+        );
+    }
+
+    /// <summary>Switches to the next application version. If an attribute changes an encoding there, it re-encodes the state.</summary>
+    /// <remarks>If it throws, the version stays.</remarks>
+    public void RaiseVersion(int target)
+    {
+        RequireVersion(target);
+        var next = ContextOf(Format, target, context.Table);
+        if (Reencodes(target))
+        {
+            Migrate(next);
+        }
+        else
+        {
+            context = next;
+            UseVersion();
+        }
+    }
+
+    /// <summary>Whether the switch to an application version re-encodes the state, and so may be refused.</summary>
+    public bool Reencodes(int version) => !IsLegacy && ApplicationVersions.Differ(Version, version);
+
+    /// <exception cref="NotSupportedException">This build lacks the version.</exception>
+    public void RequireVersion(int version)
+    {
+        if (version > machine.LatestVersion)
+        {
+            throw new NotSupportedException(
+                $"the service runs version {version} of the state machine, and this replica implements only up to "
+                    + $"{machine.LatestVersion}: install an application whose LatestVersion is at least {version}"
+            );
+        }
+    }
+
+    /// <summary>Re-encodes the state in a later format. If it throws, the format stays.</summary>
+    /// <param name="target">The format.</param>
+    /// <param name="table">For format 5, the static objects on which the members agree.</param>
+    public void RaiseFormat(int target, StaticTable? table = null) =>
+        Migrate(ContextOf(target, Version, ServiceFormat.Of(target).IsPortable ? table ?? StaticTable.Empty : null));
+
+    /// <summary>Predicts what a step to a service format or application version would break or change.</summary>
+    public Inspection Inspect(int format, int version)
+    {
         using var scope = Enter();
-        journal = NewJournal();
-        UseVersion(version);
+        var inspector = new Inspector(context, ServiceFormat.Of(format), version);
+        try
+        {
+            // This also makes the types of the state known.
+            _ = inspector.To.Encoding > Format || Reencodes(version) ? machine.Snapshot() : null;
+        }
+        catch (Exception e) when (!MachineFaults.Includes(e))
+        {
+            inspector.Obstacles.Add($"the state has no snapshot to re-encode ({e.Message}): repair it first");
+        }
+
+        return inspector.Run();
+    }
+
+    /// <inheritdoc cref="Inspector.ConstantsOf"/>
+    public IReadOnlyDictionary<string, string> Constants()
+    {
+        using var scope = Enter();
+        return Inspector.ConstantsOf(context);
+    }
+
+    private IReadOnlyList<Page> OwnSnapshot()
+    {
+        using var scope = Enter();
+        var pages = machine.Snapshot();
+        journal?.Rebase(pages);
+        return pages;
+    }
+
+    private IReadOnlyList<Page> WithTable(IReadOnlyList<Page> pages) =>
+        context.Table is { } table ? [new(table.Encode()), .. pages] : pages;
+
+    private void Load(MachinePages snapshot, CodecContext target)
+    {
+        RequireVersion(target.Version);
+        Begin(target);
+        using var scope = Enter();
         if (snapshot.IsJournal)
         {
             journal!.Restore(snapshot.Pages, pages => Restore(pages, context.Restoring()));
@@ -102,63 +195,50 @@ internal sealed class MachineRunner
         }
     }
 
-    /// <exception cref="NotSupportedException">This build lacks the version.</exception>
-    public void UseVersion(int target)
+    // It goes through a snapshot, since replicas differ in what the old encoding does not store, depending on when they last restarted.
+    private void Migrate(CodecContext target)
     {
-        if (target > machine.LatestVersion)
-        {
-            throw new NotSupportedException(
-                $"the service runs version {target} of the state machine, and this replica implements only up to "
-                    + $"{machine.LatestVersion}: install an application whose LatestVersion is at least {target}"
-            );
-        }
-
-        using var scope = Enter();
-        Version = target;
-        (journal is null ? (Action<int>)machine.UseVersion : journal.UseVersion)(target);
-    }
-
-    /// <summary>
-    /// Re-encodes the state in the next format. It goes through a snapshot, since replicas differ in what the old format does not store,
-    /// depending on when they last restarted. If it throws, the format stays.
-    /// </summary>
-    public void RaiseFormat(int target)
-    {
-        var (pages, old) = (Snapshot(), Format);
+        var (pages, old) = (OwnSnapshot(), context);
         try
         {
-            context = ContextOf(target);
-            Restore(pages, context.MigratingFrom(old));
-            using var scope = Enter();
-            journal = NewJournal();
-            UseVersion(Version);
-            var raised = Snapshot();
-            if (context.IsVerifying)
+            Restore(pages, target.MigratingFrom(old));
+            Begin(target);
+            var raised = OwnSnapshot();
+            if (target.IsVerifying || target.Version != old.Version)
             {
                 // Also shows that the new pages can be read, while the old ones are still at hand.
-                Restore(new(raised, IsJournal: false), target, Version);
+                Load(new(raised, IsJournal: false), target);
             }
         }
         catch
         {
-            Restore(new(pages, IsJournal: false), old, Version);
+            Load(new(pages, IsJournal: false), old);
             throw;
         }
     }
 
-    private CodecContext ContextOf(int format) =>
-        new(format, member => ReplicationLog.Lossy(logger, node, format, member)) { Verified = NoteCost };
-
-    private void NoteCost(string cost)
+    // A journal is replayed in one context, so it never spans two encodings.
+    private void Begin(CodecContext target)
     {
-        lock (costs)
-        {
-            if (costs.Add(cost))
-            {
-                ReplicationLog.Verifying(logger, node, cost);
-            }
-        }
+        context = target;
+        using var scope = Enter();
+        journal = NewJournal();
+        UseVersion();
     }
+
+    private void UseVersion()
+    {
+        using var scope = Enter();
+        (journal is null ? (Action<int>)machine.UseVersion : journal.UseVersion)(Version);
+    }
+
+    private CodecContext ContextOf(int format, int version, StaticTable? table) =>
+        new(format, member => ReplicationLog.Lossy(logger, node, format, member))
+        {
+            Version = version,
+            Table = table,
+            Observer = observer,
+        };
 
     private CommandJournal? NewJournal() =>
         IsLegacy ? null

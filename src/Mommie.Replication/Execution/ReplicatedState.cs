@@ -314,7 +314,8 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     private Answer Execute(bool isOperator, bool knowsFormat2, Call call) =>
         (call.Kind, machine.IsLegacy) switch
         {
-            (CallKind.VerifiedCommand, _) when IsVerifying => isClosed ? ClosedAnswer : machine.Apply(call),
+            (CallKind.VerifiedCommand or CallKind.PortableCommand, _) when call.CommandFormat <= machine.Format =>
+                isClosed ? ClosedAnswer : machine.Apply(call),
             (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => ClosedAnswer,
             (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
             (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
@@ -340,6 +341,10 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             (CallKind.RaiseFormat, [ServiceFormat.Verified]) when Epoch is not null => Attempt(
                 "the format stays 3",
                 () => RaiseFormat(ServiceFormat.Verified)
+            ),
+            _ when call.RaisesToPortable && Epoch is not null => Attempt(
+                $"the format stays {Format}",
+                () => RaiseFormat(ServiceFormat.Portable, StaticTable.Decode(call.Payload[sizeof(long)..]))
             ),
             (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
             (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),
@@ -371,8 +376,11 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     {
         if (target == machine.Version + 1L)
         {
-            machine.UseVersion(machine.Version + 1);
-            ReplicationLog.Upgraded(logger, node, machine.Version, Position);
+            // A build that lacks the version must stop. To answer would make it diverge.
+            machine.RequireVersion((int)target);
+            return machine.Reencodes((int)target)
+                ? Attempt($"the version stays {machine.Version}", RaiseVersion)
+                : RaiseVersion();
         }
 
         return target == machine.Version
@@ -382,12 +390,23 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             );
     }
 
-    private Answer RaiseFormat(int target)
+    private Answer RaiseVersion()
+    {
+        machine.RaiseVersion(machine.Version + 1);
+        ReplicationLog.Upgraded(logger, node, machine.Version, Position);
+        return Answer.Ok();
+    }
+
+    private Answer RaiseFormat(int target, StaticTable? table = null)
     {
         if (machine.Format < target)
         {
-            machine.RaiseFormat(target);
-            RaiseSessions(hasOldCallers: true);
+            machine.RaiseFormat(target, table);
+            if (!Sessions.IsFormat4)
+            {
+                RaiseSessions(hasOldCallers: true);
+            }
+
             ReplicationLog.FormatRaised(logger, node, machine.Format, Position);
         }
 

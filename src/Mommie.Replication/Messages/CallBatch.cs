@@ -26,7 +26,7 @@ internal enum CallKind : byte
     /// <summary>Has no effect.</summary>
     Ping,
 
-    /// <summary>Payload: the service format.</summary>
+    /// <summary>Payload: the service format, and for format 5 a <see cref="StaticTable"/>.</summary>
     RaiseFormat,
 
     /// <summary>A command whose payload and result have format 2. Unknown in format 1.</summary>
@@ -76,6 +76,9 @@ internal enum CallKind : byte
 
     /// <summary>Payload: the clock of the lane's host, which has seen the service's time far ahead of it. Unknown before format 4.</summary>
     Rewind,
+
+    /// <summary>A command whose payload and result have format 5. Unknown before, and so rejected there.</summary>
+    PortableCommand,
 }
 
 /// <summary>One call of a batch.</summary>
@@ -85,6 +88,22 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
     public long Deadline { get; init; } = long.MaxValue;
 
     public int Size => 1 + sizeof(int) + Payload.Length;
+
+    /// <summary>The format of a command's payload and result.</summary>
+    public int CommandFormat =>
+        Kind switch
+        {
+            CallKind.Command => ServiceFormat.Legacy,
+            CallKind.ExactCommand => ServiceFormat.Exact,
+            CallKind.VerifiedCommand => ServiceFormat.Verified,
+            _ => ServiceFormat.Portable,
+        };
+
+    /// <summary>Whether <see cref="ToPortableFormat"/> made it.</summary>
+    public bool RaisesToPortable =>
+        Kind == CallKind.RaiseFormat
+        && Payload.Length > sizeof(long)
+        && new ByteCursor(Payload).ReadInt64() == ServiceFormat.Portable;
 
     public static int SizeOf(List<Call> calls)
     {
@@ -96,6 +115,23 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
 
         return size;
     }
+
+    /// <summary>A command in the encoding of a service format.</summary>
+    public static Call Command(int format, ReadOnlyMemory<byte> payload) =>
+        new(
+            ServiceFormat.Of(format) switch
+            {
+                { IsPortable: true } => CallKind.PortableCommand,
+                { IsVerifying: true } => CallKind.VerifiedCommand,
+                { Number: ServiceFormat.Legacy } => CallKind.Command,
+                _ => CallKind.ExactCommand,
+            },
+            payload
+        );
+
+    /// <summary>The step from format 3 or 4 to format 5.</summary>
+    public static Call ToPortableFormat(StaticTable table) =>
+        new(CallKind.RaiseFormat, (byte[])[.. Of(default, ServiceFormat.Portable).Payload.Span, .. table.Encode()]);
 
     public static Call Of(CallKind kind, params ReadOnlySpan<long> arguments)
     {

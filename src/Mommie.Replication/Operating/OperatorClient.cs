@@ -34,7 +34,9 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
                 cancellation
             ),
             (> ServiceFormat.Sessions, _) or (_, null) => Connection.CallAsync(
-                Call.Of(CallKind.RaiseFormat, format),
+                ServiceFormat.Of(format).IsPortable
+                    ? Call.ToPortableFormat(StaticTable.Empty)
+                    : Call.Of(CallKind.RaiseFormat, format),
                 cancellation
             ),
             _ => Task.CompletedTask,

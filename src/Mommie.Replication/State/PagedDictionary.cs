@@ -36,6 +36,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     // That of its pages. It is remembered for readers outside the replica's event loop.
     private CodecContext context = CodecContext.Current?.Settled ?? CodecContext.Latest;
 
+    // False after a restore that failed, which may have left keys of an old type.
+    private bool hasCurrentKeys = true;
+
     /// <inheritdoc/>
     public int Count => tries.Sum(trie => trie.Count);
 
@@ -84,13 +87,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <returns>The pages. Those that have not changed are the same objects as in the last snapshot.</returns>
     public IReadOnlyList<Page> Snapshot()
     {
-        var pages = new List<Page>();
-        foreach (var trie in tries)
-        {
-            trie.AddPagesTo(pages);
-        }
-
-        return pages;
+        Adopt();
+        return OwnPages();
     }
 
     /// <summary>Replaces the contents.</summary>
@@ -99,7 +97,11 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <exception cref="NotSupportedException">The stored keys do not fit <typeparamref name="TKey"/>.</exception>
     public void Restore(IReadOnlyList<Page> pages)
     {
-        context = CodecContext.Current?.Settled ?? context;
+        var next = CodecContext.Current?.Settled ?? context;
+        var adaptsKeys = keys is JsonCodec<TKey> && !next.IsLegacy;
+        HashSet<Page> adapted = adaptsKeys && hasCurrentKeys && next.StoresLike(context) ? [.. OwnPages()] : [];
+        hasCurrentKeys = false;
+        Use(next);
         var byClass = pages.ToLookup(page => TrieOf(PageEntry.First(page)));
         foreach (var trie in tries)
         {
@@ -108,15 +110,14 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
         if (CodecContext.Current is { IsMigrating: true } migration)
         {
-            Rewrite(
-                pages,
-                entry => new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration))
-            );
+            Migrate(pages, migration);
         }
-        else if (keys is JsonCodec<TKey> && !context.IsLegacy)
+        else if (adaptsKeys)
         {
-            AdaptKeys(pages);
+            AdaptKeys([.. pages.Where(page => !adapted.Contains(page))]);
         }
+
+        hasCurrentKeys = true;
     }
 
     /// <inheritdoc/>
@@ -139,6 +140,22 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         catch (Exception e) when (migration.Migrated == before && LegacyJson.IsRefusal(e))
         {
             return bytes;
+        }
+    }
+
+    // A new application version changes only the application's own types, and a dictionary of strings may be large.
+    private static bool MayChange<T>(ICodec<T> codec, CodecContext migration) =>
+        codec is not JsonCodec<T> || JsonCodec<T>.MayChangeIn(migration);
+
+    private void Migrate(IReadOnlyList<Page> pages, CodecContext migration)
+    {
+        if (MayChange(keys, migration) || MayChange(values, migration))
+        {
+            using var scope = migration.Enter();
+            Rewrite(
+                pages,
+                entry => new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration))
+            );
         }
     }
 
@@ -185,18 +202,18 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     // Only the entries that change are touched, so an upgrade of plain values keeps every page.
     private void Rewrite(IReadOnlyList<Page> pages, Func<PageEntry, PageEntry> rewrite)
     {
-        var (count, changed) = (Count, new List<PageEntry>());
+        var (count, changed) = (Count, new List<(PageEntry Old, PageEntry New)>());
         foreach (var entry in pages.SelectMany(page => PageEntry.All(page.Bytes)))
         {
             var next = rewrite(entry);
             if (!next.Key.Span.SequenceEqual(entry.Key.Span) || !next.Value.Span.SequenceEqual(entry.Value.Span))
             {
-                TrieOf(entry).Remove(PageTrie.Hash(entry.Key.Span), entry.Key.Span);
-                changed.Add(next);
+                changed.Add((entry, next));
             }
         }
 
-        changed.ForEach(Set);
+        changed.ForEach(one => TrieOf(one.Old).Remove(PageTrie.Hash(one.Old.Key.Span), one.Old.Key.Span));
+        changed.ForEach(one => Set(one.New));
         if (Count != count)
         {
             throw new UnsupportedValueException(
@@ -205,19 +222,46 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         }
     }
 
-    private CodecContext.Scope Enter()
+    private List<Page> OwnPages()
     {
-        // A result may enumerate the dictionary while it is written in an older caller's format.
-        if (
-            CodecContext.Current is { IsMigrating: false, IsRestoring: false } current
-            && current != context
-            && !(current.IsForCall && context.IsVerifying)
-        )
+        var pages = new List<Page>();
+        foreach (var trie in tries)
         {
-            context = current;
+            trie.AddPagesTo(pages);
         }
 
-        return context.Enter();
+        return pages;
+    }
+
+    private void Use(CodecContext next)
+    {
+        context = next;
+        (keys as JsonCodec<TKey>)?.Observe(next);
+        (values as JsonCodec<TValue>)?.Observe(next);
+    }
+
+    // A dictionary that was filled outside its replica, or that no Restore covers, still has the encoding of that time.
+    private void Adopt()
+    {
+        if (CodecContext.Current is { } current && current != context && current == current.Settled)
+        {
+            if (ByteCount > 0 && !current.StoresLike(context))
+            {
+                Migrate(OwnPages(), current.MigratingFrom(context));
+            }
+
+            Use(current);
+        }
+    }
+
+    private CodecContext.Scope Enter()
+    {
+        Adopt();
+
+        // A result may enumerate the dictionary. Formats 2 and 3 then read it in the format of an older caller, and their answers stay.
+        return (
+            CodecContext.Current is { IsForCall: true, IsLegacy: true } call && !context.IsVerifying ? call : context
+        ).Enter();
     }
 
     private byte[] Encode<T>(ICodec<T> codec, T value)

@@ -127,7 +127,7 @@ public sealed class CommandFuzzTests
         return
         [
             .. from order in orders
-            from format in new[] { CodecContext.Exact, CodecContext.Latest }
+            from format in new[] { new CodecContext(ServiceFormat.Exact), CodecContext.Latest }
             select Encode(order, format),
         ];
     }

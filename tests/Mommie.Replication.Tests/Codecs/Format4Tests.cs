@@ -173,7 +173,7 @@ public sealed class Format4Tests
         var keys = new JsonCodec<(Currency, Plan)>(Usage.Key);
         var latest = keys.Encode((Currency.Dollar, Plan.Basic));
         Assert.Same(Plan.Basic, keys.Decode(latest).Item2);
-        using var scope = CodecContext.Exact.Enter();
+        using var scope = new CodecContext(ServiceFormat.Exact).Enter();
         Assert.Equal(keys.Encode((new("USD"), Plan.Basic)), latest);
     }
 
@@ -254,7 +254,7 @@ public sealed class Format4Tests
     [Fact]
     public void The_encodings_of_older_callers_get_the_same_checks()
     {
-        using var scope = CodecContext.ExactInput.Enter();
+        using var scope = new CodecContext(ServiceFormat.Verified).ForCall(ServiceFormat.Exact, isInput: true).Enter();
         Assert.Throws<ArgumentOutOfRangeException>(() =>
             new JsonCodec<Quantity>(Usage.Command).Decode(""" {"Value":-5}"""u8).Value
         );
@@ -289,7 +289,7 @@ public sealed class Format4Tests
         var value = (ListModule.OfSeq([1, 2]), Plan.Basic, new Uri("https://example.org/"));
         var codec = Codec.Json<(FSharpList<int>, Plan, Uri)>();
         byte[] stored;
-        using (CodecContext.Exact.Enter())
+        using (new CodecContext(ServiceFormat.Exact).Enter())
         {
             stored = codec.Encode(value);
         }

@@ -25,12 +25,7 @@ internal static class DirectReplica
 
     /// <summary>The kind of command that a client of this release sends to the replica.</summary>
     public static CallKind KindOfCommands(ReplicatedState replica) =>
-        replica.Machine.Format switch
-        {
-            ServiceFormat.Legacy => CallKind.Command,
-            ServiceFormat.Exact => CallKind.ExactCommand,
-            _ => CallKind.VerifiedCommand,
-        };
+        Call.Command(replica.Machine.Format, default).Kind;
 
     /// <summary>Executes a batch of a client of the first release.</summary>
     public static IReadOnlyList<CallAnswer> Execute(ReplicatedState replica, string client, params Call[] calls) =>

@@ -75,6 +75,7 @@ internal class ReferenceShape<T>(ShapeSet shapes) : Shape<T?>
 
     protected virtual object? ReadInstance(ref Utf8JsonReader json, ValueReader reader) =>
         json.TokenType == JsonTokenType.StartObject
+        && !(variants.IsAmbiguous && BeginsWithMember(json, reader))
         && ValueReader.TryEnterProperty(ref json, variants.DiscriminatorName)
             ? ReadTagged(ref json, reader)
             : variants.Untagged.ReadObject(ref json, reader);
@@ -82,7 +83,7 @@ internal class ReferenceShape<T>(ShapeSet shapes) : Shape<T?>
     protected void WriteTagged(ValueWriter writer, Variant variant, T value)
     {
         var json = writer.Json;
-        if (variant.Discriminator is null)
+        if (variant.Discriminator is null && !(variants.IsAmbiguous && TagsDefault()))
         {
             variant.Shape.WriteObject(writer, value);
             return;
@@ -95,7 +96,7 @@ internal class ReferenceShape<T>(ShapeSet shapes) : Shape<T?>
         }
         else
         {
-            json.WriteString(variants.DiscriminatorName, (string)variant.Discriminator);
+            json.WriteString(variants.DiscriminatorName, (string?)variant.Discriminator);
         }
 
         if (variant.Shape is IMemberwiseShape memberwise)
@@ -111,18 +112,66 @@ internal class ReferenceShape<T>(ShapeSet shapes) : Shape<T?>
         json.WriteEndObject();
     }
 
+    private static object DiscriminatorAt(in Utf8JsonReader json) =>
+        json.TokenType == JsonTokenType.Number ? json.GetInt32() : json.GetString() ?? "";
+
+    // If a member could be taken for the discriminator, format 5 writes a null one before it.
+    private bool TagsDefault()
+    {
+        if (!shapes.IsPortable)
+        {
+            CodecContext.Caution(
+                $"{TypeNames.Short(typeof(T))} has a member that is named like its type discriminator, and may be read as another type: {Cautions.RaiseFormat}"
+            );
+        }
+
+        return shapes.IsPortable;
+    }
+
+    // Earlier formats wrote no discriminator before such a member.
+    private bool BeginsWithMember(Utf8JsonReader ahead, ValueReader reader) =>
+        (reader.Coding.IsPortable || CodecContext.Current is { IsRestoring: true })
+        && ValueReader.TryEnterProperty(ref ahead, variants.DiscriminatorName)
+        && (
+            ahead.TokenType == JsonTokenType.Null
+                ? !shapes.IsPortable
+                : !variants.HasName(DiscriminatorAt(ahead)) && !HasDiscriminatorName(ahead)
+        );
+
+    // A subclass inherits the member, so its objects have the name twice.
+    private bool HasDiscriminatorName(Utf8JsonReader rest)
+    {
+        while (
+            rest.Read()
+            && rest.TokenType == JsonTokenType.PropertyName
+            && !rest.ValueTextEquals(variants.DiscriminatorName)
+        )
+        {
+            rest.Skip();
+        }
+
+        return rest.TokenType == JsonTokenType.PropertyName;
+    }
+
     private object? ReadTagged(ref Utf8JsonReader json, ValueReader reader)
     {
-        var shape = variants.Named(
-            json.TokenType == JsonTokenType.Number ? json.GetInt32() : json.GetString() ?? "",
-            reader.Coding.IsGuarded
-        );
+        var shape =
+            json.TokenType == JsonTokenType.Null && shapes.IsPortable
+                ? variants.Untagged
+                : variants.Named(DiscriminatorAt(json), reader);
         if (shape is IMemberwiseShape memberwise)
         {
             return memberwise.ReadMembers(ref json, reader);
         }
 
-        ValueReader.EnterProperty(ref json, "$value"u8);
+        if (!ValueReader.TryEnterProperty(ref json, "$value"u8))
+        {
+            // It was stored before its class had a converter.
+            return reader.IsStrict && shape.Unconverted is IMemberwiseShape fields
+                ? fields.ReadMembers(ref json, reader)
+                : throw new JsonException($"expected $value at offset {json.BytesConsumed}");
+        }
+
         var value = shape.ReadObject(ref json, reader);
         ValueReader.ReadEndOfObject(ref json);
         return value;

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using System.Text.Json;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -23,6 +24,8 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
     public override bool HasIdentity => fallback?.Value.HasIdentity ?? !HasValueEquality;
 
     public override bool IsMutable => fallback is null;
+
+    public override Shape? Unconverted => fallback?.Value;
 
     private Audit Serialized => field ??= Audits.Serialized(typeof(T), hasConverter: fallback is not null);
 
@@ -60,7 +63,9 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
             || !ValueReader.TryEnterProperty(ref json, "$fields"u8)
         )
         {
-            return JsonSerializer.Deserialize<T>(ref json, serializer.Options)!;
+            return fallback is not null && reader.IsStrict && shapes.IsVerifying
+                ? ReadStored(ref json, reader)
+                : Convert(ref json, reader);
         }
 
         var value = ((Shape<T>)fallback.Value).Read(ref json, reader);
@@ -72,6 +77,76 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
         }
 
         return value;
+    }
+
+    private T Convert(ref Utf8JsonReader json, ValueReader reader)
+    {
+        var token = json.TokenType;
+        var value = JsonSerializer.Deserialize<T>(ref json, serializer.Options)!;
+        if (value is Enum named)
+        {
+            VersionedEnums.Require(named, token, reader);
+        }
+
+        return value;
+    }
+
+    // The value may have been stored by its fields, before it had a converter.
+    private T ReadStored(ref Utf8JsonReader json, ValueReader reader)
+    {
+        var fields = json;
+        T converted;
+        try
+        {
+            converted = Convert(ref json, reader);
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            if (!TryReadFields(ref fields, reader, out var stored))
+            {
+                throw;
+            }
+
+            json = fields;
+            return stored;
+        }
+
+        // A lenient converter skips the fields that it does not know, and would return an empty value.
+        return
+            reader.Coding.IsPortable
+            && fields.TokenType == JsonTokenType.StartObject
+            && !IsWrittenAs(converted, fields)
+            && TryReadFields(ref fields, reader, out var value)
+            ? value
+            : converted;
+    }
+
+    private bool IsWrittenAs(T value, Utf8JsonReader stored)
+    {
+        try
+        {
+            using var document = JsonDocument.ParseValue(ref stored);
+            return JsonMarshal.GetRawUtf8Value(document.RootElement).SequenceEqual(serializer.Encode(value));
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            return false;
+        }
+    }
+
+    private bool TryReadFields(ref Utf8JsonReader json, ValueReader reader, out T value)
+    {
+        var depth = reader.Depth;
+        try
+        {
+            value = ((Shape<T>)fallback!.Value).Read(ref json, reader);
+            return true;
+        }
+        catch (Exception e) when (e is not Nesting.NeedsLargeStackException && !LocalFaults.Includes(e))
+        {
+            (value, reader.Depth) = (default!, depth);
+            return false;
+        }
     }
 }
 

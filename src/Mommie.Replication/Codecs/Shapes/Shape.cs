@@ -22,6 +22,9 @@ internal abstract class Shape
     public virtual IEnumerable<(Shape Shape, string? Member)> DeclaredParts =>
         Parts.Select(part => (part, (string?)null));
 
+    /// <summary>If the application's converter writes it, its shape without that.</summary>
+    public virtual Shape? Unconverted => null;
+
     /// <summary>Whether it may also have parts that are not listed.</summary>
     public virtual bool HasUnknownParts => false;
 
@@ -59,6 +62,23 @@ internal abstract class Shape
     /// <summary>Whether it or a part at any depth may meet a condition.</summary>
     public bool Reaches(Func<Shape, bool> condition) =>
         Reachable() is var all && (IsEndless(all) || all.Any(condition));
+
+    /// <summary>Itself and its declared parts at any depth, each with the nearest member that holds it.</summary>
+    public IEnumerable<(Shape Shape, string Member)> Declared(Func<Shape, bool> isEntered)
+    {
+        var seen = new HashSet<Shape>();
+        var pending = new Queue<(Shape Shape, string Member)>([(this, TypeNames.Short(Type))]);
+        while (seen.Count < MaxReachable && pending.TryDequeue(out var next))
+        {
+            yield return next;
+            foreach (
+                var (part, member) in seen.Add(next.Shape) && isEntered(next.Shape) ? next.Shape.DeclaredParts : []
+            )
+            {
+                pending.Enqueue((part, member ?? next.Member));
+            }
+        }
+    }
 
     public abstract void WriteObject(ValueWriter writer, object value);
 
@@ -103,6 +123,25 @@ internal interface IMemberwiseShape
 {
     /// <summary>Whether nothing in an instance can change, so that the name of a static one describes it.</summary>
     bool IsConstant { get; }
+
+    /// <summary>Its instances that format 5 stores by name.</summary>
+    Constants Constants { get; }
+
+    /// <summary>Whether format 5 writes an instance as a constant, or with a hint.</summary>
+    bool HasName(object value);
+
+    bool HasMember(ReadOnlySpan<byte> name);
+
+    /// <summary>Records its static instances as they are before any command.</summary>
+    void SurveyStatics();
+
+    /// <summary>Reports how a later format treats its static instances.</summary>
+    /// <param name="inspector">Takes the findings.</param>
+    /// <param name="isDeclared">Whether the application's documents are known to hold this type.</param>
+    void InspectStatics(Inspector inspector, bool isDeclared);
+
+    /// <summary>Reports how its format treats it in a command, if that differs from an earlier one.</summary>
+    void InspectInput(Inspector inspector, string member);
 
     void WriteMembers(ValueWriter writer, object value);
 

@@ -6,23 +6,39 @@ using System.Text.Json.Serialization;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
-/// <summary>The shapes of one format. Those of format 2, which service format 3 uses too, must never change their bytes or verdicts.</summary>
+/// <summary>The shapes of one format and application version. Those of a released format must never change their bytes or verdicts.</summary>
 internal sealed class ShapeSet
 {
-    private static readonly ConditionalWeakTable<AssemblyLoadContext, ShapeSet> ByContext = [];
+    private static readonly ConditionalWeakTable<AssemblyLoadContext, Family> ByContext = [];
 
     private readonly ConcurrentDictionary<Type, Shape> variables = new();
     private readonly ConcurrentDictionary<Type, Shape> instances = new();
 
-    private ShapeSet(bool isVerifying, AssemblyLoadContext home)
+    private readonly Family family;
+
+    private ShapeSet(Family family, ServiceFormat format, VersionView view)
     {
-        (IsVerifying, Home) = (isVerifying, home);
+        (this.family, IsVerifying, IsPortable, View) = (family, format.IsVerifying, format.IsPortable, view);
+        Home = IsVerifying ? family.Home : AssemblyLoadContext.Default;
         (Collections, Statics, Generics) = (new(this), new(this), new(this));
     }
 
-    public static ShapeSet Format2 { get; } = new(isVerifying: false, AssemblyLoadContext.Default);
+    /// <summary>For questions about a type that depend on neither the format nor the version.</summary>
+    public static ShapeSet Format2 { get; } = FamilyOf(typeof(object)).Get(ServiceFormat.Exact, new(1, 1));
 
     public bool IsVerifying { get; }
+
+    public bool IsPortable { get; }
+
+    public VersionView View { get; }
+
+    /// <summary>Version 1, and each later one that changes an encoding.</summary>
+    public IReadOnlyList<int> Versions => family.Versions;
+
+    /// <summary>The set in which format 5 stores this version. It identifies static objects for all the others.</summary>
+    public ShapeSet Portable => field ??= In(ServiceFormat.Portable);
+
+    public AllowedTypes Allowed => field ??= new(Portable);
 
     public AssemblyLoadContext Home { get; }
 
@@ -32,16 +48,15 @@ internal sealed class ShapeSet
 
     public GenericNames Generics { get; }
 
-    /// <summary>Format 4 for documents of a type. Each load context has its own, since it has its own classes and statics.</summary>
-    public static ShapeSet Format4For(Type root) =>
-        ByContext.GetValue(
-            ApplicationTypes
-                .Mentioned(root)
-                .Select(type => AssemblyLoadContext.GetLoadContext(type.Assembly))
-                .FirstOrDefault(context => context != AssemblyLoadContext.Default)
-                ?? AssemblyLoadContext.Default,
-            home => new(isVerifying: true, home)
-        );
+    /// <summary>The set for documents of a type. Each load context has its own, since it has its own classes and statics.</summary>
+    public static ShapeSet For(Type root, int format, int version, int? converters = null)
+    {
+        var family = FamilyOf(root);
+        return family.Get(format, new(family.Earliest(version), family.Earliest(converters ?? version)));
+    }
+
+    /// <summary>The set in which another format stores this version.</summary>
+    public ShapeSet In(int format) => family.Get(format, new(View.Version, View.Version));
 
     /// <summary>Whether its variables may hold the classes of an assembly.</summary>
     public bool Sees(Assembly assembly) => Home == AssemblyLoadContext.Default || IsAtHome(assembly);
@@ -61,6 +76,10 @@ internal sealed class ShapeSet
     public Shape OfInstance(Type type) =>
         instances.GetOrAdd(type, static (exact, set) => set.CreateInstance(exact), this);
 
+    public bool HasConverter(Type type) =>
+        type.IsDefined(typeof(JsonConverterAttribute), inherit: false)
+        && View.HasConverter(type.GetCustomAttribute<VersionedAttribute>());
+
     /// <summary>The shape of a field or property with a <c>[JsonConverter]</c>.</summary>
     public Shape OfConverted(Type declared, JsonConverterAttribute attribute)
     {
@@ -77,6 +96,16 @@ internal sealed class ShapeSet
     public static Shape Create(Type definition, Type[] typeArguments, params object?[] arguments) =>
         ReflectionSupport.Instantiate<Shape>(definition, typeArguments, arguments);
 
+    private static Family FamilyOf(Type root) =>
+        ByContext.GetValue(
+            ApplicationTypes
+                .Mentioned(root)
+                .Select(type => AssemblyLoadContext.GetLoadContext(type.Assembly))
+                .FirstOrDefault(context => context != AssemblyLoadContext.Default)
+                ?? AssemblyLoadContext.Default,
+            home => new(home)
+        );
+
     private Shape CreateVariable(Type declared) =>
         Nullable.GetUnderlyingType(declared) is { } underlying ? Create(typeof(NullableShape<>), [underlying], this)
         : declared.IsValueType ? OfInstance(declared)
@@ -86,13 +115,14 @@ internal sealed class ShapeSet
         : OfReference(declared);
 
     private Shape CreateInstance(Type type) =>
-        !ApplicationTypes.IsFramework(type) && !type.IsEnum && type.IsDefined(typeof(JsonConverterAttribute), false)
+        VersionedEnums.Contains(type) ? Create(typeof(VersionedEnumShape<>), [type], View, Unconverted(type))
+        : !ApplicationTypes.IsFramework(type) && !type.IsEnum && HasConverter(type)
             ? Serialized(
                 type,
                 LegacyJson.Portable,
                 type.IsAbstract || TypeTraits.IsForeign(type) ? null : new(() => Unconverted(type))
             )
-            : Unconverted(type);
+        : Unconverted(type);
 
     private Shape Unconverted(Type type) =>
         Scalars.Find(type, IsVerifying)
@@ -105,4 +135,27 @@ internal sealed class ShapeSet
 
     private Shape Serialized(Type type, LegacyJson serializer, Lazy<Shape>? fallback) =>
         Create(typeof(SerializerShape<>), [type], this, serializer, fallback);
+
+    /// <summary>The sets of one load context.</summary>
+    private sealed class Family(AssemblyLoadContext home)
+    {
+        private readonly ConcurrentDictionary<(int Format, VersionView View), ShapeSet> sets = new();
+
+        public AssemblyLoadContext Home => home;
+
+        public int[] Versions => field ??= ApplicationVersions.In(Get(ServiceFormat.Portable, new(1, 1)).IsAtHome);
+
+        public ShapeSet Get(int format, VersionView view) =>
+            sets.GetOrAdd(
+                (format, view),
+                static (key, self) => new(self, ServiceFormat.Of(key.Format), key.View),
+                this
+            );
+
+        /// <summary>The earliest version with the same encoding.</summary>
+        public int Earliest(int version) =>
+            version == VersionView.Any && Versions.Length > 1
+                ? version
+                : Versions.LastOrDefault(change => change <= version, 1);
+    }
 }

@@ -30,6 +30,16 @@ internal static class TypeTraits
         || type == typeof(Regex)
         || type == typeof(TimeZoneInfo);
 
+    public static bool HasFinalizer(Type type) =>
+        ApplicationTypes
+            .Bases(type)
+            .Any(owner =>
+                owner != typeof(object) && owner.GetMethod("Finalize", Declared | BindingFlags.Instance) is not null
+            );
+
+    /// <summary>Whether code outside a class can make instances of it with <c>new</c>.</summary>
+    public static bool HasPublicConstructor(Type type) => !type.IsNestedPrivate && type.GetConstructors().Length > 0;
+
     public static bool IsOpaque(Type type) =>
         type.IsPrimitive
         || type.IsDefined(typeof(InlineArrayAttribute))
@@ -37,10 +47,12 @@ internal static class TypeTraits
         || StoredMember.FieldsOf(type).Any(field => field.FieldType.IsPointer || field.FieldType.IsFunctionPointer);
 
     /// <summary>Whether no code can assign a field after construction. F# does not mark its immutable fields as readonly.</summary>
-    public static bool IsReadonly(Type type) =>
+    public static bool IsReadonly(Type type, VersionView view) =>
         IsAlgebraic(type)
             ? !type.GetProperties(Declared | BindingFlags.Instance).Any(property => property.CanWrite)
-            : StoredMember.Of(type).All(member => member.IsIgnored || member.Field!.IsInitOnly);
+            : StoredMember
+                .Of(type)
+                .All(member => member.IsIgnored || !view.Has(member.Versions) || member.Field!.IsInitOnly);
 
     /// <summary>Whether both <c>Equals</c> and the language's equality operator compare contents.</summary>
     public static bool HasValueEquality(Type type) =>
@@ -71,8 +83,8 @@ internal static class TypeTraits
         && !IsStructural(owner)
         && !(member.Property?.SetMethod is { IsPublic: true } && field.IsDefined(typeof(CompilerGeneratedAttribute)));
 
-    // Nothing but its parts: any values of those make a valid instance.
-    private static bool IsStructural(Type type) =>
+    /// <summary>Whether a type is nothing but its parts, so that any values of those make a valid instance.</summary>
+    public static bool IsStructural(Type type) =>
         IsAlgebraic(type)
         || type == typeof(Index)
         || type == typeof(Range)

@@ -14,7 +14,7 @@ internal sealed class ValueReader
     private Dictionary<long, object>? pinned;
     private List<Action>? postponed;
     private long expandedBytes;
-    private int depth;
+
     private int deepest;
 
     private ValueReader(Coding coding, int maxDepth, bool hasReferences) =>
@@ -28,6 +28,17 @@ internal sealed class ValueReader
     public bool IsStrict => Usage is Usage.Key or Usage.Value or Usage.State;
 
     public bool HasReferences => objects is not null;
+
+    /// <summary>Whether the document may have one of the codec's own properties.</summary>
+    public bool HasMarks { get; private init; }
+
+    /// <summary>Whether the contents of an object with a hint are being read.</summary>
+    public bool IsHinted { get; private set; }
+
+    /// <summary>How many bytes have been written to identify objects with hints.</summary>
+    public long HintedBytes { get; set; }
+
+    public int Depth { get; set; }
 
     /// <summary>The offset of the object whose reading has just begun.</summary>
     public long Start { get; set; }
@@ -79,9 +90,9 @@ internal sealed class ValueReader
         Expect(in json, JsonTokenType.EndObject);
     }
 
-    public void Enter() => Reach(++depth);
+    public void Enter() => Reach(++Depth);
 
-    public void Leave() => depth--;
+    public void Leave() => Depth--;
 
     /// <summary>Lets references name an object while it is still being read.</summary>
     public void Register(long start, object value) =>
@@ -94,7 +105,7 @@ internal sealed class ValueReader
     public (long Expanded, int Deepest) BeginExtent()
     {
         var outer = (expandedBytes, deepest);
-        deepest = depth;
+        deepest = Depth;
         return outer;
     }
 
@@ -102,7 +113,7 @@ internal sealed class ValueReader
     {
         if (value is not null)
         {
-            objects![start] = (value, end - start + (expandedBytes - outer.Expanded), deepest - depth);
+            objects![start] = (value, end - start + (expandedBytes - outer.Expanded), deepest - Depth);
         }
 
         deepest = Math.Max(deepest, outer.Deepest);
@@ -119,25 +130,45 @@ internal sealed class ValueReader
             throw new JsonException($"no object begins at offset {offset}");
         }
 
-        if (
-            Usage == Usage.Command
-            && (found.Bytes is null || (expandedBytes += found.Bytes.Value) > MaxExpandedCommandBytes)
-        )
-        {
-            throw new UnsupportedValueException(
-                $"a command must not be cyclic, or expand to more than {MaxExpandedCommandBytes >> 20} MiB: refer to {TypeNames.Short(typeof(T))} by an id"
-            );
-        }
+        Expand<T>(found.Bytes);
 
         if (Coding.IsGuarded)
         {
-            Reach(depth + found.Height);
+            Reach(Depth + found.Height);
         }
 
         postponed ??= found.Bytes is null ? [] : null;
         return found.Value is T value
             ? value
             : throw new JsonException($"the object at offset {offset} has another type");
+    }
+
+    /// <summary>Counts the bytes that a reference or a name stands for; null if it closes a cycle.</summary>
+    public void Expand<T>(long? bytes)
+    {
+        if (Usage == Usage.Command && (bytes is null || (expandedBytes += bytes.Value) > MaxExpandedCommandBytes))
+        {
+            throw new UnsupportedValueException(
+                $"a command must not be cyclic, or expand to more than {MaxExpandedCommandBytes >> 20} MiB: refer to {TypeNames.Short(typeof(T))} by an id"
+            );
+        }
+    }
+
+    /// <summary>Begins the contents of an object with a hint. They are compared at their end, so nothing in them may be postponed.</summary>
+    public (List<Action>? Postponed, bool IsHinted) BeginHinted()
+    {
+        var outer = (postponed, IsHinted);
+        (postponed, IsHinted) = (null, true);
+        return outer;
+    }
+
+    /// <summary>Returns whether the contents are complete, as they are unless they are part of a cycle.</summary>
+    public bool EndHinted((List<Action>? Postponed, bool IsHinted) outer)
+    {
+        var inner = postponed;
+        outer.Postponed?.AddRange(inner ?? []);
+        (postponed, IsHinted) = (outer.Postponed ?? inner, outer.IsHinted);
+        return inner is null;
     }
 
     /// <summary>Runs application code, such as hashing, once the objects that it may reach are complete.</summary>
@@ -158,7 +189,11 @@ internal sealed class ValueReader
 
     private static T Read<T>(Shape<T> shape, ReadOnlySpan<byte> bytes, Coding coding, int maxDepth)
     {
-        var reader = new ValueReader(coding, maxDepth, bytes.IndexOf("\"$ref\""u8) >= 0);
+        var hasMarks = bytes.IndexOf("\"$"u8) >= 0;
+        var reader = new ValueReader(coding, maxDepth, hasMarks && bytes.IndexOf("\"$ref\""u8) >= 0)
+        {
+            HasMarks = hasMarks,
+        };
         var json = new Utf8JsonReader(
             bytes,
             new JsonReaderOptions { MaxDepth = coding.Usage == Usage.Command ? Nesting.CommandJson : int.MaxValue }

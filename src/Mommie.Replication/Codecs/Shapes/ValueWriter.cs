@@ -29,6 +29,7 @@ internal sealed class ValueWriter
     private readonly Dictionary<object, long> offsets = new(ReferenceEqualityComparer.Instance);
     private Dictionary<object, object>? sortedItems;
     private List<AuditedValue>? audited;
+    private Dictionary<(string Name, string Digest), object>? labelled;
     private int depth;
     private int maxDepth;
     private int sortKeyBudget;
@@ -62,6 +63,12 @@ internal sealed class ValueWriter
     /// <summary>Whether the output only orders the items of a collection.</summary>
     public bool IsSortKey { get; private init; }
 
+    /// <summary>Whether the contents of an object with a hint are being written.</summary>
+    public bool IsHinted { get; set; }
+
+    /// <inheritdoc cref="Written.AuditedHint"/>
+    public string? AuditedHint { get; set; }
+
     /// <summary>The innermost member that is being written, for messages.</summary>
     public string? Member { get; set; }
 
@@ -79,7 +86,7 @@ internal sealed class ValueWriter
         {
             var writer = new ValueWriter
             {
-                Coding = new(shapes, Usage.Value) { IgnoresStatics = true },
+                Coding = new(shapes, Usage.Value) { IgnoresStatics = true, Unnamed = value },
                 maxDepth = limit,
             };
             shape.WriteObject(writer, value);
@@ -163,6 +170,15 @@ internal sealed class ValueWriter
         return null;
     }
 
+    /// <summary>The first object that was written under a label, or this one. A process that lacks a static object may have several copies.</summary>
+    public object FirstWith(HeldObject label, object value) =>
+        !(labelled ??= []).TryAdd((label.Name, label.Digest), value)
+        && labelled[(label.Name, label.Digest)] is var first
+        && !ReferenceEquals(first, value)
+        && HeldObjects.HaveEqualContents(Coding.Shapes, first, value)
+            ? first
+            : value;
+
     public void WriteReference(long offset)
     {
         HasReferences = true;
@@ -203,7 +219,7 @@ internal sealed class ValueWriter
         }
 
         // A restored replica holds copies of a static constant, and must write the same bytes as one that holds the constant.
-        if (!shape.IsRecursive && StaticConstants.Contains(value))
+        if (!shape.IsRecursive && !Coding.IsPortable && StaticConstants.Contains(value))
         {
             offsets[value] = Repeats.Position;
             return false;
@@ -237,6 +253,7 @@ internal sealed class ValueWriter
         var writer = new ValueWriter
         {
             IsSortKey = !isWhole,
+            IsHinted = IsHinted,
             Coding = Coding with { Held = null },
             Member = Member,
             sortedItems = sortedItems,
@@ -287,6 +304,7 @@ internal sealed class ValueWriter
             maxDepth,
             false
         );
+        (writer.IsHinted, writer.AuditedHint) = (coding.IsHinted, null);
         try
         {
             shape.Write(writer, value);
@@ -317,7 +335,10 @@ internal sealed class ValueWriter
             writer.audited,
             writer.audited is null ? null : writer.offsets,
             writer.HasReferences
-        );
+        )
+        {
+            AuditedHint = writer.AuditedHint,
+        };
         if (writer.audited is null && writer.buffer.Capacity <= KeptBytes && writer.offsets.Count <= KeptObjects)
         {
             writer.Reset();
@@ -340,7 +361,7 @@ internal sealed class ValueWriter
         buffer.ResetWrittenCount();
         offsets.Clear();
         Repeats.Clear();
-        audited = null;
+        (audited, labelled) = (null, null);
     }
 
     private readonly record struct SortKey(byte[] Text, long FirstOffset, int Index) : IComparable<SortKey>

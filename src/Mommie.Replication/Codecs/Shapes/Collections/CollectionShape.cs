@@ -24,7 +24,11 @@ internal sealed record ComparerSlot<TCollection>(
 
     public Shape Shape { get; } = Shapes.OfVariable(Type);
 
-    public bool IsHashing => Type.GetGenericTypeDefinition() == typeof(IEqualityComparer<>);
+    public Variants Classes => field ??= new(Shapes, Type);
+
+    public bool IsHashing { get; } = Type.GetGenericTypeDefinition() == typeof(IEqualityComparer<>);
+
+    public bool HasScalarKeys { get; } = Scalars.Contains(Type.GenericTypeArguments[0]);
 
     /// <summary>Whether the keys cannot change, and equal encodings mean equal keys, so that the order of encodings is total.</summary>
     public bool HasStableKeys =>
@@ -91,11 +95,12 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
             writer.Verify(value!, needed);
         }
 
+        var hasTies = Comparers.Length > 0 && KeepsTies(writer, value, all);
         writer.Enter();
         var isWrapped = WriteComparers(writer, value);
         if (!(writer.IsChecking && items.IsTotal))
         {
-            items.Write(writer, all);
+            items.Write(writer, all, keepsOrder: hasTies);
         }
 
         if (isWrapped)
@@ -123,15 +128,58 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
 
     public void Refill(object instance, IEnumerable source)
     {
-        ((ICollection<TItem>)instance).Clear();
+        typeof(TCollection).GetMethod(nameof(List<>.Clear))!.Invoke(instance, null);
         Fill!((TCollection)instance, [.. source.Cast<TItem>()]);
     }
 
     // An immutable set in a cycle is built before its items are complete.
     private static bool FindsItsItems(object copy) => copy is not ICollection<TItem> all || all.All(all.Contains);
 
+    // A comparison that never returns 0 keeps ties in their order of arrival, which sorting them by their bytes would lose.
+    private bool KeepsTies(ValueWriter writer, TCollection value, IEnumerable<TItem> all)
+    {
+        if (
+            !items.Shapes.IsVerifying
+            || Comparers[0] is not { IsHashing: false } order
+            || value is not IEnumerable<TItem>
+            || (
+                order.Get(value) is var comparer
+                && order.HasScalarKeys
+                && ApplicationTypes.IsFramework(comparer.GetType())
+            )
+            || !HasTies(all, comparer, writer.IsChecking)
+        )
+        {
+            return false;
+        }
+
+        if (!items.Shapes.IsPortable && !order.HasScalarKeys)
+        {
+            CodecContext.Caution(
+                $"{writer.Member ?? TypeNames.Short(Type)} {Audits.Ties.Reason}, so a restore may reorder them: {Cautions.RaiseFormat}"
+            );
+        }
+
+        return items.Shapes.IsPortable && writer.Verify(value, Audits.Ties);
+    }
+
+    // The check after each batch must not take linear time, so it only compares one item with itself.
+    private bool HasTies(IEnumerable<TItem> all, object comparer, bool isQuick)
+    {
+        try
+        {
+            return all.Take(1).Any(first => items.AreTied(first, first, comparer))
+                || (!isQuick && all.Zip(all.Skip(1)).Any(pair => items.AreTied(pair.First, pair.Second, comparer)));
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            // A collection's only item need not be comparable.
+            return false;
+        }
+    }
+
     // Items in one bucket take quadratic time to insert. Chance never gives so many, so replicas agree although hash codes vary.
-    private void RefuseCollisions(List<TItem> all, object? instance)
+    private void RefuseCollisions(List<TItem> all, object? instance, object? comparer)
     {
         const int MostAlike = 1024;
         if (all.Count <= MostAlike || Comparers is not [{ IsHashing: true }, ..])
@@ -142,7 +190,10 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         var buckets =
             (int?)typeof(TCollection).GetMethod(nameof(HashSet<>.EnsureCapacity))?.Invoke(instance, [all.Count])
             ?? new HashSet<int>().EnsureCapacity(all.Count);
-        if (all.CountBy(item => (uint)items.HashOf(item) % (uint)buckets).Any(alike => alike.Value > MostAlike))
+        if (
+            all.CountBy(item => (uint)items.HashOf(item, comparer) % (uint)buckets)
+                .Any(alike => alike.Value > MostAlike)
+        )
         {
             throw new UnsupportedValueException(
                 $"a command's {TypeNames.Short(typeof(TCollection))} has more than {MostAlike} keys whose hash codes collide: hash all their members, as a record does"
@@ -155,6 +206,54 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
             $"a command's {TypeNames.Short(typeof(TCollection))} must have the default comparer, or an ordinal or invariant StringComparer"
         );
 
+    private static void RequireInput(object? comparer, object standard, Coding coding)
+    {
+        if (comparer is not null && (comparer == standard || ComparerNames.IsForInput(comparer)))
+        {
+            return;
+        }
+
+        RequireInputClass(
+            coding.IsPortable && comparer is not null ? comparer.GetType() : throw ChosenComparer(),
+            coding
+        );
+    }
+
+    private static void RequireInputClass(Type comparer, Coding coding)
+    {
+        if (!coding.Shapes.Allowed.IsComparer(comparer))
+        {
+            throw ApplicationTypes.IsFramework(comparer)
+                ? ChosenComparer()
+                : new(
+                    $"a command's {TypeNames.Short(typeof(TCollection))} has the comparer {TypeNames.Short(comparer)}, which has state or belongs to a library: {AllowedTypes.FixFor(comparer)}"
+                );
+        }
+    }
+
+    // A class is refused before it is read, and so before any of its code runs.
+    private static object? ReadInputComparer(
+        ref Utf8JsonReader json,
+        ValueReader reader,
+        ComparerSlot<TCollection> slot
+    )
+    {
+        var ahead = json;
+        if (json.TokenType != JsonTokenType.String && !reader.Coding.IsPortable)
+        {
+            throw ChosenComparer();
+        }
+
+        if (json.TokenType == JsonTokenType.StartObject && ValueReader.TryEnterProperty(ref ahead, "$type"u8))
+        {
+            RequireInputClass(slot.Classes.Named(ahead.GetString() ?? "", reader).Type, reader.Coding);
+        }
+
+        var comparer = slot.Shape.ReadObject(ref json, reader);
+        RequireInput(comparer, slot.Default, reader.Coding);
+        return comparer;
+    }
+
     private bool WriteComparers(ValueWriter writer, TCollection value)
     {
         var isWrapped = false;
@@ -162,9 +261,9 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         {
             if (slot.Get(value) is var comparer && !comparer.Equals(slot.Default))
             {
-                if (writer.Coding.IsGuarded && !ComparerNames.IsForInput(comparer))
+                if (writer.Coding.IsGuarded)
                 {
-                    throw ChosenComparer();
+                    RequireInput(comparer, slot.Default, writer.Coding);
                 }
 
                 if (!isWrapped)
@@ -200,7 +299,7 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         var all = items.Read(ref json, reader);
         if (reader.Coding.IsGuarded)
         {
-            RefuseCollisions(all, instance);
+            RefuseCollisions(all, instance, comparers is [not StringComparer and var own, ..] ? own : null);
         }
 
         if (isWrapped)
@@ -234,22 +333,10 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         {
             if (ValueReader.TryEnterProperty(ref json, Comparers[i].Utf8Name))
             {
-                // A class is refused before it is read, and so before any of its code runs.
-                var isName = json.TokenType == JsonTokenType.String;
-                (comparers[i], isWrapped) = (
-                    isName || !reader.Coding.IsGuarded ? Comparers[i].Shape.ReadObject(ref json, reader) : null,
-                    true
-                );
-                if (
-                    reader.Coding.IsGuarded
-                    && !(
-                        comparers[i] is { } chosen
-                        && (chosen == Comparers[i].Default || ComparerNames.IsForInput(chosen))
-                    )
-                )
-                {
-                    throw ChosenComparer();
-                }
+                comparers[i] = reader.Coding.IsGuarded
+                    ? ReadInputComparer(ref json, reader, Comparers[i])
+                    : Comparers[i].Shape.ReadObject(ref json, reader);
+                isWrapped = true;
             }
         }
 

@@ -22,9 +22,9 @@ internal class ItemList<T>(ShapeSet shapes, bool isUnordered)
 
     private Shape<T> Item => field ??= shapes.Of<T>();
 
-    public void Write(ValueWriter writer, IEnumerable<T> items)
+    public void Write(ValueWriter writer, IEnumerable<T> items, bool keepsOrder = false)
     {
-        if (!isUnordered || writer.IsChecking)
+        if (!isUnordered || keepsOrder || writer.IsChecking)
         {
             WriteInOrder(writer, items);
         }
@@ -43,7 +43,11 @@ internal class ItemList<T>(ShapeSet shapes, bool isUnordered)
     }
 
     /// <summary>The hash code of an item, or of an entry's key.</summary>
-    public virtual int HashOf(T item) => item?.GetHashCode() ?? 0;
+    public virtual int HashOf(T item, object? comparer) =>
+        item is null ? 0 : (comparer as IEqualityComparer<T>)?.GetHashCode(item) ?? item.GetHashCode();
+
+    /// <summary>Whether a comparer puts each of two items, or of two entries' keys, on the same side of the other.</summary>
+    public virtual bool AreTied(T one, T other, object comparer) => AreTiedBy((IComparer<T>)comparer, one, other);
 
     public virtual List<T> Read(ref Utf8JsonReader json, ValueReader reader)
     {
@@ -56,6 +60,9 @@ internal class ItemList<T>(ShapeSet shapes, bool isUnordered)
 
         return items;
     }
+
+    protected static bool AreTiedBy<TKey>(IComparer<TKey> comparer, TKey one, TKey other) =>
+        Math.Sign(comparer.Compare(one, other)) != -Math.Sign(comparer.Compare(other, one));
 
     protected virtual void WriteInOrder(ValueWriter writer, IEnumerable<T> items)
     {
@@ -122,7 +129,11 @@ internal sealed class EntryList<TKey, TValue>(ShapeSet shapes, bool isUnordered)
         isOrderedByKeys ??=
             Names is not null || (Shapes.IsVerifying && !Key.Reaches(part => part.IsMutable || !part.ComparesParts));
 
-    public override int HashOf(KeyValuePair<TKey, TValue> item) => item.Key?.GetHashCode() ?? 0;
+    public override int HashOf(KeyValuePair<TKey, TValue> item, object? comparer) =>
+        item.Key is null ? 0 : (comparer as IEqualityComparer<TKey>)?.GetHashCode(item.Key) ?? item.Key.GetHashCode();
+
+    public override bool AreTied(KeyValuePair<TKey, TValue> one, KeyValuePair<TKey, TValue> other, object comparer) =>
+        AreTiedBy((IComparer<TKey>)comparer, one.Key, other.Key);
 
     public override List<KeyValuePair<TKey, TValue>> Read(ref Utf8JsonReader json, ValueReader reader)
     {

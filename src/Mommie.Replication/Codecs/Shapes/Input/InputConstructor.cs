@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Globalization;
 using System.Reflection;
+using System.Runtime.CompilerServices;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
@@ -19,10 +20,13 @@ internal sealed class InputConstructor<T>
     private readonly MemberAccess<T>[] members;
     private readonly bool isLibrary;
     private readonly List<Binding> bindings;
+    private readonly ObjectLayout<T> layout;
+    private bool? isAllowed;
+    private bool? checksEveryInstance;
 
     public InputConstructor(ShapeSet shapes, ObjectLayout<T> layout)
     {
-        this.shapes = shapes;
+        (this.shapes, this.layout) = (shapes, layout);
         members = Array.FindAll(layout.Members, one => one.Member.Field is not null);
 
         // FSharp.Core's collections in format 2 are built again from their items, before the command is used.
@@ -40,9 +44,33 @@ internal sealed class InputConstructor<T>
             : [.. bound.Where(one => one.Sources.Length > 0).OrderByDescending(one => one.Sources.Length).Take(1)];
     }
 
+    private bool IsAllowed =>
+        isAllowed ??=
+            shapes.Allowed.Contains(typeof(T))
+            || members
+                .Where(one => TypeTraits.IsLibraryInternal(one.Member))
+                .All(one => shapes.Allowed.Contains(one.Member.Field!.DeclaringType!));
+
+    // If the only constructor stores its arguments where they cannot change, every valid object has passed it with its present members.
+    private bool ChecksEveryInstance =>
+        checksEveryInstance ??=
+            bindings is [var only]
+            && typeof(T)
+                .GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+                .All(one => one == only.Constructor || one.IsDefined(typeof(CompilerGeneratedAttribute)))
+            && only.Sources.Zip(only.Constructor.GetParameters())
+                .All(pair =>
+                    pair.First.Member is not { } member
+                    || (
+                        only.Fixed.Contains(member)
+                        && member.Shape.IsImmutable
+                        && Stores(pair.Second, member.Member.Field!, isOnlyCandidate: true)
+                    )
+                );
+
     /// <summary>The value to use. A library's private fields are never filled from input, so that is one which a public constructor has made.</summary>
     /// <exception cref="UnsupportedValueException">No constructor makes such a value. Its own exceptions reject the input too.</exception>
-    public T Accept(T value)
+    public T Accept(T value, bool isPortable)
     {
         if (typeof(T) is { IsExplicitLayout: true } && Array.Exists(members, one => !one.Member.Type.IsPrimitive))
         {
@@ -51,7 +79,12 @@ internal sealed class InputConstructor<T>
 
         if (isLibrary)
         {
-            return Rebuild(value!);
+            return isPortable && IsAllowed ? value : Rebuild(value!, isPortable);
+        }
+
+        if (isPortable && (!ChecksEveryInstance || IsDefault(value!)))
+        {
+            return value;
         }
 
         if (bindings is [var binding] && Construct(binding, value!) is var made)
@@ -72,6 +105,35 @@ internal sealed class InputConstructor<T>
 
         return value;
     }
+
+    /// <inheritdoc cref="IMemberwiseShape.InspectInput"/>
+    public void Inspect(Inspector inspector, string member, bool hasConstants)
+    {
+        var (name, isPortable) = (TypeNames.Short(typeof(T)), inspector.To.IsPortable);
+        if (
+            isLibrary
+            && !(isPortable && IsAllowed)
+            && !hasConstants
+            && !bindings.Exists(one => members.All(one.Sources.Select(s => s.Member).Contains))
+        )
+        {
+            // Format 4 refuses it too, so the step from there breaks nothing.
+            (inspector.From.IsVerifying ? inspector.Notes : inspector.Obstacles).Add(
+                $"{member} holds a {name}, whose private fields a command may not set: {inspector.FixFor(typeof(T))}"
+            );
+        }
+        else if (!isLibrary && bindings is [var binding] && !ChecksEveryInstance && MayThrow(binding.Constructor))
+        {
+            inspector.Notes.Add(
+                isPortable
+                    ? $"the constructor of {name} does not check commands in service format 5: validate {member} in Apply"
+                    : $"a command is rejected if the constructor of {name} refuses the present members of {member}: {inspector.FixFor(typeof(T))}"
+            );
+        }
+    }
+
+    private static bool MayThrow(ConstructorInfo constructor) =>
+        MethodBodies.UsedBy(constructor).Any(used => used.DeclaringType?.IsAssignableTo(typeof(Exception)) == true);
 
     private static UnsupportedValueException Refusal(string reason, string fix) =>
         new($"a command's {TypeNames.Short(typeof(T))} {reason}: {fix}");
@@ -145,9 +207,12 @@ internal sealed class InputConstructor<T>
         }
     }
 
-    private T Rebuild(object read)
+    private bool IsDefault(object read) =>
+        typeof(T).IsValueType && Array.TrueForAll(members, one => AreEqual(one, read, default(T)!));
+
+    private T Rebuild(object read, bool isPortable)
     {
-        if (typeof(T).IsValueType && Array.TrueForAll(members, one => AreEqual(one, read, default(T)!)))
+        if (IsDefault(read))
         {
             return default!;
         }
@@ -160,7 +225,10 @@ internal sealed class InputConstructor<T>
             }
         }
 
-        throw Refusal("has private fields that no public constructor sets", "give the member a [JsonConverter]");
+        throw Refusal(
+            "has private fields that no public constructor sets",
+            isPortable ? AllowedTypes.FixFor(typeof(T)) : "give the member a [JsonConverter]"
+        );
     }
 
     private static bool Fits(Binding binding, object read) =>
@@ -207,7 +275,7 @@ internal sealed class InputConstructor<T>
                     parameter,
                     [.. members.Except(named.Concat(sources.Select(s => s.Member))).OfType<MemberAccess<T>>()]
                 );
-            if (member is null && !(isLibrary && parameter.HasDefaultValue))
+            if (member is null && !(isLibrary && parameter.HasDefaultValue) && !layout.IsAbsent(parameter))
             {
                 return null;
             }

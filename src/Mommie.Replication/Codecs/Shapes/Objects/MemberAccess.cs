@@ -19,6 +19,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
     public Shape Shape =>
         shape ??=
             member.Attribute<JsonConverterAttribute>() is { } converter
+            && shapes.View.HasConverter(member.Versions)
             && (member.Property?.PropertyType ?? member.Type) == member.Type
                 ? shapes.OfConverted(member.Type, converter)
                 : shapes.OfVariable(member.Type);

@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -8,16 +9,27 @@ internal sealed class ObjectLayout<T>
 {
     private const BindingFlags Any = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
+    // A constructor rarely changes anything far from its arguments.
+    private const int MaxGuardedObjects = 256;
+
     private readonly (int Member, object? Default)[] parameters;
+    private readonly FieldInfo[] unstored;
 
     public ObjectLayout(ShapeSet shapes)
     {
         var fields = StoredMember.Of(typeof(T)).ToList();
         var computed = StoredMember.ComputedOf(typeof(T)).ToList();
+        Absent = [.. fields.Concat(computed).Where(member => !shapes.View.Has(member.Versions))];
+        unstored =
+        [
+            .. fields.Where(member => member.IsIgnored || Absent.Contains(member)).Select(member => member.Field!),
+        ];
         var root = TypeTraits.FrameworkBase(typeof(T));
         BaseCollection = root == typeof(T) ? null : shapes.Collections.Find(root);
         Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
         var bound = Constructor?.GetParameters() ?? [];
+        fields.RemoveAll(Absent.Contains);
+        computed.RemoveAll(Absent.Contains);
 
         // An ignored field may be stored in another form, by a property that converts it.
         HasIgnored = fields.Exists(member => member.IsIgnored);
@@ -34,7 +46,10 @@ internal sealed class ObjectLayout<T>
         [
             .. bound.Select(p => (stored.FindIndex(m => Binds(p, m)), p.HasDefaultValue ? p.DefaultValue : null)),
         ];
-        Validates = Constructor is { IsPublic: true } && bound.Length > 0 && parameters.All(p => p.Member >= 0);
+        Validates =
+            Constructor is { IsPublic: true }
+            && bound.Length > 0
+            && parameters.Zip(bound).All(p => p.First.Member >= 0 || IsAbsent(p.Second));
 
         var isImmutable = BaseCollection is null && stored.TrueForAll(member => member.Field?.IsInitOnly != false);
         var hasValueEquality = typeof(T).IsValueType || ObjectComparer.OverridesEquals(typeof(T));
@@ -54,6 +69,9 @@ internal sealed class ObjectLayout<T>
 
     public HashSet<string> Ignored { get; }
 
+    /// <summary>The members that only other application versions have.</summary>
+    public List<StoredMember> Absent { get; }
+
     /// <summary>The properties that format 1 stored instead of their fields.</summary>
     public HashSet<string> Settable { get; }
 
@@ -67,6 +85,10 @@ internal sealed class ObjectLayout<T>
 
     /// <summary>In format 2, the static instances of a class with readonly fields that is compared by reference, as an enum's members are.</summary>
     public FieldInfo[] Singletons { get; }
+
+    /// <summary>Whether a parameter belongs to an absent member, and can be left at its default.</summary>
+    public bool IsAbsent(ParameterInfo parameter) =>
+        parameter.HasDefaultValue && Absent.Exists(member => Binds(parameter, member));
 
     public bool LacksOnlyDefaults(bool[] isMissing) =>
         Members.Where((_, index) => isMissing[index]).All(one => one.Member.IsOptional);
@@ -89,7 +111,8 @@ internal sealed class ObjectLayout<T>
     /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
     /// <param name="properties">By member, the values that were read for properties.</param>
     /// <param name="mustAccept">Whether the constructor's exceptions reject the input.</param>
-    public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept)
+    /// <param name="isPortable">Whether the rules of format 5 apply.</param>
+    public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept, bool isPortable)
     {
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
@@ -97,12 +120,18 @@ internal sealed class ObjectLayout<T>
             values[i] = Members[i].Member.Field is { } field ? field.GetValue(instance) : properties?[i];
         }
 
+        var arguments = Array.ConvertAll(
+            parameters,
+            p => p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
+        );
+
+        // The constructor gets the stored objects, since a new member may keep one. They already show what it did to them the first time.
+        var given =
+            isMissing is not null || (Absent.Count > 0 && !mustAccept)
+                ? new Memento(arguments, MaxGuardedObjects, instance)
+                : null;
         try
         {
-            var arguments = Array.ConvertAll(
-                parameters,
-                p => p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
-            );
             Constructor?.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
         }
         catch (Exception e) when (!mustAccept && LegacyJson.IsRefusal(e))
@@ -110,10 +139,25 @@ internal sealed class ObjectLayout<T>
             // A stored object may have moved beyond what its constructor allows.
         }
 
+        if (isPortable || Absent.Count > 0)
+        {
+            given?.Revert();
+        }
+        else if (given is { IsIntact: false })
+        {
+            CodecContext.Caution(
+                $"the constructor of {TypeNames.Short(typeof(T))} changes a stored member when it initialises a new one: {Cautions.RaiseFormat}"
+            );
+        }
+
+        var made = isMissing is null
+            ? unstored
+            : [.. unstored, .. Members.Where((_, i) => !IsRead(i)).Select(one => one.Member.Field).OfType<FieldInfo>()];
         for (var i = values.Length - 1; i >= 0; i--)
         {
             if (Members[i].Member is { Field: { } field } && IsRead(i))
             {
+                RedirectViews(instance, Members[i], values[i], made, isPortable || Absent.Count > 0);
                 field.SetValue(instance, values[i]);
             }
             else if (Members[i].Member.Property is { CanWrite: true } property && IsRead(i))
@@ -126,11 +170,11 @@ internal sealed class ObjectLayout<T>
     }
 
     /// <summary>Gives an instance of a collection's subclass its declared caches. Its constructor cannot run on it, since that would empty it.</summary>
-    public static void CopyCaches(object instance)
+    public void CopyCaches(object instance)
     {
         if (typeof(T).GetConstructor(Any, [])?.Invoke(null) is { } fresh)
         {
-            Caches().ForEach(field => field.SetValue(instance, field.GetValue(fresh)));
+            Array.ForEach(unstored, field => field.SetValue(instance, field.GetValue(fresh)));
         }
     }
 
@@ -139,6 +183,59 @@ internal sealed class ObjectLayout<T>
 
     private static bool LacksCache(object original, object copy) =>
         Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
+
+    // Makes the members that the constructor has just made show the stored object, instead of the one that it replaces.
+    private void RedirectViews(
+        object instance,
+        MemberAccess<T> member,
+        object? stored,
+        FieldInfo[] made,
+        bool isEnabled
+    )
+    {
+        var field = member.Member.Field!;
+        if (
+            made.Length == 0
+            || stored is null or ValueType
+            || member.Shape.IsImmutable
+            || field.GetValue(instance) is not { } replaced
+            || ReferenceEquals(replaced, stored)
+            || replaced.GetType() != stored.GetType()
+            || Views.Of(replaced, instance, made) is not { Count: > 0 } views
+            || IsShared(field, replaced)
+        )
+        {
+            return;
+        }
+
+        if (isEnabled)
+        {
+            views.ForEach(view => view.Field.SetValue(view.Holder, stored));
+        }
+        else
+        {
+            CodecContext.Caution($"a view of {member.Path} no longer shows it after a restore: {Cautions.RaiseFormat}");
+        }
+    }
+
+    // Whether every instance starts with this same object, such as a static default. Its other holders are not ours to change.
+    private bool IsShared(FieldInfo field, object initial)
+    {
+        var other = RuntimeHelpers.GetUninitializedObject(typeof(T));
+#pragma warning disable CA1816 // It may never be fully constructed.
+        GC.SuppressFinalize(other);
+#pragma warning restore CA1816
+        try
+        {
+            Constructor?.Invoke(other, Array.ConvertAll(parameters, p => p.Default));
+        }
+        catch (TargetInvocationException)
+        {
+            // Field initialisers run before the constructor checks its arguments.
+        }
+
+        return ReferenceEquals(field.GetValue(other), initial);
+    }
 
     // A cache may be missing because it is filled on first use, or because the constructor has refused the stored members.
     private bool Constructs(object value)

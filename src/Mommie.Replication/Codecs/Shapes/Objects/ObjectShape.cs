@@ -10,13 +10,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 {
     private static readonly bool HasCallbacks = typeof(T).IsAssignableTo(typeof(IJsonOnDeserialized));
 
-    private static readonly bool HasFinalizer = ApplicationTypes
-        .Bases(typeof(T))
-        .Any(owner =>
-            owner != typeof(object)
-            && owner.GetMethod("Finalize", BindingFlags.Instance | BindingFlags.NonPublic | BindingFlags.DeclaredOnly)
-                is not null
-        );
+    private static readonly bool HasFinalizer = TypeTraits.HasFinalizer(typeof(T));
 
     private StrongBox<Audit?>? audit;
     private bool? hasIdentity;
@@ -36,13 +30,15 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     // A struct changes only as a part of its holder.
     public override bool IsMutable =>
-        !typeof(T).IsValueType && (Layout.BaseCollection is not null || !TypeTraits.IsReadonly(typeof(T)));
+        !typeof(T).IsValueType && (Layout.BaseCollection is not null || !TypeTraits.IsReadonly(typeof(T), shapes.View));
 
     public override bool ComparesParts => TypeTraits.HasValueEquality(typeof(T)) && !Layout.HasIgnored;
 
     bool IMemberwiseShape.IsConstant =>
         !IsMutable
         && Array.TrueForAll(Layout.Members, one => TypeTraits.IsCode(one.Member.Type) || one.Shape.IsImmutable);
+
+    Constants IMemberwiseShape.Constants => Portable.Constants;
 
     // Nothing but ReferenceEquals tells such an object from a copy.
     private bool IsValue =>
@@ -54,6 +50,9 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     private ObjectLayout<T> Layout => field ??= new(shapes);
 
     private StaticInstances<T> Statics => field ??= new(shapes, this, Layout);
+
+    // One for all formats, so that a static object has one identity whichever caller mentions it.
+    private PortableStatics<T> Portable => field ??= PortableStatics<T>.In(shapes.Portable);
 
     private InputConstructor<T> Input => field ??= new(shapes, Layout);
 
@@ -78,18 +77,46 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     object IMemberwiseShape.ReadMembers(ref Utf8JsonReader json, ValueReader reader) => ReadMembers(ref json, reader)!;
 
+    bool IMemberwiseShape.HasName(object value) => !typeof(T).IsValueType && Portable.HasName(value);
+
+    bool IMemberwiseShape.HasMember(ReadOnlySpan<byte> name) =>
+        name.ToArray() is var wanted && Array.Exists(Layout.Members, one => one.Utf8Name.SequenceEqual(wanted));
+
+    void IMemberwiseShape.SurveyStatics() => Portable.Survey();
+
+    void IMemberwiseShape.InspectStatics(Inspector inspector, bool isDeclared) =>
+        Statics.Inspect(inspector, isDeclared);
+
+    void IMemberwiseShape.InspectInput(Inspector inspector, string member) =>
+        Input.Inspect(inspector, member, hasConstants: inspector.To.IsPortable && !Portable.Constants.IsEmpty);
+
     private void WriteMembers(ValueWriter writer, ref T value)
     {
-        if (
-            !typeof(T).IsValueType
-            && !writer.Coding.IgnoresStatics
-            && !Statics.IsEmpty
-            && Statics.TryWrite(writer, value!)
-        )
+        var mark =
+            typeof(T).IsValueType || ReferenceEquals(value, writer.Coding.Unnamed) ? default
+            : shapes.IsPortable ? Portable.MarkOf(value!, writer)
+            : Statics.MarkOf(value!, writer);
+        if (mark.Name is null)
         {
-            return;
+            WriteFields(writer, ref value);
         }
+        else if (!mark.IsHint)
+        {
+            writer.Json.WriteString("$static"u8, mark.Name);
+        }
+        else
+        {
+            var (outer, audits) = (writer.IsHinted, writer.AuditCount);
+            writer.Json.WriteString("$like"u8, mark.Name);
+            writer.IsHinted = writer.Coding.IsPortable;
+            WriteFields(writer, ref value);
+            writer.AuditedHint ??= writer.IsHinted && writer.AuditCount > audits ? mark.Name : null;
+            writer.IsHinted = outer;
+        }
+    }
 
+    private void WriteFields(ValueWriter writer, ref T value)
+    {
         if (Audit is { } needed)
         {
             writer.Verify(value!, needed);
@@ -114,22 +141,42 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     private T ReadMembers(ref Utf8JsonReader json, ValueReader reader)
     {
-        if (typeof(T).IsValueType || Statics.IsEmpty)
+        if (typeof(T).IsValueType || (reader.Coding.IsPortable ? !reader.HasMarks : Statics.IsEmpty))
         {
             return Accepted(ReadFields(ref json, reader), reader);
         }
 
         if (ValueReader.TryEnterProperty(ref json, "$static"u8))
         {
-            return Statics.Read(ref json);
+            var name = json.GetString() ?? "";
+            ValueReader.ReadEndOfObject(ref json);
+            return Statics.Named(name, reader);
         }
 
-        var like = shapes.IsVerifying && ValueReader.TryEnterProperty(ref json, "$like"u8) ? json.GetString() : null;
-        var value = ReadFields(ref json, reader);
-        return like is not null && Statics.TryFind(like, ref value) ? value : Accepted(value, reader);
+        return shapes.IsVerifying && ValueReader.TryEnterProperty(ref json, "$like"u8) && json.GetString() is { } hint
+            ? ReadHinted(ref json, reader, hint)
+            : Accepted(ReadFields(ref json, reader), reader);
     }
 
-    private T Accepted(T value, ValueReader reader) => reader.Coding.IsGuarded ? Input.Accept(value) : value;
+    private T ReadHinted(ref Utf8JsonReader json, ValueReader reader, string hint)
+    {
+        if (!reader.Coding.IsPortable)
+        {
+            var value = ReadFields(ref json, reader);
+            return Statics.TryFind(hint, ref value) ? value : Accepted(value, reader);
+        }
+
+        // The checks on input come first, so that they do not depend on whether this process has the static object.
+        var outer = reader.BeginHinted();
+        var copy = Accepted(ReadFields(ref json, reader), reader);
+        return !reader.EndHinted(outer) ? copy
+            : Portable.Constants.Named(hint, reader) is T constant ? constant
+            : shapes.IsPortable ? Portable.Resolve(hint, copy, reader)
+            : Portable.ResolveAgreed(hint, copy, reader);
+    }
+
+    private T Accepted(T value, ValueReader reader) =>
+        reader.Coding.IsGuarded ? Input.Accept(value, reader.Coding.IsPortable) : value;
 
     private T ReadFields(ref Utf8JsonReader json, ValueReader reader)
     {
@@ -170,7 +217,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         }
 
         var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
-        return isMissing is not null || mustAccept || HasCallbacks || Layout.HasIgnored
+        return isMissing is not null || mustAccept || HasCallbacks || Layout.HasIgnored || Layout.Absent.Count > 0
             ? Initialised(value!, isMissing, properties, mustAccept, reader)
             : value;
     }
@@ -196,9 +243,9 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         {
             ValueReader.EnterProperty(ref json, "$base"u8);
             collection.ReadInto(ref json, reader, instance);
-            if (shapes.IsVerifying && Layout.HasIgnored)
+            if ((shapes.IsVerifying && Layout.HasIgnored) || Layout.Absent.Count > 0)
             {
-                ObjectLayout<T>.CopyCaches(instance);
+                Layout.CopyCaches(instance);
             }
         }
 
@@ -215,7 +262,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     {
         void Initialise(object target)
         {
-            Layout.Initialise(target, isMissing, properties, mustAccept);
+            Layout.Initialise(target, isMissing, properties, mustAccept, reader.Coding.IsPortable);
             (target as IJsonOnDeserialized)?.OnDeserialized();
         }
 
@@ -249,15 +296,24 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         var name = json.GetString()!;
 
         // A build that lacks the static instance still has its contents.
-        if (
-            !Layout.Ignored.Contains(name)
-            && !(shapes.IsVerifying && name == "$like")
-            && (reader.IsStrict || Layout.Settable.Contains(name) || name == "$static")
-        )
+        var isExpected =
+            Layout.Ignored.Contains(name)
+            || (shapes.IsVerifying && name == "$like")
+            || Layout.Absent.Exists(member => member.Name == name && !shapes.View.IsBefore(member.Versions));
+        if (!isExpected && (reader.IsStrict || Layout.Settable.Contains(name) || name == "$static"))
         {
+            // Before format 5, this text can be an answer, on which replicas of different releases must agree.
+            var removal = reader.Coding.IsPortable ? "[Versioned(RemovedIn = N)]" : "[JsonIgnore]";
             throw new UnsupportedValueException(
                 $"the stored member '{name}' is no field of {TypeNames.Short(typeof(T))}, so its value would be lost: "
-                    + $"mark a renamed member [JsonPropertyName(\"{name}\")], or keep a removed one as [JsonIgnore]"
+                    + $"mark a renamed member [JsonPropertyName(\"{name}\")], or keep a removed one as {removal}"
+            );
+        }
+
+        if (!isExpected && reader.Usage == Usage.Command)
+        {
+            CodecContext.Caution(
+                $"a command's member {Cautions.Quote(name)} is dropped, because {TypeNames.Short(typeof(T))} lacks it in this build or application version"
             );
         }
 

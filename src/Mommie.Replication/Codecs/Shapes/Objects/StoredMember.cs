@@ -30,6 +30,20 @@ internal sealed record StoredMember(FieldInfo? Field, PropertyInfo? Property)
             is JsonIgnoreCondition.WhenWritingDefault
                 or JsonIgnoreCondition.WhenWritingNull;
 
+    public VersionedAttribute? Versions => Attribute<VersionedAttribute>();
+
+    /// <summary>A static field, with the auto-property that it implements.</summary>
+    public static StoredMember OfStatic(FieldInfo field) =>
+        new(
+            field,
+            field.Name.StartsWith('<')
+                ? field.DeclaringType!.GetProperty(
+                    SourceNameOf(field),
+                    (Declared & ~BindingFlags.Instance) | BindingFlags.Static
+                )
+                : null
+        );
+
     /// <summary>The instance fields of a type and of all its base classes.</summary>
     public static IEnumerable<FieldInfo> AllFieldsOf(Type type) =>
         ApplicationTypes.Bases(type).SelectMany(owner => owner.GetFields(Declared));

@@ -19,6 +19,9 @@ internal sealed record Variant(Type Type, object? Discriminator, Shape Shape)
     /// <summary>Whether a command may select it.</summary>
     public bool IsInput { get; init; } = true;
 
+    /// <summary>Whether only other application versions have it.</summary>
+    public bool IsAbsent { get; init; }
+
     /// <summary>A boxed struct is shared like an object.</summary>
     public bool HasIdentity => Shape.HasIdentity || ReferenceEquals(Audit, Audits.MutableBox);
 }
@@ -45,6 +48,7 @@ internal sealed class Variants
     private Variant? last;
     private Table? table;
     private Shape? untaggedShape;
+    private bool? isAmbiguous;
 
     public Variants(ShapeSet shapes, Type declared)
     {
@@ -52,8 +56,7 @@ internal sealed class Variants
         listed = [.. declared.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)];
         var name = declared.GetCustomAttribute<JsonPolymorphicAttribute>(inherit: false)?.TypeDiscriminatorPropertyName;
         discriminatorName = Encoding.UTF8.GetBytes(name ?? "$type");
-        var isReadable =
-            !declared.IsAbstract || IsIndivisible || declared.IsDefined(typeof(JsonConverterAttribute), inherit: false);
+        var isReadable = !declared.IsAbstract || IsIndivisible || shapes.HasConverter(declared);
         untagged =
             declared == typeof(object)
                 ? typeof(JsonElement)
@@ -62,7 +65,17 @@ internal sealed class Variants
 
     public ReadOnlySpan<byte> DiscriminatorName => discriminatorName;
 
-    public IEnumerable<Variant> All => Known.ByType.Values;
+    /// <summary>Without those of later versions, which must not change what is known of the variable, and so its bytes.</summary>
+    public IEnumerable<Variant> All =>
+        Known.ByType.Values.Where(one => !one.IsAbsent || !shapes.View.IsBefore(one.Type));
+
+    /// <summary>Whether the default type has a member that a reader would take for the discriminator.</summary>
+    public bool IsAmbiguous =>
+        isAmbiguous ??=
+            discriminatorName is not [(byte)'$', ..]
+            && untagged is not null
+            && Untagged is IMemberwiseShape members
+            && members.HasMember(discriminatorName);
 
     /// <summary>Whether the variable can hold instances of a generic subclass, of which there is no list.</summary>
     public bool HasGenerics => Known.Generics.Count > 0;
@@ -92,20 +105,38 @@ internal sealed class Variants
         }
 
         var variant = last is { } recent && recent.Type == type ? recent : Resolve(type, writer);
-        return variant.IsInput || !writer.Coding.IsGuarded ? variant : throw NotInput(type);
+        return variant.IsInput || !writer.Coding.IsGuarded || IsHintedList(variant, writer.IsHinted)
+            ? variant
+            : throw NotInput(type);
     }
 
-    public Shape Named(object discriminator, bool isInput)
+    public bool HasName(object discriminator) => Known.ByName.ContainsKey(discriminator);
+
+    public Shape Named(object discriminator, ValueReader reader)
     {
+        var isInput = reader.Coding.IsGuarded;
         var variant =
             Known.ByName.GetValueOrDefault(discriminator)
             ?? (discriminator is string name ? Generic(name, isInput) : null)
-            ?? Rescan().ByName.GetValueOrDefault(discriminator)
-            ?? throw new UnsupportedValueException(
+            ?? Rescan().ByName.GetValueOrDefault(discriminator);
+        if (variant is null || (variant.IsAbsent && reader.Usage == Usage.Command))
+        {
+            if (variant is not null)
+            {
+                CodecContext.Caution(
+                    $"commands with a {TypeNames.Short(variant.Type)} are rejected, because the service's application version lacks it"
+                );
+            }
+
+            throw new UnsupportedValueException(
                 $"{TypeNames.Short(declared)} has no subtype '{discriminator}': "
                     + "if it was renamed, give it that discriminator with [JsonDerivedType]"
             );
-        return variant.IsInput || !isInput ? variant.Shape : throw NotInput(variant.Type);
+        }
+
+        return variant.IsInput || !isInput || IsHintedList(variant, reader.IsHinted)
+            ? variant.Shape
+            : throw NotInput(variant.Type);
     }
 
     /// <summary>Refuses a reference to an object that input could not have selected here.</summary>
@@ -116,6 +147,10 @@ internal sealed class Variants
             throw NotInput(type);
         }
     }
+
+    // The copy of a static object may end up in a state, where it must have the bytes of the original.
+    private static bool IsHintedList(Variant variant, bool isHinted) =>
+        isHinted && variant.Discriminator is FixedListName;
 
     private UnsupportedValueException NotInput(Type type) =>
         new(
@@ -136,7 +171,9 @@ internal sealed class Variants
             && Known.ByName.GetValueOrDefault(FixedListName) is { } fixedList
         )
         {
-            return writer.Usage == Usage.State ? fixedList : shapes.Collections.ViewOf(declared, type)!;
+            return writer.Usage == Usage.State || (writer.IsHinted && shapes.IsPortable)
+                ? fixedList
+                : shapes.Collections.ViewOf(declared, type)!;
         }
 
         if (Find(type) is { } found)
@@ -177,13 +214,14 @@ internal sealed class Variants
     private Variant VariantOf(Type type, object? discriminator) =>
         new(type, discriminator, shapes.OfInstance(type))
         {
+            IsAbsent = type != untagged && !shapes.View.Has(type),
             IsInput = type == untagged || InputTypes.Allow(shapes, declared, type),
             Audit =
                 shapes.IsVerifying
                 && type.IsValueType
                 && ApplicationTypes.IsOwned(type)
                 && !type.IsEnum
-                && !TypeTraits.IsReadonly(type)
+                && !TypeTraits.IsReadonly(type, shapes.View)
                     ? Audits.MutableBox
                     : null,
         };
@@ -223,7 +261,9 @@ internal sealed class Variants
 
     private Table Scan()
     {
-        var subtypes = Subtypes().ToList();
+        var subtypes = Subtypes()
+            .Where(type => !type.ContainsGenericParameters || !shapes.View.IsBefore(type))
+            .ToList();
         var byType = new Dictionary<Type, Variant>();
         foreach (var entry in listed)
         {

@@ -11,7 +11,11 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// <param name="Name">The field, and for an object inside its value also the digest, with a rank among equal ones.</param>
 /// <param name="Digest">Of the object's contents before any command.</param>
 /// <param name="IsDirect">Whether it is the field's own value.</param>
-internal sealed record HeldObject(object Value, string Name, string Digest, bool IsDirect);
+internal sealed record HeldObject(object Value, string Name, string Digest, bool IsDirect)
+{
+    /// <summary>Null if the field belongs to another process.</summary>
+    public FieldInfo? Field { get; init; }
+}
 
 /// <summary>
 /// The objects that readonly fields outside a document reach, such as a default in a static field. A later command may add the same
@@ -27,10 +31,12 @@ internal sealed class HeldObjects
     private readonly Dictionary<object, HeldObject> byValue = new(ReferenceEqualityComparer.Instance);
     private readonly Dictionary<string, HeldObject> byName = [];
 
-    /// <summary>An object that several fields reach is written under the first name, a direct one if it has any.</summary>
-    public HeldObjects(IEnumerable<HeldObject> all)
+    /// <param name="all">The objects. One that several fields reach is written under the first of its names.</param>
+    /// <param name="lazies">The fields whose objects may not exist yet.</param>
+    public HeldObjects(IEnumerable<HeldObject> all, params LazyField[] lazies)
     {
-        foreach (var held in all.OrderBy(one => !one.IsDirect).ThenBy(one => one.Name, StringComparer.Ordinal))
+        Lazies = lazies;
+        foreach (var held in all)
         {
             // Two assemblies or files may have classes of one name. The later one's object is then copied.
             if (byName.TryAdd(held.Name, held))
@@ -42,22 +48,43 @@ internal sealed class HeldObjects
 
     public IEnumerable<HeldObject> All => byName.Values;
 
-    public bool IsEmpty => byValue.Count == 0;
+    public LazyField[] Lazies { get; }
+
+    public bool IsEmpty => byValue.Count == 0 && Lazies.Length == 0;
 
     /// <summary>The objects with an identity that a field reaches; none if its value cannot be read or stored.</summary>
     public static IEnumerable<HeldObject> In(ShapeSet shapes, string name, FieldInfo field, object? owner)
     {
+        var (declared, value) = (field.FieldType, ValueOf(() => field.GetValue(owner)));
+        var objects = IsHolder(declared)
+            ? In(
+                shapes,
+                name,
+                declared.GenericTypeArguments[0],
+                value is null ? null : ValueOf(() => declared.GetProperty("Value")!.GetValue(value))
+            )
+            : In(shapes, name, declared, value);
+        return objects.Select(held => held with { Field = field });
+    }
+
+    /// <summary>Null if the application's initialiser throws.</summary>
+    public static object? ValueOf(Func<object?> read)
+    {
         try
         {
-            var (declared, value) = (field.FieldType, field.GetValue(owner));
-            if (IsHolder(declared))
-            {
-                (declared, value) = (
-                    declared.GenericTypeArguments[0],
-                    value is null ? null : declared.GetProperty("Value")!.GetValue(value)
-                );
-            }
+            return read();
+        }
+        catch (Exception e) when (e is not (OutOfMemoryException or Nesting.NoStackException))
+        {
+            return null;
+        }
+    }
 
+    /// <summary>The objects with an identity in a field's value; none if it cannot be stored.</summary>
+    public static IEnumerable<HeldObject> In(ShapeSet shapes, string name, Type declared, object? value)
+    {
+        try
+        {
             if (value is null)
             {
                 return [];
@@ -149,9 +176,20 @@ internal sealed class HeldObjects
         }
     }
 
-    public HeldObject? Find(object value) => byValue.Count == 0 ? null : byValue.GetValueOrDefault(value);
+    public HeldObject? Find(object value)
+    {
+        var found = byValue.Count == 0 ? null : byValue.GetValueOrDefault(value);
+        foreach (var lazy in Lazies)
+        {
+            found ??= lazy.Objects?.Find(value);
+        }
 
-    public HeldObject? Named(string name) => byName.GetValueOrDefault(name);
+        return found;
+    }
+
+    public HeldObject? Named(string name) =>
+        byName.GetValueOrDefault(name)
+        ?? Array.Find(Lazies, lazy => lazy.Name == name.Split('#')[0])?.Force()?.Named(name);
 
     /// <summary>Null if this build has no such field, or starts it with other contents, which stored ones must not replace.</summary>
     public object? Find(string name, string digest) =>

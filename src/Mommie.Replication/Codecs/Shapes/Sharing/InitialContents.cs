@@ -14,7 +14,7 @@ internal sealed class InitialContents
 
     public InitialContents(ShapeSet shapes, HeldObjects held)
     {
-        coding = new(shapes, Usage.State) { Held = held };
+        coding = new(shapes, Usage.State) { Held = held, IgnoresStatics = shapes.IsPortable };
         foreach (var one in held.All.Where(one => !documents.ContainsKey(one.Value)))
         {
             try
@@ -43,6 +43,7 @@ internal sealed class InitialContents
         }
 
         found.ForEach(one => ValueReader.Read(ShapeOf(one), documents[one], coding));
+        Array.ForEach(coding.Held!.Lazies, lazy => lazy.Initial?.Reset(state));
     }
 
     // Only data is followed: a delegate or a query may lead to the machine's own fields.

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>
-/// A variable of a reference type in format 4. A restored replica must write the bytes of one that never stopped, so nothing that it
+/// A variable of a reference type from format 4 on. A restored replica must write the bytes of one that never stopped, so nothing that it
 /// writes may depend on sharing that a restore loses: an object keeps its identity, also with a static field, and a value has none.
 /// </summary>
 internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<T>(shapes)
@@ -22,7 +22,7 @@ internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<
                 WriteAudited(writer, variant, value);
             }
         }
-        else if (variant.HasIdentity && value is not Array { Length: 0 })
+        else if (variant.HasIdentity && value is not Array { Length: 0 } && !IsPartOfHinted(writer, variant, value))
         {
             WriteObject(writer, variant, value);
         }
@@ -45,7 +45,8 @@ internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<
 
         var name = json.GetString()!;
         ValueReader.EnterProperty(ref json, "$initial"u8);
-        var held = reader.Coding.Held?.Find(name, json.GetString()!) as T;
+        var digest = json.GetString()!;
+        var held = reader.Coding.Held?.Find(name, digest) as T;
         ValueReader.EnterProperty(ref json, "$value"u8);
         if (held is not null)
         {
@@ -61,9 +62,30 @@ internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<
                 static found => HeldObjects.Restore(found.Shapes, found.held, found.copy)
             );
         }
+        else if (Shapes.IsPortable)
+        {
+            ForeignLabels.Add(new(copy, name, digest, IsDirect: false));
+        }
 
         return held ?? copy;
     }
+
+    private static bool HasName(ValueWriter writer, Variant variant, T value) =>
+        (variant.Shape.Unconverted ?? variant.Shape) is IMemberwiseShape members
+        && (writer.Coding.IgnoresStatics ? members.Constants.Contains(value) : members.HasName(value));
+
+    // An interned copy shares no parts with other objects, so the static object that it stands for must not show any sharing either.
+    private static bool IsPartOfHinted(ValueWriter writer, Variant variant, T value) =>
+        writer.IsHinted && !HasName(writer, variant, value);
+
+    private HeldObject? LabelOf(ValueWriter writer, Variant variant, T value) =>
+        writer.Coding.Held is not { } held ? null
+        : !Shapes.IsPortable ? held.Find(value)
+        : (held.Find(value) ?? ForeignLabels.Of(value)) is { } label
+        && !writer.IsHinted
+        && (variant.Shape.Unconverted is not null || !HasName(writer, variant, value))
+            ? label
+        : null;
 
     private static void Check(ValueWriter writer, Variant variant, T value)
     {
@@ -94,12 +116,15 @@ internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<
     private void WriteObject(ValueWriter writer, Variant variant, T value)
     {
         var (json, mark) = (writer.Json, writer.Repeats.Here);
-        var earlier = writer.FirstOffsetOf(value);
+        var held = LabelOf(writer, variant, value);
+        var earlier = writer.FirstOffsetOf(
+            held is not null && Shapes.IsPortable ? writer.FirstWith(held, value) : value
+        );
         if (earlier is { } offset)
         {
             writer.WriteReference(offset);
         }
-        else if (writer.Coding.Held?.Find(value) is { } held)
+        else if (held is not null)
         {
             json.WriteStartObject();
             json.WriteString("$held"u8, held.Name);

@@ -1,71 +1,71 @@
 using System.Reflection;
-using System.Text.Json;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
-/// <summary>The static instances of a class that are compared by reference, as an enum's members are, and so are stored by name.</summary>
-internal sealed class StaticInstances<T>
+/// <summary>
+/// The static instances of a class that formats 2 to 4 store by name. A service of format 5 still meets those names, in its migration
+/// and from old callers, and must not resolve them by its own static fields.
+/// </summary>
+internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLayout<T> layout)
 {
-    private readonly ShapeSet shapes;
-    private readonly FieldInfo[] format2Fields;
-    private readonly HeldObjects? held;
-    private readonly bool isConstant;
-    private readonly bool isEnumeration;
+    private bool? isConstant;
 
-    public StaticInstances(ShapeSet shapes, Shape shape, ObjectLayout<T> layout)
+    public bool IsEmpty => layout.Singletons.Length == 0 && Held.IsEmpty;
+
+    private bool IsConstant => isConstant ??= ((IMemberwiseShape)shape).IsConstant;
+
+    private HeldObjects Held =>
+        field ??=
+            shapes.IsVerifying && shape.HasIdentity && !shape.IsMutable && (IsConstant || IsEnumeration)
+                ? shapes.Statics.InstancesOf(typeof(T))
+                : new([]);
+
+    // Outside a state, a template such as `Ledger.Initial` must come back as a copy: its reader is about to change it.
+    private bool IsEnumeration =>
+        Array.TrueForAll(
+            layout.Members,
+            one =>
+                one.Shape.IsImmutable
+                || one.Member.Type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
+                || (one.Member.Type.IsArray && typeof(T).GetConstructors().Length == 0)
+        );
+
+    private PortableStatics<T> Portable => field ??= PortableStatics<T>.In(shapes.Portable);
+
+    public StaticMark MarkOf(object value, ValueWriter writer)
     {
-        this.shapes = shapes;
-        format2Fields = layout.Singletons;
-        if (shapes.IsVerifying && shape.HasIdentity && !shape.IsMutable)
+        if (writer.Coding.Table is { } table)
         {
-            (isConstant, isEnumeration) = (((IMemberwiseShape)shape).IsConstant, IsEnumeration(layout));
-            held =
-                (isConstant || isEnumeration) && shapes.Statics.InstancesOf(typeof(T)) is { IsEmpty: false } found
-                    ? found
-                    : null;
+            return MarkForOldCaller(value, writer, table);
         }
-    }
 
-    public bool IsEmpty => format2Fields.Length == 0 && held is null;
+        if (writer.Coding.IgnoresStatics || IsEmpty)
+        {
+            return default;
+        }
 
-    /// <summary>Writes the name of a static instance.</summary>
-    /// <returns>Whether the name is enough. If the contents could change, they must follow.</returns>
-    public bool TryWrite(ValueWriter writer, object value)
-    {
         // Keys keep the rule of format 2: an upgrade re-encodes their copies, which lookups by a static instance must still find.
-        var isFormat2 = !shapes.IsVerifying || writer.Usage == Usage.Key;
-        var name = isFormat2
-            ? Array.Find(format2Fields, field => ReferenceEquals(field.GetValue(null), value))?.Name
-            : null;
-        if (!isFormat2 && held?.Find(value) is { } one)
+        if (!shapes.IsVerifying || writer.Usage == Usage.Key)
         {
-            if (one.IsDirect && isConstant)
-            {
-                name = one.Name;
-            }
-            else if (writer.Usage != Usage.State)
-            {
-                // A state has its own way to name these, which also restores their changes.
-                writer.Json.WriteString("$like"u8, one.Name);
-            }
+            return new(SingletonOf(value)?.Name);
         }
 
-        if (name is not null)
-        {
-            writer.Json.WriteString("$static"u8, name);
-        }
-
-        return name is not null;
+        // A state has its own way to name objects that could change, which also restores their changes.
+        StaticMark mark =
+            Held.Find(value) is not { } one ? default
+            : one.IsDirect && IsConstant ? new(one.Name)
+            : writer.Usage != Usage.State ? new(one.Name, IsHint: true)
+            : default;
+        WarnIfWrong(value, mark, writer.Usage);
+        return mark;
     }
 
-    /// <summary>Reads the rest of an object that is only a name.</summary>
-    public T Read(ref Utf8JsonReader json)
+    /// <summary>The object that a name alone stands for, in any format.</summary>
+    public T Named(string name, ValueReader reader)
     {
-        var name = json.GetString() ?? "";
-        ValueReader.ReadEndOfObject(ref json);
-        var found = held?.Named(name) is { IsDirect: true } one
-            ? one.Value
-            : Array.Find(format2Fields, field => field.Name == name)?.GetValue(null);
+        var found =
+            (reader.Coding.IsPortable ? Portable.Constants.Named(name, reader) : null)
+            ?? (reader.Coding.Table is { } table ? Agreed(name, table, reader) : Own(name, reader));
         return found is T value
             ? value
             : throw new UnsupportedValueException(
@@ -76,7 +76,7 @@ internal sealed class StaticInstances<T>
     /// <summary>The named instance, if it still has the contents that were read.</summary>
     public bool TryFind(string name, ref T value)
     {
-        if (held?.Named(name) is { Value: T found } && HeldObjects.HaveEqualContents(shapes, found, value!))
+        if (Held.Named(name) is { Value: T found } && HeldObjects.HaveEqualContents(shapes, found, value!))
         {
             value = found;
             return true;
@@ -85,13 +85,140 @@ internal sealed class StaticInstances<T>
         return false;
     }
 
-    // Outside a state, a template such as `Ledger.Initial` must come back as a copy: its reader is about to change it.
-    private static bool IsEnumeration(ObjectLayout<T> layout) =>
-        Array.TrueForAll(
-            layout.Members,
-            one =>
-                one.Shape.IsImmutable
-                || one.Member.Type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
-                || (one.Member.Type.IsArray && typeof(T).GetConstructors().Length == 0)
+    /// <inheritdoc cref="IMemberwiseShape.InspectStatics"/>
+    public void Inspect(Inspector inspector, bool isDeclared)
+    {
+        var singletons = layout.Singletons.Select(field =>
+            (Name: StaticObjects.NameOf(StoredMember.OfStatic(field)), Value: field.GetValue(null))
         );
+        foreach (var (name, value) in Held.All.Select(held => (held.Name, (object?)held.Value)).Concat(singletons))
+        {
+            if (
+                value?.GetType() == typeof(T)
+                && Describe(inspector, name, value, isDeclared && !name.Contains('#')) is { } note
+                && isDeclared
+                && !name.Contains('#')
+                && ApplicationTypes.IsOwned(typeof(T))
+            )
+            {
+                inspector.Notes.Add(note);
+            }
+        }
+    }
+
+    // Adds an object to the table if it needs an entry, and returns what the step changes for it.
+    private string? Describe(Inspector inspector, string name, object value, bool isDeclared)
+    {
+        var isCopiedInFormat4 = !Portable.IsFrozenClass && !IsEnumeration;
+        if (!inspector.To.IsPortable)
+        {
+            return isCopiedInFormat4
+                ? $"{name} travels by name in service format 3, and as a copy in 4: {inspector.FixFor(typeof(T))}"
+                : null;
+        }
+
+        if (Portable.Constants.Contains(value))
+        {
+            return Portable.IsFrozenClass || !inspector.From.IsVerifying
+                ? null
+                : $"{name} becomes a constant, as in service format 3, so commands must not change it: mark it [StoredByName(false)] if it is a template";
+        }
+
+        try
+        {
+            inspector.Statics[name] = Portable.EntryOf((T)value);
+        }
+        catch (UnsupportedValueException e)
+        {
+            inspector.Obstacles.UnionWith(
+                isDeclared && ApplicationTypes.IsOwned(typeof(T))
+                    ? [$"{name} cannot travel with its contents ({e.Message}): mark it [StoredByName]"]
+                    : []
+            );
+            return null;
+        }
+
+        return Portable.HintOf(value) is null
+            ? Cautions.Copied(name)
+            : $"{name} travels with its contents, so stored values keep them if a build changes it: mark it [StoredByName] if it is a constant";
+    }
+
+    private FieldInfo? SingletonOf(object value) =>
+        Array.Find(layout.Singletons, field => ReferenceEquals(field.GetValue(null), value));
+
+    private object? Own(string name, ValueReader reader)
+    {
+        var held = Held.Named(name) is { IsDirect: true } one ? one : null;
+        var field = held?.Field ?? Array.Find(layout.Singletons, field => field.Name == name);
+        return
+            field is null || (reader.Usage == Usage.Command && !shapes.View.Has(StoredMember.OfStatic(field).Versions))
+            ? null
+            : held?.Value ?? field.GetValue(null);
+    }
+
+    private object Agreed(string name, StaticTable table, ValueReader reader)
+    {
+        var declared = Portable.Constants.Declared(name);
+        var fullName = declared?.FullName ?? name;
+        var agreed =
+            Portable.Agreed(fullName, table, reader)
+            ?? throw new UnsupportedValueException(
+                $"{Cautions.Quote(fullName)} is not a constant of {TypeNames.Short(typeof(T))}"
+                    + (
+                        shapes.IsPortable ? ": restore its old name, and give any new [StoredByName(false)] an AddedIn"
+                        : reader.Usage == Usage.Command
+                            ? ", and the members have not agreed on its contents: upgrade the caller"
+                        : ", and the members do not agree on its contents: give it the same contents on all, or remove it from the state"
+                    )
+            );
+
+        // Format 3 also named mutable objects. Commands may have changed one since the members compared it, at all of them alike.
+        return !shapes.IsVerifying && !Portable.IsFrozenClass && reader.IsStrict ? declared?.Value ?? agreed : agreed;
+    }
+
+    // Answers are replicated state, so this too must not depend on which static objects this process has.
+    private StaticMark MarkForOldCaller(object value, ValueWriter writer, StaticTable table)
+    {
+        var mark = Portable.MarkOf(value, writer);
+        if (mark.Name is null || (shapes.IsVerifying && (mark.IsHint || IsConstant)))
+        {
+            return mark;
+        }
+
+        var field = Array.Find(
+            layout.Singletons,
+            one => one.Name == mark.Name || StaticObjects.NameOf(StoredMember.OfStatic(one)) == mark.Name
+        );
+        return new(
+            !mark.IsHint || ReferenceEquals(Portable.Agreed(mark.Name, table, null), value) ? field?.Name : null
+        );
+    }
+
+    private void WarnIfWrong(object value, StaticMark mark, Usage usage)
+    {
+        if (CodecContext.Current?.Observer is not { } observer || mark.IsHint)
+        {
+            return;
+        }
+
+        if (mark.Name is not null && !Portable.Constants.Contains(value) && ApplicationTypes.IsOwned(typeof(T)))
+        {
+            observer.NeedsPortableFormat = true;
+            observer.Caution(
+                $"service format 4 writes only the name of {mark.Name}, which may stand for another value in another process or build: {Cautions.RaiseFormat}"
+            );
+        }
+        else if (
+            mark.Name is null
+            && usage != Usage.State
+            && SingletonOf(value) is { } field
+            && Portable.Constants.Contains(value)
+        )
+        {
+            observer.NeedsPortableFormat = true;
+            observer.Caution(
+                $"service format 4 copies {StaticObjects.NameOf(StoredMember.OfStatic(field))}, so neither == nor a dictionary finds it again: {Cautions.RaiseFormat}"
+            );
+        }
+    }
 }

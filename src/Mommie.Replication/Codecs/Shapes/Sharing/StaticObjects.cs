@@ -3,7 +3,7 @@ using System.Reflection;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
-/// <summary>Finds what the application's static readonly fields hold, for format 4.</summary>
+/// <summary>Finds what the application's static readonly fields hold, from format 4 on.</summary>
 internal sealed class StaticObjects(ShapeSet shapes)
 {
     private const BindingFlags Declared = BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
@@ -14,15 +14,55 @@ internal sealed class StaticObjects(ShapeSet shapes)
     private readonly ConcurrentDictionary<Assembly, FieldInfo[]> fieldsByAssembly = new();
     private readonly ConcurrentDictionary<Type, Type[]> reachedByType = new();
     private readonly ConcurrentDictionary<Shape, Lazy<HeldObjects>> byState = new();
+    private readonly ConcurrentDictionary<FieldInfo, LazyField?> lazies = new();
+
+    /// <summary>The static fields to which a <see cref="StoredByNameAttribute"/> applies.</summary>
+    public FieldInfo[] Marked =>
+        field ??= [
+            .. FieldsNear([])
+                .Where(one => HeldObjects.ValueOf(() => ChoiceFor(StoredMember.OfStatic(one))) is true)
+                .OrderBy(one => TypeNames.Stored(one.DeclaringType!), StringComparer.Ordinal)
+                .ThenBy(one => one.MetadataToken),
+        ];
+
+    /// <summary>The stored name of a static field in format 5. A <c>[JsonPropertyName]</c> with a dot also replaces the class.</summary>
+    public static string NameOf(StoredMember member) =>
+        member.Name.Contains('.') ? member.Name : $"{TypeNames.Stored(member.Field!.DeclaringType!)}.{member.Name}";
+
+    /// <summary>Whether the application has made a static field a constant; null if it has not decided.</summary>
+    public bool? ChoiceFor(StoredMember member) =>
+        (
+            member.Attribute<StoredByNameAttribute>()
+            ?? member.Field!.DeclaringType!.GetCustomAttribute<StoredByNameAttribute>()
+        )
+            is { } choice
+        && choice.AddedIn <= shapes.View.Version
+            ? choice.IsConstant
+            : null;
+
+    /// <summary>The shapes of the application's classes that its static fields declare.</summary>
+    public IEnumerable<Shape> OwnedShapes(Type root) =>
+        FieldsNear([.. ApplicationTypes.Mentioned(root)])
+            .SelectMany(field => ApplicationTypes.Mentioned(field.FieldType))
+            .Distinct()
+            .Where(type => !type.IsValueType && !type.IsPointer && ApplicationTypes.IsOwned(type))
+            .SelectMany(type => shapes.OfVariable(type).Parts);
+
+    /// <summary>Records the static objects that documents of a type may refer to, as they are before any command.</summary>
+    public void Survey(Type root)
+    {
+        foreach (var shape in shapes.OfVariable(root).Reachable().OfType<IMemberwiseShape>())
+        {
+            shape.SurveyStatics();
+        }
+    }
 
     /// <summary>The static instances of exactly one class. This may come after some commands, so a collection that can grow is not searched.</summary>
     public HeldObjects InstancesOf(Type type) =>
-        new(
-            Reaching(
-                    [type],
-                    field => type == typeof(object) ? field == type : MayReach(field, [type]) && !CanGrow(field)
-                )
-                .Where(held => held.Value.GetType() == type)
+        Reaching(
+            [type],
+            field => type == typeof(object) ? field == type : MayReach(field, [type]) && !CanGrow(field),
+            held => held.Value.GetType() == type
         );
 
     /// <summary>
@@ -32,7 +72,10 @@ internal sealed class StaticObjects(ShapeSet shapes)
     public HeldObjects ForState(Shape state, object? machine)
     {
         var statics = byState
-            .GetOrAdd(state, _ => new(() => new(Reaching(Shareable(state), null).Where(held => !IsNamed(held)))))
+            .GetOrAdd(
+                state,
+                _ => new(() => Reaching(Shareable(state), null, held => shapes.IsPortable || !IsNamed(held)))
+            )
             .Value;
         var fields = machine is null ? [] : StoredMember.Of(machine.GetType()).Where(IsFixed).ToList();
         if (fields.Count == 0)
@@ -41,10 +84,20 @@ internal sealed class StaticObjects(ShapeSet shapes)
         }
 
         var wanted = Shareable(state);
-        var own = fields
+        var byDeferral = fields
             .Where(member => MayReach(member.Type, wanted))
+            .ToLookup(member => IsDeferred(member.Type, wanted));
+        var own = byDeferral[false]
             .SelectMany(member => HeldObjects.In(shapes, $"this.{member.SourceName}", member.Field!, machine));
-        return new(statics.All.Concat(own.Where(held => statics.Find(held.Value) is null)));
+        return new(
+            Origins.Order(shapes, statics.All.Concat(own.Where(held => statics.Find(held.Value) is null))),
+            [
+                .. statics.Lazies,
+                .. byDeferral[true]
+                    .Select(member => LazyField.Of(shapes, $"this.{member.SourceName}", member.Field!, machine))
+                    .OfType<LazyField>(),
+            ]
+        );
     }
 
     /// <summary>Whether the field's name is all that is stored of an object, since its contents cannot change.</summary>
@@ -82,36 +135,56 @@ internal sealed class StaticObjects(ShapeSet shapes)
             : type.GetFields(Declared | BindingFlags.Static).Where(field => field.IsInitOnly);
 
     // Reading a static field runs its class's initialiser, so only those of a fitting type are read.
-    private IEnumerable<HeldObject> Reaching(List<Type> wanted, Func<Type, bool>? isFitting)
+    private HeldObjects Reaching(List<Type> wanted, Func<Type, bool>? isFitting, Func<HeldObject, bool> isKept)
     {
-        var mentioned = wanted
+        var byDeferral = (wanted.Count == 0 ? [] : FieldsNear(wanted))
+            .Where(field => isFitting?.Invoke(field.FieldType) ?? MayReach(field.FieldType, wanted))
+            .Where(field => !shapes.View.IsBefore(StoredMember.OfStatic(field).Versions))
+            .ToLookup(field => IsDeferred(field.FieldType, wanted));
+        return new(
+            Origins.Order(
+                shapes,
+                byDeferral[false].SelectMany(field => HeldObjects.In(shapes, NameOf(field), field, null)).Where(isKept)
+            ),
+            [
+                .. byDeferral[true]
+                    .OrderBy(field => TypeNames.Stored(field.DeclaringType!), StringComparer.Ordinal)
+                    .ThenBy(field => field.MetadataToken)
+                    .Select(field => lazies.GetOrAdd(field, one => LazyField.Of(shapes, NameOf(one), one, null)))
+                    .OfType<LazyField>(),
+            ]
+        );
+    }
+
+    private IEnumerable<FieldInfo> FieldsNear(List<Type> types)
+    {
+        var mentioned = types
             .SelectMany(ApplicationTypes.Mentioned)
             .SelectMany(ApplicationTypes.Bases)
             .Distinct()
             .ToList();
-        return wanted.Count == 0
-            ? []
-            : ApplicationTypes
-                .AssembliesNear(mentioned)
-                .Where(shapes.IsAtHome)
-                .SelectMany(assembly =>
-                    fieldsByAssembly.GetOrAdd(assembly, a => [.. ApplicationTypes.TypesIn(a).SelectMany(StaticFields)])
-                )
-                .Concat(
-                    mentioned
-                        .Where(type => type.IsConstructedGenericType && !ApplicationTypes.IsFramework(type))
-                        .SelectMany(StaticFields)
-                )
-                .Where(field => isFitting?.Invoke(field.FieldType) ?? MayReach(field.FieldType, wanted))
-                .SelectMany(field =>
-                    HeldObjects.In(
-                        shapes,
-                        $"{TypeNames.Stored(field.DeclaringType!)}.{new StoredMember(field, null).SourceName}",
-                        field,
-                        null
-                    )
-                );
+        return ApplicationTypes
+            .AssembliesNear(mentioned)
+            .Where(shapes.IsAtHome)
+            .SelectMany(assembly =>
+                fieldsByAssembly.GetOrAdd(assembly, a => [.. ApplicationTypes.TypesIn(a).SelectMany(StaticFields)])
+            )
+            .Concat(
+                mentioned
+                    .Where(type => type.IsConstructedGenericType && !ApplicationTypes.IsFramework(type))
+                    .SelectMany(StaticFields)
+            );
     }
+
+    private string NameOf(FieldInfo field) =>
+        shapes.IsPortable
+            ? NameOf(StoredMember.OfStatic(field))
+            : $"{TypeNames.Stored(field.DeclaringType!)}.{new StoredMember(field, null).SourceName}";
+
+    // In format 4, a Lazy whose value could be stored competes with other fields for an object's name, and so affects the bytes.
+    private bool IsDeferred(Type field, List<Type> wanted) =>
+        TypeNames.DefinitionOf(field) == typeof(Lazy<>)
+        && (shapes.IsPortable || !MayReach(field.GenericTypeArguments[0], wanted));
 
     private bool MayReach(Type declared, List<Type> wanted) =>
         (wanted.Contains(typeof(object)) && (declared == typeof(byte[]) || IsData(declared)))

@@ -32,4 +32,8 @@ internal readonly record struct Written(
     List<AuditedValue>? Audited,
     Dictionary<object, long>? Offsets,
     bool HasReferences
-);
+)
+{
+    /// <summary>The first hint whose object has audited parts; null if there is none.</summary>
+    public string? AuditedHint { get; init; }
+}

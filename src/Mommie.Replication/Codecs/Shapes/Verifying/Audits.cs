@@ -22,6 +22,12 @@ internal static class Audits
             "store its fields, without a constructor that takes objects, setters or callbacks"
         );
 
+    public static Audit Ties { get; } =
+        new(
+            "has a comparison that never returns 0 for ties",
+            "break ties by another member, such as a sequence number"
+        );
+
     public static Audit Overlaid { get; } = new("has an explicit layout", "give each field a place of its own");
 
     public static Audit MutableBox { get; } =

@@ -45,26 +45,11 @@ internal static class Verification
     }
 
     /// <summary>The first member that its declaration makes verified, with the reason and the fix; null if there is none.</summary>
-    public static string? CostOf(Shape root, Usage usage)
-    {
-        const int MostShapes = 2_000;
-        var seen = new HashSet<Shape>();
-        var pending = new Queue<(Shape Shape, string Member)>([(root, TypeNames.Short(root.Type))]);
-        while (seen.Count < MostShapes && pending.TryDequeue(out var next))
-        {
-            if (next.Shape.Audit is { } audit && audit.AppliesTo(usage))
-            {
-                return CostOf(new(root, audit, next.Member));
-            }
-
-            foreach (var (part, member) in seen.Add(next.Shape) ? next.Shape.DeclaredParts : [])
-            {
-                pending.Enqueue((part, member ?? next.Member));
-            }
-        }
-
-        return null;
-    }
+    public static string? CostOf(Shape root, Usage usage) =>
+        root.Declared(_ => true)
+            .Where(part => part.Shape.Audit?.AppliesTo(usage) == true)
+            .Select(part => CostOf(new(root, part.Shape.Audit!, part.Member)))
+            .FirstOrDefault();
 
     public static string CostOf(AuditedValue value) => $"{value.Member} {value.Audit.Reason}; {value.Audit.Fix}";
 }

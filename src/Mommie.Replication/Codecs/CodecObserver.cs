@@ -1,0 +1,39 @@
+using System.Collections.Concurrent;
+
+namespace Mommie.Replication.Codecs;
+
+/// <summary>What a replica or client learns from its codecs: the types that they encode, and messages to log once each.</summary>
+/// <param name="logCost">Takes the description of a member that is not plain.</param>
+/// <param name="logCaution">Takes a warning, with its fix.</param>
+internal sealed class CodecObserver(Action<string> logCost, Action<string> logCaution)
+{
+    // Some messages quote a caller, who must fill neither the log nor the heap.
+    private const int MaxMessages = 1_000;
+
+    private readonly HashSet<string> logged = [];
+    private readonly ConcurrentDictionary<(Type Type, Usage Usage), bool> roots = new();
+
+    /// <summary>The types of the commands, results, states, keys and values seen so far.</summary>
+    public IEnumerable<(Type Type, Usage Usage)> Roots => roots.Keys;
+
+    /// <summary>Whether a codec has written a static object that only format 5 gets right.</summary>
+    public bool NeedsPortableFormat { get; set; }
+
+    /// <summary>Returns whether the root is new.</summary>
+    public bool AddRoot(Type type, Usage usage) => roots.TryAdd((type, usage), true);
+
+    public void Cost(string message) => LogOnce(logCost, message);
+
+    public void Caution(string message) => LogOnce(logCaution, message);
+
+    private void LogOnce(Action<string> log, string message)
+    {
+        lock (logged)
+        {
+            if (logged.Count < MaxMessages && logged.Add(message))
+            {
+                log(message);
+            }
+        }
+    }
+}

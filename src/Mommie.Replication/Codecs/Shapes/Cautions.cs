@@ -1,0 +1,16 @@
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>The warnings that both the codec and the inspection before an upgrade give.</summary>
+internal static class Cautions
+{
+    public const string RaiseFormat = "run `mommie upgrade --service-format 5`";
+
+    private const int MaxQuoted = 80;
+
+    public static string Copied(string name) =>
+        $"{name} has mutable parts, so commands, results and dictionaries hold a copy of it, which is not == to it: mark it [StoredByName] if it is a constant, or else [StoredByName(false)]";
+
+    /// <summary>A caller's text, made safe for a log.</summary>
+    public static string Quote(string text) =>
+        $"'{string.Concat(text.Take(MaxQuoted).Select(c => char.IsControl(c) ? '?' : c))}'";
+}

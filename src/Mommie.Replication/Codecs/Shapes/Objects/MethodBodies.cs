@@ -1,0 +1,82 @@
+using System.Reflection;
+using System.Reflection.Emit;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>Reads what compiled code refers to, without running it.</summary>
+internal static class MethodBodies
+{
+    private const int MaxMethods = 200;
+    private const byte TwoBytePrefix = 0xFE;
+
+    private static readonly Dictionary<short, OpCode> Codes = typeof(OpCodes)
+        .GetFields()
+        .Select(field => (OpCode)field.GetValue(null)!)
+        .ToDictionary(code => code.Value);
+
+    /// <summary>The fields and methods that a method uses, also through the application's methods that it calls.</summary>
+    public static HashSet<MemberInfo> UsedBy(MethodBase? root)
+    {
+        var used = new HashSet<MemberInfo>();
+        var pending = new Queue<MethodBase>(root is null ? [] : [root]);
+        for (var count = 0; count < MaxMethods && pending.TryDequeue(out var method); count++)
+        {
+            foreach (
+                var member in Tokens(method)
+                    .Select(token => Resolve(method, token))
+                    .OfType<MemberInfo>()
+                    .Where(used.Add)
+            )
+            {
+                if (member is MethodBase { DeclaringType: { } owner } called && ApplicationTypes.IsOwned(owner))
+                {
+                    pending.Enqueue(called);
+                }
+            }
+        }
+
+        return used;
+    }
+
+    // ECMA-335, III.1.2 and VI.C.2.
+    private static IEnumerable<int> Tokens(MethodBase method)
+    {
+        var body = method.GetMethodBody()?.GetILAsByteArray() ?? [];
+        for (var at = 0; at < body.Length; )
+        {
+            var code = Codes[(short)(body[at] == TwoBytePrefix ? (TwoBytePrefix << 8) | body[at + 1] : body[at])];
+            at += code.Size;
+            if (code.OperandType is OperandType.InlineField or OperandType.InlineMethod)
+            {
+                yield return BitConverter.ToInt32(body, at);
+            }
+
+            at += code.OperandType switch
+            {
+                OperandType.InlineNone => 0,
+                OperandType.ShortInlineBrTarget or OperandType.ShortInlineI or OperandType.ShortInlineVar => 1,
+                OperandType.InlineVar => 2,
+                OperandType.InlineI8 or OperandType.InlineR => 8,
+                OperandType.InlineSwitch => 4 + (4 * BitConverter.ToInt32(body, at)),
+                _ => 4,
+            };
+        }
+    }
+
+    private static MemberInfo? Resolve(MethodBase method, int token)
+    {
+        try
+        {
+            return method.Module.ResolveMember(
+                token,
+                method.DeclaringType?.GetGenericArguments(),
+                method.IsGenericMethod ? method.GetGenericArguments() : null
+            );
+        }
+        catch (Exception e) when (e is ArgumentException or IOException or TypeLoadException or MissingMemberException)
+        {
+            // An optional dependency that is not installed.
+            return null;
+        }
+    }
+}

@@ -1,0 +1,205 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Security.Cryptography;
+
+namespace Mommie.Replication.Codecs.Shapes;
+
+/// <summary>The instances of one class that format 5 stores by name, like the members of an enum.</summary>
+internal sealed class Constants
+{
+    // Shared by all formats and versions, because it must be taken before the first command.
+    private static readonly ConditionalWeakTable<object, Memento> Initial = [];
+
+    private readonly ShapeSet shapes;
+    private readonly Shape shape;
+    private readonly Candidate[] candidates;
+    private readonly Candidate[] constants;
+    private readonly Candidate[] undecided;
+    private readonly bool mayChange;
+    private readonly bool hasCopies;
+
+    /// <param name="shapes">Those of format 5.</param>
+    /// <param name="shape">The class, field by field.</param>
+    /// <param name="isFrozen">Whether its declaration lets nothing in it change.</param>
+    public Constants(ShapeSet shapes, Shape shape, bool isFrozen)
+    {
+        (this.shapes, this.shape) = (shapes, shape);
+        var (type, isImmutable) = (shape.Type, shape is IMemberwiseShape { IsConstant: true });
+        var isByReference = !type.IsValueType && !shape.IsMutable && !ObjectComparer.OverridesEquals(type);
+        var isDefault = isByReference
+            ? isFrozen || isImmutable || !TypeTraits.HasPublicConstructor(type)
+            : isFrozen && ApplicationTypes.IsOwned(type) && NeedsName(type);
+        var own = type.IsValueType
+            ? []
+            : StaticConstants
+                .InstancesOf(type)
+                .GroupBy(field => field.DeclaringType)
+                .SelectMany(owner => owner.OrderBy(field => field.MetadataToken))
+                .ToList();
+        var taken = new HashSet<string>();
+        candidates =
+        [
+            .. from field in own.Union(
+                type.IsValueType ? [] : shapes.Statics.Marked.Where(field => field.FieldType.IsAssignableFrom(type))
+            )
+            let member = StoredMember.OfStatic(field)
+            let choice = shapes.Statics.ChoiceFor(member)
+            let brief = member.Name == member.SourceName ? field.Name : member.Name
+            let full = StaticObjects.NameOf(member)
+            select new Candidate(
+                member,
+                isByReference && own.Contains(field) && taken.Add(brief) ? brief : full,
+                full,
+                choice ?? (isDefault && own.Contains(field)),
+                choice is not null
+            ),
+        ];
+        constants = Array.FindAll(candidates, one => one.IsConstant);
+        undecided =
+            isByReference || !(TypeTraits.HasPublicConstructor(type) || ObjectComparer.OverridesEquals(type))
+                ? Array.FindAll(candidates, one => !one.IsChosen && !one.IsConstant && ApplicationTypes.IsOwned(type))
+                : [];
+        mayChange = !isImmutable && ApplicationTypes.IsOwned(type);
+        hasCopies =
+            !isByReference
+            || !isImmutable
+            || Array.Exists(constants, one => one.IsChosen && !own.Contains(one.Member.Field!));
+    }
+
+    public bool IsEmpty => constants.Length == 0;
+
+    private IEnumerable<Candidate> Instances =>
+        constants.Where(one => one.Value is { } value && value.GetType() == shape.Type && Find(value) == one);
+
+    private ILookup<string?, Candidate> ByContents => field ??= Instances.ToLookup(one => DigestOf(one.Value!));
+
+    /// <summary>Records the contents of those that could change.</summary>
+    public void Survey()
+    {
+        foreach (var one in mayChange ? Instances : [])
+        {
+            IsIntact(one);
+        }
+    }
+
+    /// <summary>Whether an object is a constant, and still has its initial contents.</summary>
+    public bool Contains(object value) => Find(value) is { } one && IsIntact(one);
+
+    /// <summary>The name to write in place of an object; null if its contents have to be written.</summary>
+    /// <exception cref="UnsupportedValueException">A dictionary is given a constant that has changed.</exception>
+    public string? NameOf(object value, ValueWriter writer)
+    {
+        if (Find(value) is not { } one)
+        {
+            // Format 4 stored copies of these constants. As keys, those must still find the same entries as the constant.
+            return
+                writer.Usage == Usage.Key
+                && hasCopies
+                && !IsEmpty
+                && DigestOf(value) is { } digest
+                && ByContents[digest].ToList() is [var only]
+                ? only.Name
+                : null;
+        }
+
+        if (IsIntact(one))
+        {
+            return one.Name;
+        }
+
+        if (writer.Usage is not (Usage.Key or Usage.Value) || writer.Coding.IgnoresStatics)
+        {
+            return null;
+        }
+
+        // Other entries hold only its name. They would show the change at this replica, and lose it at the next restart.
+        InitialOf(value).Revert();
+        throw new UnsupportedValueException(
+            $"{one.FullName} is stored by name, so a change to it would be lost: change a copy, or mark it [StoredByName(false)]"
+        );
+    }
+
+    /// <summary>The constant that a name of any format stands for; null if there is none.</summary>
+    public object? Named(string name, ValueReader reader) =>
+        Array.Find(constants, one => one.Has(name)) is { } found
+        && (reader.Usage != Usage.Command || shapes.View.Has(found.Member.Versions))
+            ? found.Value
+            : null;
+
+    /// <summary>The static field of the class itself that has a name, whether or not it is a constant.</summary>
+    public (string FullName, object? Value)? Declared(string name) =>
+        Array.Find(candidates, one => one.Has(name)) is { } found ? (found.FullName, found.Value) : null;
+
+    /// <summary>The name of a static object that looks like a constant but is none, unless an attribute says so.</summary>
+    public string? UndecidedName(object value) => Find(undecided, value)?.FullName;
+
+    /// <summary>A digest of the contents of each of the application's constants, by name.</summary>
+    public IEnumerable<KeyValuePair<string, string>> Digests() =>
+        from one in ApplicationTypes.IsOwned(shape.Type) ? Instances : []
+        let digest = IsIntact(one) ? DigestOf(one.Value!) : null
+        where digest is not null
+        select KeyValuePair.Create(one.FullName, digest);
+
+    // Its contents could not be stored, or not be sent in a command.
+    private static bool NeedsName(Type type) =>
+        StoredMember
+            .Of(type)
+            .Any(member =>
+                !member.IsIgnored && (TypeTraits.IsCode(member.Type) || TypeTraits.IsLibraryInternal(member))
+            );
+
+    private static Memento InitialOf(object value) => Initial.GetValue(value, one => new([one]));
+
+    // An alias is initialised after the field that it repeats, so the first match is the original.
+    private static Candidate? Find(Candidate[] among, object value)
+    {
+        foreach (var one in among)
+        {
+            if (ReferenceEquals(one.Value, value))
+            {
+                return one;
+            }
+        }
+
+        return null;
+    }
+
+    private Candidate? Find(object value) => Find(constants, value);
+
+    private bool IsIntact(Candidate one) => !mayChange || InitialOf(one.Value!).IsIntact;
+
+    private string? DigestOf(object value)
+    {
+        try
+        {
+            return Convert.ToHexStringLower(SHA256.HashData(ValueWriter.Survey(shapes, shape, value).Bytes));
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            return null;
+        }
+    }
+
+    /// <param name="member">A static field that may hold an instance.</param>
+    /// <param name="name">What is written for it. If format 3 has a name for it, that is kept, and so are the pages of its keys.</param>
+    /// <param name="fullName">Its name with that of its class.</param>
+    /// <param name="isConstant">Whether it travels by name.</param>
+    /// <param name="isChosen">Whether an attribute says so.</param>
+    private sealed class Candidate(StoredMember member, string name, string fullName, bool isConstant, bool isChosen)
+    {
+        public StoredMember Member => member;
+
+        public string Name => name;
+
+        public string FullName => fullName;
+
+        public bool IsConstant => isConstant;
+
+        public bool IsChosen => isChosen;
+
+        // Null while its class is still being initialised.
+        public object? Value => field ??= member.Field!.GetValue(null);
+
+        public bool Has(string written) => written == name || written == fullName;
+    }
+}

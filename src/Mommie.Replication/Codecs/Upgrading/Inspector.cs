@@ -1,0 +1,95 @@
+using Mommie.Replication.Codecs.Shapes;
+
+namespace Mommie.Replication.Codecs;
+
+/// <summary>Compares how two formats or versions treat an application's types. It changes nothing.</summary>
+/// <param name="present">The replica's context.</param>
+/// <param name="target">The format after the step.</param>
+/// <param name="version">The application version after it.</param>
+internal sealed class Inspector(CodecContext present, ServiceFormat target, int version)
+{
+    public ServiceFormat From => ServiceFormat.Of(present.Format);
+
+    public ServiceFormat To => target;
+
+    public SortedSet<string> Obstacles { get; } = new(StringComparer.Ordinal);
+
+    public SortedSet<string> Notes { get; } = new(StringComparer.Ordinal);
+
+    public Dictionary<string, string> Statics { get; } = [];
+
+    /// <summary>A digest of each constant that the replica's types can hold, by name.</summary>
+    public static Dictionary<string, string> ConstantsOf(CodecContext context) =>
+        context
+            .Observer!.Roots.SelectMany(root =>
+                ShapeSet.For(root.Type, ServiceFormat.Portable, context.Version).OfVariable(root.Type).Reachable()
+            )
+            .OfType<IMemberwiseShape>()
+            .Distinct()
+            .SelectMany(shape => shape.Constants.Digests())
+            .DistinctBy(entry => entry.Key)
+            .ToDictionary();
+
+    public Inspection Run()
+    {
+        foreach (var (type, usage) in present.IsLegacy ? [] : present.Observer!.Roots)
+        {
+            var shapes = ShapeSet.For(type, present.Format, present.Version);
+            var reached = shapes.OfVariable(type).Reachable();
+            if (usage is Usage.State or Usage.Key or Usage.Value)
+            {
+                NoteRemovedMembers(reached);
+            }
+
+            if (To.IsVerifying && To.Number > From.Number)
+            {
+                // A generic subclass can hold a type that no declaration names.
+                var all = reached.Any(shape => shape.HasUnknownParts)
+                    ? reached.Union(shapes.Statics.OwnedShapes(type))
+                    : reached;
+                foreach (var shape in all.OfType<IMemberwiseShape>())
+                {
+                    shape.InspectStatics(this, isDeclared: reached.Contains((Shape)shape));
+                }
+
+                InspectCommands(type, usage);
+            }
+        }
+
+        return new([.. Obstacles], [.. Notes], Statics);
+    }
+
+    private void NoteRemovedMembers(HashSet<Shape> stored) =>
+        Notes.UnionWith(
+            from shape in stored
+            where shape is IMemberwiseShape && version > present.Version
+            from member in StoredMember.Of(shape.Type)
+            where member.Versions?.RemovedIn == version
+            select $"the stored values of {TypeNames.Short(shape.Type)}.{member.SourceName} are deleted"
+        );
+
+    private void InspectCommands(Type root, Usage usage)
+    {
+        var shapes = ShapeSet.For(root, To.Number, version);
+        foreach (
+            var (shape, member) in usage == Usage.Command
+                ? shapes.OfVariable(root).Declared(one => one.Unconverted is null)
+                : []
+        )
+        {
+            (shape as IMemberwiseShape)?.InspectInput(this, member);
+            if (!From.IsVerifying && ComparerNames.ComparedBy(shape.Type) is not null)
+            {
+                // Only a value shows which comparer a collection has, so this is no obstacle.
+                Notes.UnionWith(
+                    from comparer in ApplicationTypes.Subtypes(shape.Type, shapes)
+                    where ApplicationTypes.IsOwned(comparer) && !(To.IsPortable && shapes.Allowed.IsComparer(comparer))
+                    select $"a command is refused if {member} has the comparer {TypeNames.Short(comparer)}: {FixFor(comparer)}"
+                );
+            }
+        }
+    }
+
+    /// <summary>How to keep a type in commands.</summary>
+    public string FixFor(Type type) => To.IsPortable ? AllowedTypes.FixFor(type) : "move to service format 5 instead";
+}
