@@ -21,6 +21,14 @@ internal sealed class EpochLedger(World world, Epoch first)
 
     public int Handovers => chosen.Count - 1;
 
+    /// <summary>How many proposed epochs have loaded a state, and were not chosen.</summary>
+    public int Abandoned =>
+        loaded
+            .Keys.Where(load => load.Step > 0)
+            .Select(load => load.Epoch)
+            .Except(chosen.Select(epoch => epoch.Id))
+            .Count();
+
     /// <summary>The votes that hosts have published, from which a slow host could still make certificates.</summary>
     public List<Certificate> Votes { get; } = [];
 

@@ -11,6 +11,7 @@ namespace Mommie.Replication.Testing.Scenarios;
 internal sealed record RunReport(
     ulong Seed,
     int Handovers,
+    int Abandoned,
     int Calls,
     long Events,
     uint Digest,
@@ -79,6 +80,7 @@ internal sealed class Scenario(Cluster cluster)
         return new(
             seed,
             cluster!.Epochs.Handovers,
+            cluster.Epochs.Abandoned,
             cluster.Calls.Answered,
             world.Events,
             world.Digest,

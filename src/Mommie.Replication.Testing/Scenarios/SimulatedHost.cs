@@ -167,8 +167,10 @@ internal sealed class SimulatedHost
             }
         }
 
+        // The state is a singleton of the process, as if it were injected: a second state machine would share it with the first.
+        ICommandExecutor? singleton = null;
         var application = new HostedApplication(
-            () => CreateMachine(process, (call, history) => Observe(process, call, history)),
+            () => singleton ??= CreateMachine(process, (call, history) => Observe(process, call, history)),
             options,
             process,
             setup => setup with { Logger = process },

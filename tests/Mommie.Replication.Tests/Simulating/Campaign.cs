@@ -17,15 +17,16 @@ internal static class Campaign
     public static int Print(int first, int count, bool isBusy)
     {
         var setting = isBusy ? Setting with { Certain = Troubles.Changes, Persistence = 0.95 } : Setting;
-        var (handovers, failures) = (0, 0);
+        var (handovers, abandoned, failures) = (0, 0, 0);
         foreach (var run in Enumerable.Range(first, count).Select(seed => Scenario.Run(setting, (ulong)seed)))
         {
             Console.WriteLine(string.Concat(count == 1 ? run.Lines.Select(line => line + "\n") : []) + Summary(run));
             run.Violations.ToList().ForEach(violation => Console.WriteLine($"  {violation.Kind}: {violation.Text}"));
             (handovers, failures) = (handovers + run.Handovers, failures + Math.Sign(run.Violations.Count));
+            abandoned += run.Abandoned;
         }
 
-        Console.WriteLine($"{handovers} handovers, {failures} of {count} seeds failed");
+        Console.WriteLine($"{handovers} handovers, {abandoned} more abandoned, {failures} of {count} seeds failed");
         return Math.Sign(failures);
     }
 
