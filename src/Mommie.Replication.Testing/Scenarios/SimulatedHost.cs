@@ -38,6 +38,9 @@ internal sealed class SimulatedHost
     /// <summary>Null unless it has started, and still runs.</summary>
     public ReplicaHost? Host { get; private set; }
 
+    /// <summary>How many epochs its last start has replayed.</summary>
+    public int EpochsAtStart { get; private set; }
+
     public bool IsOldBuild { get; set; }
 
     public bool IsByzantine { get; set; }
@@ -124,6 +127,7 @@ internal sealed class SimulatedHost
         try
         {
             var host = Open(process, Failed);
+            EpochsAtStart = host.Replicas.Count;
             cluster.Epochs.Follow(host);
             process.Dying = () =>
             {
@@ -169,14 +173,29 @@ internal sealed class SimulatedHost
 
         // The state is a singleton of the process, as if it were injected: a second state machine would share it with the first.
         ICommandExecutor? singleton = null;
+        var busy = 0;
+        void Executed(Tagged call, History? history)
+        {
+            busy += call.Number;
+            Observe(process, call, history);
+        }
+
         var application = new HostedApplication(
-            () => singleton ??= CreateMachine(process, (call, history) => Observe(process, call, history)),
+            () => singleton ??= CreateMachine(process, Executed),
             options,
             process,
             setup => setup with { Logger = process },
             Stop
         );
-        return new(HostDirectory.For(options).Single(), application);
+        var host = new ReplicaHost(HostDirectory.For(options).Single(), application);
+        host.Machine.Ownership.Unlocked = () =>
+        {
+            if (Interlocked.Exchange(ref busy, 0) is > 0 and var milliseconds)
+            {
+                process.Block(TimeSpan.FromMilliseconds(milliseconds));
+            }
+        };
+        return host;
     }
 
     private void Observe(SimulatedProcess process, Tagged call, History? history)
@@ -189,11 +208,6 @@ internal sealed class SimulatedHost
         if (history is null)
         {
             cluster.Calls[call.Call].QueryRuns++;
-        }
-
-        if (call.Number > 0)
-        {
-            process.Block(TimeSpan.FromMilliseconds(call.Number));
         }
     }
 

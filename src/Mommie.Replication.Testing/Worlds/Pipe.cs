@@ -60,7 +60,11 @@ internal sealed class Pipe(World world, SimulatedProcess owner) : UnseekableStre
 
     private bool IsHeld =>
         world.Network.IsCut(other.Owner.Machine, owner.Machine)
-        || (world.Network.DeadRoute is { } route && head.AsSpan().StartsWith(route));
+        || (
+            world.Network.DeadRoute is { } route
+            && head.AsSpan().StartsWith(route)
+            && (world.Network.DeadRouteTarget ?? owner.Machine) == owner.Machine
+        );
 
     /// <summary>The server's end is accepted with its first segment.</summary>
     public static (Pipe Near, Pipe Far) Pair(

@@ -21,6 +21,9 @@ internal sealed class VirtualNetwork(World world, Dice dice)
     /// <summary>Nothing arrives on connections that began with these bytes.</summary>
     public byte[]? DeadRoute { get; set; }
 
+    /// <summary>Limits <see cref="DeadRoute"/> to what arrives at this machine.</summary>
+    public Machine? DeadRouteTarget { get; set; }
+
     /// <summary>The share of writes that are delayed by up to seconds.</summary>
     public double Spikes { get; set; }
 

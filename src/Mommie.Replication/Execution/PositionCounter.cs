@@ -37,7 +37,7 @@ internal sealed class PositionCounter
 
     public long Position { get; private set; }
 
-    public bool IsStaging => state.Epoch?.Staged is not null;
+    public bool IsStaging => state.IsStaging;
 
     /// <summary>Counts the next batch, and returns it with the mark of whether it is skipped.</summary>
     public LoggedBatch Count(LoggedBatch batch)

@@ -36,8 +36,8 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     private bool isClosed;
     private PinnedSnapshot? pinned;
 
-    // The state that a staging epoch has already restored into the machine.
-    private PagedValue? rehearsed;
+    /// <summary>Says when this epoch may use the machine, which the other epochs of its host share.</summary>
+    public MachineOwnership.Lease Lease { get; init; } = MachineOwnership.Sole();
 
     /// <summary>The initial state of a restored epoch. It is read on first use, unless a snapshot has replaced it by then.</summary>
     public Func<Backup>? Origin { private get; set; }
@@ -45,7 +45,12 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     /// <summary>The positions of the batches that the operator has skipped.</summary>
     public HashSet<long> Skipped { private get; set; } = new HashSet<long>();
 
+    /// <summary>In a host, another epoch may be using it: see <see cref="Inspect"/>.</summary>
     public MachineRunner Machine => machine;
+
+    public bool IsStaging => Epoch?.Staged is not null;
+
+    public bool IsLegacy => !IsStaging && machine.IsLegacy;
 
     /// <summary>How many batches have been executed.</summary>
     public long Position { get; private set; }
@@ -61,7 +66,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     /// <summary>Is given the digest and the final answer of each envelope.</summary>
     public Action<byte[], Answer>? Observer { private get; set; }
 
-    // While an epoch is staging, its machine holds at most a rehearsal, in which replicas differ.
+    // While an epoch is staging, the machine holds another epoch's state or a rehearsal, in which replicas differ.
     public int Format =>
         Epoch is null ? machine.Format
         : Epoch.Staged is null ? Math.Max(machine.Format, ServiceFormat.Sessions)
@@ -82,42 +87,45 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         }
     }
 
-    public PagedValue Execute(string client, PagedValue op)
-    {
-        LoadOrigin();
-        var answers = Run(new(client, client == operatorName, Skipped.Contains(Position + 1), op));
+    public PagedValue Execute(string client, PagedValue op) =>
+        Leased(() =>
+        {
+            LoadOrigin();
+            var answers = Run(new(client, client == operatorName, Skipped.Contains(Position + 1), op));
 
-        // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
-        var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
-        var result = AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers);
-        reports.Observe(machine.IsLegacy ? result.Outcome : default);
-        return result.Encode();
-    }
+            // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
+            var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
+            var result = AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers);
+            reports.Observe(IsLegacy ? result.Outcome : default);
+            return result.Encode();
+        });
 
     public PagedValue Snapshot()
     {
         LoadOrigin();
-        var snapshot = Capture(Epoch?.Snapshot() ?? []);
+        var snapshot = CaptureAll();
         Bytes = snapshot.Length;
         return snapshot;
     }
 
-    public void Restore(PagedValue snapshot)
-    {
-        var parts = ServiceSnapshot.Split(snapshot);
-        (Origin, rehearsed, Epoch) = (null, null, parts.Sessions is null ? null : EpochState.Restore(parts.Epoch));
-        RestoreLibrary(parts);
-        Bytes = snapshot.Length;
-        if (Epoch?.Staged is null)
+    public void Restore(PagedValue snapshot) =>
+        Leased(() =>
         {
-            RestoreMachine(parts);
-        }
-    }
+            var parts = ServiceSnapshot.Split(snapshot);
+            (Origin, Epoch) = (null, parts.Sessions is null ? null : EpochState.Restore(parts.Epoch));
+            RestoreLibrary(parts);
+            Bytes = snapshot.Length;
+            if (!IsStaging)
+            {
+                Lease.Acquire(Epoch?.Record is { Origin: { } seal, Own: var own } ? new(own, seal) : null);
+                RestoreMachine(parts);
+            }
+        });
 
     // The backup of a restored epoch stays unread.
     public Action CaptureReset()
     {
-        var (origin, empty) = (Origin, Capture(Epoch?.Snapshot() ?? []));
+        var (origin, empty) = (Origin, CaptureAll());
         return () =>
         {
             Restore(empty);
@@ -126,33 +134,47 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     }
 
     /// <summary>Answers queries until the answers fill a message. It changes nothing.</summary>
-    public List<Answer> Query(List<Call> queries)
+    public List<Answer> Query(List<Call> queries) =>
+        Inspect(_ =>
+        {
+            using var scope = machine.Enter();
+            return RunCalls(queries, query => isClosed ? ClosedAnswer : machine.Query(query));
+        });
+
+    /// <summary>Runs something on the machine between two batches. It must leave the state as it was.</summary>
+    /// <exception cref="InvalidDataException">The epoch has not opened.</exception>
+    public T Inspect<T>(Func<MachineRunner, T> work)
     {
         LoadOrigin();
-        using var scope = machine.Enter();
-        return RunCalls(queries, query => isClosed ? ClosedAnswer : machine.Query(query));
+        return IsStaging
+            ? throw new InvalidDataException($"{node} has not yet received the service's state")
+            : Leased(() => work(machine));
     }
 
     PagedValue IPortableState.Export() => Capture([]);
 
-    void IPortableState.Rehearse(PagedValue state)
+    void IPortableState.Rehearse(PagedValue state, string root)
     {
         var parts = ServiceSnapshot.Split(state);
         SessionTable.Restore(parts.Sessions!);
-        RestoreMachine(parts);
-        rehearsed = state;
+        machine.RequireVersion(parts.Header.Version);
+        if (Lease.TryBorrow())
+        {
+            RestoreMachine(parts);
+            Lease.NoteRoot(root);
+        }
     }
 
-    void IPortableState.Open(PagedValue state, Configuration configuration)
+    void IPortableState.Open(PagedValue state, ChainLink link)
     {
-        var (parts, staged) = (ServiceSnapshot.Split(state), Position);
-        if (!ReferenceEquals(rehearsed, state))
+        var (parts, staged, configuration) = (ServiceSnapshot.Split(state), Position, link.Epoch.Configuration);
+        if (Lease.Acquire(link) != link.Sealed.Fact.Root)
         {
             RestoreMachine(parts);
         }
 
         RestoreLibrary(parts);
-        (Position, rehearsed) = (Position + staged, null);
+        Position += staged;
         Sessions.Callers = Sessions.Callers.HandOver(configuration, Sessions.IsFormat4);
         Sessions.Clock.HandOver(configuration);
     }
@@ -165,7 +187,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         if (Origin?.Invoke() is { } backup)
         {
             Origin = null;
-            Load(backup.Header, backup.Pages);
+            Leased(() => Load(backup.Header, backup.Pages));
         }
     }
 
@@ -176,7 +198,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             return BinaryPrimitives.ReadInt64LittleEndian(Snapshot().Root.Span);
         }
-        catch (Exception e) when (!MachineFaults.Includes(e))
+        catch (Exception e) when (e is not MachineTakenException && !MachineFaults.Includes(e))
         {
             ReplicationLog.NoSnapshot(logger, node, e.Message, e);
             return 0;
@@ -188,14 +210,42 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             ? [.. call.Payload.ToArray().Chunk(sizeof(long)).Select(b => BinaryPrimitives.ReadInt64LittleEndian(b))]
             : [];
 
+    // Encloses every use of the machine. A frozen or sealed epoch executes no call, so the machine then holds what was pinned.
+    private T Leased<T>(Func<T> work) =>
+        Lease.Run(() =>
+        {
+            if (!IsStaging)
+            {
+                Lease.Acquire();
+            }
+
+            var result = work();
+            if (!IsStaging)
+            {
+                Lease.NoteRoot(
+                    Epoch?.Record is { Phase: Phase.Frozen or Phase.Sealed } record ? record.Departure!.Root : null
+                );
+            }
+
+            return result;
+        });
+
+    private void Leased(Action work) =>
+        Leased(() =>
+        {
+            work();
+            return true;
+        });
+
+    private PagedValue CaptureAll() => Leased(() => Capture(Epoch?.Snapshot() ?? []));
+
     private PagedValue Capture(IReadOnlyList<Page> epoch)
     {
-        var isStaging = Epoch?.Staged is not null;
-        var own = isStaging ? new([], IsJournal: false) : machine.Capture();
+        var own = IsStaging ? new([], IsJournal: false) : machine.Capture();
         var header = new ServiceHeader(
             Format,
             Position,
-            isStaging ? 1 : machine.Version,
+            IsStaging ? 1 : machine.Version,
             isClosed,
             pinned?.Position ?? 0
         )
@@ -241,7 +291,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         }
 
         rescue.Batches.ForEach(batch => Run(batch));
-        if (Epoch?.Staged is not null)
+        if (IsStaging)
         {
             throw new SettingException(
                 "the backup is of a replica that had not yet received the service's state: use another replica's directory"

@@ -14,10 +14,13 @@ internal interface IPortableState
 
     PagedValue Export();
 
-    /// <summary>Throws if this build cannot run the state. It changes nothing that a snapshot of a staging epoch holds.</summary>
-    void Rehearse(PagedValue state);
+    /// <summary>
+    /// Throws if this build cannot run the state. It changes neither a snapshot of the staging epoch, nor a state machine that
+    /// another epoch owns.
+    /// </summary>
+    void Rehearse(PagedValue state, string root);
 
-    void Open(PagedValue state, Configuration configuration);
+    void Open(PagedValue state, ChainLink link);
 }
 
 /// <summary>
@@ -136,7 +139,7 @@ internal sealed class EpochState(EpochRecord initial)
         // A build that cannot run the state must fail before the old epoch is sealed, and best before it freezes.
         if (Staged.IsComplete && (target.Kind == FactKind.Frozen || target.Step == 1))
         {
-            state.Rehearse(Staged.Assemble());
+            state.Rehearse(Staged.Assemble(), target.Root);
         }
 
         Record = Record with { Arrival = arrival with { Bytes = bytes, IsLoaded = Staged.IsComplete } };
@@ -154,7 +157,7 @@ internal sealed class EpochState(EpochRecord initial)
         }
         else if (fact.Kind == FactKind.Sealed && arrival.IsLoaded && fact.Step == arrival.Step && IsCertified())
         {
-            state.Open(Staged!.Assemble(), Record.Own.Configuration);
+            state.Open(Staged!.Assemble(), new(Record.Own, certificate));
             (Record, Staged) = (Record with { Phase = Phase.Serving, Arrival = null, Origin = certificate }, null);
         }
     }

@@ -3,6 +3,7 @@ using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Protocols;
@@ -34,8 +35,9 @@ internal sealed class EpochReplica : IAsyncDisposable
     private volatile Advance? advance;
 
     /// <exception cref="Runtime.Nodes.SettingException">The directory or the state machine cannot be used.</exception>
-    public EpochReplica(ReplicaHost host, EpochSlot slot, FrontDoor door)
+    public EpochReplica(ReplicaHost host, EpochSlot slot, FrontDoor door, MachineOwnership.Lease lease)
     {
+        Lease = lease;
         (Slot, name, View) = (slot, host.Name, new(host.Wake.Pulse));
         Pinned = new(View);
         var (application, directory) = (host.Application, ServiceDirectory.Read(slot.Location));
@@ -49,15 +51,17 @@ internal sealed class EpochReplica : IAsyncDisposable
                     (Epoch?.Number ?? 0) == host.Number && (Epoch is null || host.Chain?.Contains(Epoch) != false),
             };
 
-        var setup = ReplicaSetup.Open(
-            directory,
+        var state = new ReplicatedState(
+            host.Machine.GetOrCreate(directory.CodecFormat),
             name,
-            application.Create,
-            initial,
-            View,
-            application.Options,
+            directory.Operator,
             application.Logger
-        );
+        )
+        {
+            Lease = lease,
+        };
+        state.Begin(initial);
+        var setup = ReplicaSetup.Open(directory, name, state, View, application.Options, application.Logger);
         (protocol, supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
         setup = application.Complete(Placed(setup)).WithContent() with { Acceptor = door.EntranceOf(tag ?? "") };
         setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);
@@ -89,6 +93,8 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     public EpochSlot Slot { get; }
 
+    public MachineOwnership.Lease Lease { get; }
+
     public Proposal? Proposal => Slot.Proposal;
 
     /// <summary>Null before format 3.</summary>
@@ -100,7 +106,7 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     public NodeHost Node { get; }
 
-    /// <summary>Null if the host has none in this epoch.</summary>
+    /// <summary>The protocol clients through which this host submits calls, or null if it has none.</summary>
     public LaneSet? Lanes { get; }
 
     public MemberKeys? Keys => keys ??= MemberKeys.Load(Slot.Location);
@@ -211,6 +217,28 @@ internal sealed class EpochReplica : IAsyncDisposable
             : await read.Answer.Task.WaitAsync(cancellation).NoContext();
     }
 
+    /// <summary>Runs something on the state machine, on the event loop and between two batches. It must leave the state as it was.</summary>
+    /// <exception cref="InvalidDataException">This epoch does not own the machine, or its replica has stopped.</exception>
+    public async Task<T> InspectAsync<T>(Func<MachineRunner, T> work, CancellationToken cancellation)
+    {
+        var result = new TaskCompletionSource<T>(Tasks.Asynchronous);
+        Node.Post(() =>
+        {
+            try
+            {
+                result.SetResult(supervisor.Inspect(work));
+            }
+            catch (Exception e) when (e is not MachineTakenException)
+            {
+                result.SetException(e);
+            }
+        });
+        await Task.WhenAny(result.Task, Node.Completion).WaitAsync(cancellation).NoContext();
+        return result.Task.IsCompleted
+            ? await result.Task.NoContext()
+            : throw new InvalidDataException($"{name} no longer runs this epoch");
+    }
+
     /// <summary>Asks the replica to hand over its leadership.</summary>
     /// <returns>False if it does not lead, has no successor, or its program cannot.</returns>
     public bool BeginTransfer()
@@ -244,6 +272,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         await Tasks.CancelAsync(stopping).NoContext();
         await Task.WhenAll(Node.DisposeAsync().AsTask(), Lanes?.DisposeAsync().AsTask() ?? Task.CompletedTask)
             .NoContext();
+        Lease.End();
     }
 
     // Concurrent reads share one tick. It is sent halfway, so that under a steady load no read waits for it.

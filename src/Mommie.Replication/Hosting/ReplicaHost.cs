@@ -18,7 +18,7 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Replication.Hosting;
 
 /// <summary>What a .NET host supplies to the replicas of every epoch.</summary>
-/// <param name="Create">Constructs a state machine.</param>
+/// <param name="Create">Constructs the state machine, once.</param>
 /// <param name="Options">The options.</param>
 /// <param name="Logger">The library's log.</param>
 /// <param name="Complete">Adds the host's services to a node.</param>
@@ -82,6 +82,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
         staging = new(directory);
+        Machine = new(Name, application, link => Extend([link]));
         server = new(this, application.Options.Limits);
         door = new(application.Options.Limits, server.Accept, () => chain is not null);
         slots = [.. directory.Slots()];
@@ -96,11 +97,12 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             ?? throw new SettingException($"the plan has no address for {Name}");
         try
         {
-            slots.ForEach(Open);
+            OpenAtStart();
         }
         catch
         {
             replicas.ForEach(replica => replica.DisposeAsync().AsTask().GetAwaiter().GetResult());
+            Machine.Dispose();
             throw;
         }
 
@@ -115,6 +117,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public string Address { get; }
 
     public HostedApplication Application { get; }
+
+    public HostedMachine Machine { get; }
 
     /// <summary>Null before format 3.</summary>
     public Chain? Chain => chain;
@@ -176,6 +180,11 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public async Task<bool> TransferAsync(TimeSpan patience, CancellationToken cancellation) =>
         Current?.BeginTransfer() == true
         && await Changed.UntilAsync(() => Leader is { } next && next != Name, patience, cancellation).NoContext();
+
+    /// <inheritdoc cref="EpochReplica.InspectAsync"/>
+    public Task<T> InspectAsync<T>(Func<MachineRunner, T> work, CancellationToken cancellation) =>
+        Current?.InspectAsync(work, cancellation)
+        ?? Task.FromException<T>(new InvalidDataException($"{Name} is not a member of the service"));
 
     public MemberKeys StandbyKeys() => directory.StandbyKeys ?? anonymous.Value;
 
@@ -329,7 +338,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             {
                 ImmutableInterlocked.Update(ref slots, list => list.Add(slot));
                 ReplicationLog.Staging(Application.Logger, Name, proposal.Epoch.Number, proposal.Epoch.Tag);
-                Open(slot);
+                Open(slot, isOwner: false);
                 await Task.WhenAll(replicas.Where(replica => replica.Slot == slot).Select(StartAsync)).NoContext();
                 Wake.Pulse();
             }
@@ -445,8 +454,19 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         return [];
     }
 
+    // Only the latest chosen epoch replays into the state machine. The earlier ones are not needed to finish the handover: the
+    // successor has loaded their state, and the chain has the certificate of the seal. Their data stays until Mover.IsOver.
+    private void OpenAtStart()
+    {
+        var owner = slots.FindLast(IsChosen);
+        foreach (var slot in slots.Where(slot => slot == owner || !IsChosen(slot)))
+        {
+            Open(slot, slot == owner);
+        }
+    }
+
     // An epoch that has not been chosen must not take the host down with it.
-    private void Open(EpochSlot slot)
+    private void Open(EpochSlot slot, bool isOwner)
     {
         try
         {
@@ -456,7 +476,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
                 return;
             }
 
-            var replica = new EpochReplica(this, slot, door);
+            var lease = Machine.Ownership.LeaseFor(slot.Proposal?.Epoch.Number ?? 0, isOwner);
+            var replica = new EpochReplica(this, slot, door, lease);
             ImmutableInterlocked.Update(ref replicas, list => list.Add(replica));
         }
         catch (Exception e) when (!IsChosen(slot))
@@ -471,6 +492,10 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         {
             await replica.StartAsync().NoContext();
             replica.Node.Completion.NoThrow().GetAwaiter().OnCompleted(Wake.Pulse);
+        }
+        catch (Exception) when (replica.Lease.IsRevoked)
+        {
+            // Its successor has replayed an opening that the chain lacked.
         }
         catch (Exception e) when (!IsChosen(replica.Slot))
         {
@@ -562,6 +587,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         await moving.NoContext();
         await installing.WaitAsync().NoContext();
         await Task.WhenAll(replicas.Select(replica => replica.DisposeAsync().AsTask())).NoContext();
+        Machine.Dispose();
         Changed.Pulse();
     }
 }

@@ -20,7 +20,8 @@ public static class ReplicationServices
     private const string LogCategory = "Mommie.Replication";
 
     /// <summary>Hosts a replica of a state machine.</summary>
-    /// <typeparam name="TMachine">The state machine. Each replica gets a new one, with its dependencies injected.</typeparam>
+    /// <remarks>A handover replaces the replica's <see cref="NodeHost"/>. Resolve <c>Func&lt;NodeHost&gt;</c> to get the current one.</remarks>
+    /// <typeparam name="TMachine">The state machine. Each replica constructs one for as long as it runs, with its dependencies injected.</typeparam>
     /// <typeparam name="TCommand">What it executes.</typeparam>
     /// <typeparam name="TResult">What it returns.</typeparam>
     /// <param name="services">The services.</param>
@@ -55,12 +56,18 @@ public static class ReplicationServices
                 )
                 .AddKeyedSingleton(directory.Name, (provider, _) => Node(provider))
                 .AddSingleton(Node)
+                .AddKeyedSingleton<Func<NodeHost>>(directory.Name, (provider, _) => () => Node(provider))
+                .AddSingleton<Func<NodeHost>>(provider => () => Node(provider))
+                .AddSingleton(provider => new ReplicaOf<TMachine>(Host(provider)))
                 .AddKeyedSingleton(directory.Name, (provider, _) => new Leadership(Host(provider)))
                 .AddSingleton(provider => new Leadership(Host(provider)))
                 .AddSingleton<IHostedService>(Host);
         }
 
-        return services;
+        // The last registration is the one that is injected.
+        return services.Count(service => service.ServiceType == typeof(ReplicaOf<TMachine>)) > 1
+            ? services.AddSingleton(LeadershipOfProcess<TMachine>)
+            : services;
     }
 
     /// <summary>
@@ -102,6 +109,13 @@ public static class ReplicationServices
             ));
     }
 
+    private static Leadership LeadershipOfProcess<TMachine>(IServiceProvider provider)
+    {
+        static string ServiceOf(ReplicaHost host) => host.Chain?.First.Id ?? host.Application.Options.Keys;
+        var hosts = provider.GetServices<ReplicaOf<TMachine>>().Select(replica => replica.Host).ToArray();
+        return new(Array.FindAll(hosts, host => ServiceOf(host) == ServiceOf(hosts[^1])));
+    }
+
     private static HostedApplication Application<TMachine, TCommand, TResult>(
         IServiceProvider provider,
         string name,
@@ -134,4 +148,6 @@ public static class ReplicationServices
 
     private static ILogger Logger(this IServiceProvider provider) =>
         provider.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategory);
+
+    private sealed record ReplicaOf<TMachine>(ReplicaHost Host);
 }

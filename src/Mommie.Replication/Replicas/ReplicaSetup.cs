@@ -15,15 +15,12 @@ internal static class ReplicaSetup
     public static NodeSetup Open(
         ServiceDirectory keys,
         string name,
-        Func<ICommandExecutor> create,
-        EpochRecord? initial,
+        ReplicatedState state,
         ReplicaView view,
         ReplicationOptions options,
         ILogger logger
     )
     {
-        var state = new ReplicatedState(new(create, keys.CodecFormat, name, logger), name, keys.Operator, logger);
-        state.Begin(initial);
         if (EpochView.Of(state) is { } first)
         {
             view.Show(first);
@@ -62,6 +59,11 @@ internal static class ReplicaSetup
 
         files.Install(state.Machine.LatestVersion, ServiceFormat.Latest);
         state.Skipped = files.Skipped;
+        if (state.IsStaging)
+        {
+            return;
+        }
+
         if (setup.Plan.Backup is { } hash)
         {
             state.Origin = () => ReadBackup(Path.Combine(files.Directory, BackupFile.Name), hash);

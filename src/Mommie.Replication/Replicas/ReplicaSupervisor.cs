@@ -64,7 +64,7 @@ internal sealed class ReplicaSupervisor(
 
     private ExtensionHost Host => host ?? throw new InvalidOperationException("the replica has no node");
 
-    private bool IsChecked => !state.Machine.IsLegacy;
+    private bool IsChecked => !state.IsLegacy;
 
     public void Attach(ExtensionHost host)
     {
@@ -72,6 +72,11 @@ internal sealed class ReplicaSupervisor(
         (this.host, watch, reads) = (host, timing, new(host, keys.Protocol, state, WatchedQuery));
         busy = keys.Protocol.Family == ReplicationProtocol.Raft ? new(host, peers) : null;
         state.Observer = Vouch;
+        state.Lease.Stop = () =>
+        {
+            busy?.End();
+            host.Stop();
+        };
         host.Meter.CreateObservableCounter(
             "mommie.apply.time",
             () => timing.Total.TotalSeconds,
@@ -125,6 +130,20 @@ internal sealed class ReplicaSupervisor(
 
     /// <inheritdoc cref="ReadQueue"/>
     public void Read(PendingRead read) => reads!.Add(read);
+
+    /// <inheritdoc cref="ReplicatedState.Inspect"/>
+    public T Inspect<T>(Func<MachineRunner, T> work)
+    {
+        (IsChecked ? busy : null)?.Begin();
+        try
+        {
+            return state.Inspect(work);
+        }
+        finally
+        {
+            busy?.End();
+        }
+    }
 
     /// <summary>Whether a leader has somebody to yield to. Yielding to a replica that is down would cost a further view change.</summary>
     public bool HasSuccessor() =>
@@ -278,6 +297,11 @@ internal sealed class ReplicaSupervisor(
             var result = state.Execute(client, op);
             watch.End();
             return result;
+        }
+        catch (MachineTakenException)
+        {
+            watch.End();
+            throw;
         }
         catch
         {

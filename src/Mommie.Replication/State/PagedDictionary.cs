@@ -87,6 +87,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <returns>The pages. Those that have not changed are the same objects as in the last snapshot.</returns>
     public IReadOnlyList<Page> Snapshot()
     {
+        DictionaryClaim.Note(this);
         Adopt();
         return OwnPages();
     }

@@ -104,6 +104,9 @@ internal sealed class ExtensionHost(INodeExtension extension, Node node, ILoop l
     /// <inheritdoc cref="Node.Withdraw"/>
     public void Withdraw(Exception cause) => node.Withdraw(cause);
 
+    /// <summary>Stops the node as a crash would, and reports no failure. During a firing, the caller must then throw.</summary>
+    public void Stop() => node.Stop();
+
     /// <inheritdoc/>
     public bool Replay(EntryKind kind, ReadOnlySpan<byte> payload)
     {

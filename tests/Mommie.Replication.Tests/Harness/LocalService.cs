@@ -69,7 +69,7 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
     public ReplicaHost HostOf(string name) =>
         hosts[name].Services.GetServices<IHostedService>().OfType<ReplicaHost>().Single();
 
-    public NodeHost NodeOf(string name) => hosts[name].Services.GetRequiredService<NodeHost>();
+    public NodeHost NodeOf(string name) => hosts[name].Services.GetRequiredService<Func<NodeHost>>()();
 
     /// <summary>Waits until a running replica names a leader that runs too.</summary>
     public async Task<string> LeaderAsync()

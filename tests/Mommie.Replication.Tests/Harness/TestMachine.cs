@@ -15,6 +15,8 @@ internal class TestMachine : IStateMachine<TestCommand, string>
 
     public virtual int LatestVersion => 1;
 
+    public int Restores { get; private set; }
+
     public string Apply(TestCommand command) =>
         command.Verb switch
         {
@@ -42,7 +44,11 @@ internal class TestMachine : IStateMachine<TestCommand, string>
 
     public IReadOnlyList<Page> Snapshot() => values.Snapshot();
 
-    public void Restore(IReadOnlyList<Page> pages) => values.Restore(pages);
+    public void Restore(IReadOnlyList<Page> pages)
+    {
+        Restores++;
+        values.Restore(pages);
+    }
 
     public void UseVersion(int version) => this.version = version;
 

@@ -36,8 +36,17 @@ internal sealed class DirectEpoch
         long serial = 1,
         params Caller[] callers
     )
+        : this(NewState(format), maxByzantine, predecessor, serial, callers) { }
+
+    public DirectEpoch(
+        ReplicatedState state,
+        int maxByzantine,
+        DirectEpoch? predecessor,
+        long serial,
+        params Caller[] callers
+    )
     {
-        state = NewState(format);
+        this.state = state;
         var configuration = new Configuration
         {
             Format = Configuration.LatestFormat,
@@ -117,21 +126,23 @@ internal sealed class DirectEpoch
     public Certificate Sign(Fact fact, params int[] signers) =>
         new(fact, [.. signers.Select(i => new Vote($"r{i}", keys[i].Sign(Purpose.Fact, fact.Encode())))]);
 
-    /// <summary>What two honest members vouch for now; for a load, all four.</summary>
+    /// <summary>What two honest members vouch for now; for a load from format 4 on, all four.</summary>
     public Certificate Certify(params FactKind[] kinds) =>
         Sign(
             Record.Facts(isStalled: true).Single(fact => kinds.Contains(fact.Kind)),
-            kinds is [FactKind.Loaded] ? [0, 1, 2, 3] : [1, 2]
+            kinds is [FactKind.Loaded] && ServiceFormat.Of(state.Machine.Format).IsVerifying ? [0, 1, 2, 3] : [1, 2]
         );
 
     public void Present(Certificate certificate) => Order(new(CallKind.Certificate, ServiceJson.Write(certificate)));
 
     /// <summary>Imports the state that an old epoch has pinned, a few chunks at a time.</summary>
-    public void Load(DirectEpoch old)
+    public void Load(DirectEpoch old) => Load(old.Certify(FactKind.Pinned, FactKind.Frozen), old.state.Epoch!.Pinned!);
+
+    public void Load(Certificate offer, PagedValue pinned)
     {
-        Present(old.Certify(FactKind.Pinned, FactKind.Frozen));
+        Present(offer);
         for (
-            TreeNode[] level = [TreeNode.RootOf(old.state.Epoch!.Pinned!)];
+            TreeNode[] level = [TreeNode.RootOf(pinned)];
             level.Length > 0;
             level = [.. level.SelectMany(node => node.Children)]
         )

@@ -210,7 +210,7 @@ public sealed class HandoverStepTests
     {
         var snapshot = Mommie.Replication.Execution.ServiceSnapshot.Split(old.State.Snapshot());
         var newer = (snapshot with { Header = snapshot.Header with { Version = 2 } }).Combine();
-        Assert.Throws<NotSupportedException>(() => ((IPortableState)next.State).Rehearse(newer));
+        Assert.Throws<NotSupportedException>(() => ((IPortableState)next.State).Rehearse(newer, ""));
     }
 
     [Fact]
