@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Messages;
 using Mommie.Replication.State;
 using Mommie.Runtime.Hosting.Observing;
@@ -45,6 +46,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         try
         {
             var command = Decode(call);
+            Constants.BeginCommand();
             (status, step) = (AnswerStatus.Failed, null);
             var result = isQuery ? machine.Query(command) : machine.Apply(command);
             step = "the command was executed, but its result cannot be serialised";
@@ -64,6 +66,10 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             }
 
             return Error(status, step ?? $"the state machine threw {e.GetType().Name}", e);
+        }
+        finally
+        {
+            Constants.EndCommand();
         }
     }
 

@@ -14,6 +14,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     private StrongBox<Audit?>? audit;
     private bool? hasIdentity;
+    private CodecObserver? warned;
 
     public override IEnumerable<Shape> Parts =>
         Layout
@@ -122,6 +123,11 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             writer.Verify(value!, needed);
         }
 
+        if (Layout.Absent.Count > 0)
+        {
+            WarnOfLaterMembers();
+        }
+
         var outer = writer.Member;
         writer.Enter();
         if (Layout.BaseCollection is { } collection)
@@ -137,6 +143,21 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
         writer.Leave();
         writer.Member = outer;
+    }
+
+    // A new service starts in version 1 too, however many its build has.
+    private void WarnOfLaterMembers()
+    {
+        if (CodecContext.Current is { Observer: { } observer, Version: var version } && observer != warned)
+        {
+            warned = observer;
+            foreach (var member in Layout.Absent.Where(member => version < member.Versions!.AddedIn))
+            {
+                observer.Caution(
+                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} is neither stored nor returned before application version {member.Versions!.AddedIn}: once all replicas have this build, run `mommie upgrade --to {member.Versions.AddedIn}`"
+                );
+            }
+        }
     }
 
     private T ReadMembers(ref Utf8JsonReader json, ValueReader reader)

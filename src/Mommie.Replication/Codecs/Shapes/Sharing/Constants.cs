@@ -10,6 +10,13 @@ internal sealed class Constants
     // Shared by all formats and versions, because it must be taken before the first command.
     private static readonly ConditionalWeakTable<object, Memento> Initial = [];
 
+    // The constants with mutable parts that the present command has read from a dictionary.
+    [ThreadStatic]
+    private static HashSet<Candidate>? lent;
+
+    [ThreadStatic]
+    private static bool isExecuting;
+
     private readonly ShapeSet shapes;
     private readonly Shape shape;
     private readonly Candidate[] candidates;
@@ -73,6 +80,28 @@ internal sealed class Constants
 
     private ILookup<string?, Candidate> ByContents => field ??= Instances.ToLookup(one => DigestOf(one.Value!));
 
+    public static void BeginCommand() => isExecuting = true;
+
+    /// <summary>
+    /// Ends a command. Changing a value that was read from a dictionary must not change any entry, so a change to a constant is undone.
+    /// Otherwise every entry with its name would show that change, until this replica restarts.
+    /// </summary>
+    public static void EndCommand()
+    {
+        isExecuting = false;
+        if (lent is not { Count: > 0 } constants)
+        {
+            return;
+        }
+
+        lent = null;
+        foreach (var one in constants.Where(one => !InitialOf(one.Value!).IsIntact))
+        {
+            InitialOf(one.Value!).Revert();
+            CodecContext.Caution(Changed(one));
+        }
+    }
+
     /// <summary>Records the contents of those that could change.</summary>
     public void Survey()
     {
@@ -109,22 +138,35 @@ internal sealed class Constants
 
         if (writer.Usage is not (Usage.Key or Usage.Value) || writer.Coding.IgnoresStatics)
         {
+            CodecContext.Caution(
+                $"a command has changed the constant {one.FullName}, and with it every value that holds it: change a copy, or mark it [StoredByName(false)]"
+            );
             return null;
         }
 
         // Other entries hold only its name. They would show the change at this replica, and lose it at the next restart.
         InitialOf(value).Revert();
-        throw new UnsupportedValueException(
-            $"{one.FullName} is stored by name, so a change to it would be lost: change a copy, or mark it [StoredByName(false)]"
-        );
+        throw new UnsupportedValueException(Changed(one));
     }
 
     /// <summary>The constant that a name of any format stands for; null if there is none.</summary>
-    public object? Named(string name, ValueReader reader) =>
-        Array.Find(constants, one => one.Has(name)) is { } found
-        && (reader.Usage != Usage.Command || shapes.View.Has(found.Member.Versions))
-            ? found.Value
-            : null;
+    public object? Named(string name, ValueReader reader)
+    {
+        if (
+            Array.Find(constants, one => one.Has(name)) is not { Value: not null } found
+            || (reader.Usage == Usage.Command && !shapes.View.Has(found.Member.Versions))
+        )
+        {
+            return null;
+        }
+
+        if (mayChange && isExecuting && reader.Usage is Usage.Key or Usage.Value && IsIntact(found))
+        {
+            (lent ??= []).Add(found);
+        }
+
+        return found.Value;
+    }
 
     /// <summary>The static field of the class itself that has a name, whether or not it is a constant.</summary>
     public (string FullName, object? Value)? Declared(string name) =>
@@ -139,6 +181,9 @@ internal sealed class Constants
         let digest = IsIntact(one) ? DigestOf(one.Value!) : null
         where digest is not null
         select KeyValuePair.Create(one.FullName, digest);
+
+    private static string Changed(Candidate one) =>
+        $"{one.FullName} is stored by name, so a change to it would be lost: change a copy, or mark it [StoredByName(false)]";
 
     // Its contents could not be stored, or not be sent in a command.
     private static bool NeedsName(Type type) =>
