@@ -141,6 +141,13 @@ internal static partial class ReplicationLog
     )]
     public static partial void Skew(ILogger logger, string node, long seconds);
 
+    [LoggerMessage(
+        119,
+        LogLevel.Warning,
+        "{Node} has a clock that is {Seconds} s ahead of the other replicas': synchronise the hosts' clocks"
+    )]
+    public static partial void ClockAhead(ILogger logger, string node, long seconds);
+
     [LoggerMessage(113, LogLevel.Warning, "{Node} votes to abandon the handover to epoch {Number}: {Reasons}")]
     public static partial void Abandoning(ILogger logger, string node, int number, string reasons);
 

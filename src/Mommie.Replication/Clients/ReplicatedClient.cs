@@ -94,8 +94,17 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <param name="query">A command that changes nothing.</param>
     /// <param name="cancellation">Ends the wait.</param>
     /// <returns>The state machine's result. The exceptions are those of <see cref="InvokeAsync"/>.</returns>
-    public Task<TResult> QueryAsync(TCommand query, CancellationToken cancellation = default) =>
-        CallAsync(query, isQuery: true, cancellation);
+    public async Task<TResult> QueryAsync(TCommand query, CancellationToken cancellation = default)
+    {
+        try
+        {
+            return await CallAsync(query, isQuery: true, cancellation).NoContext();
+        }
+        catch (OutcomeUnknownException e)
+        {
+            throw Connection.UnansweredQuery(e);
+        }
+    }
 
     /// <summary>Counts the replicas to which this process has a connection.</summary>
     /// <returns>The number.</returns>

@@ -133,6 +133,22 @@ internal sealed class ServiceConnection : IAsyncDisposable
             : Task.FromResult(new Answer(AnswerStatus.Outdated, default));
     }
 
+    /// <summary>Rewords the failure of a query, which has no effect even if it was sent as a command.</summary>
+    public OutcomeUnknownException UnansweredQuery(OutcomeUnknownException failure) =>
+        failure switch
+        {
+            { InnerException: { } cause } => new(
+                $"the client stopped before the query was answered: {cause.Message}",
+                cause
+            ),
+            { HasLostSession: true } => new(
+                "the query's session ended before its answer came: it is safe to ask again"
+            ),
+            _ => new(
+                $"no answer within {timeout.TotalSeconds:0.###} s: a query changes nothing, so it is safe to ask again"
+            ),
+        };
+
     /// <summary>Registers a credential with a service that has been upgraded to format 3. Nothing happens in an older one.</summary>
     public async Task EnrolAsync(CancellationToken cancellation)
     {

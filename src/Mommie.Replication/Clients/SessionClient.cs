@@ -35,7 +35,9 @@ internal sealed class SessionClient : IDisposable
     private volatile EpochRoute route;
     private volatile Credential credential;
     private volatile bool isDisposed;
-    private (long Executed, long ClockLead, long At) latest = (0, 0, long.MinValue / 2);
+
+    // From the newest receipt. Its time is kept as an offset from the monotonic clock, which no correction of the wall clock moves.
+    private (long Executed, long TimeOffset, long At) latest = (0, 0, long.MinValue / 2);
 
     // The service's time in the last receipt, and when enough hosts were last asked to advance it.
     private (long Time, long AskedAt) clock = (0, long.MinValue / 2);
@@ -175,11 +177,13 @@ internal sealed class SessionClient : IDisposable
             }
         }
 
-        var offset = ServiceClock.Local + Latest().ClockLead - Clock.Milliseconds;
+        // Since and the deadlines come from one receipt, so replicas can tell deadlines from before a rewind.
+        var (since, serviceOffset, _) = Latest();
+        var offset = Math.Max(ServiceClock.Local - Clock.Milliseconds, serviceOffset);
         var calls = batch.Calls.ConvertAll(call =>
             call.Deadline == long.MaxValue ? call : call with { Deadline = call.Deadline + offset }
         );
-        var delivery = NewDelivery(session, calls, session.Choice.First, isAbandoned);
+        var delivery = NewDelivery(session, calls, session.Choice.First, isAbandoned, since);
         var answer = await DeliverAsync(delivery).NoContext();
         Note(session, delivery, answer);
         if (answer is null && delivery.WasSent)
@@ -246,7 +250,7 @@ internal sealed class SessionClient : IDisposable
         }
     }
 
-    private (long Executed, long ClockLead, long At) Latest() => Locked(() => latest);
+    private (long Executed, long TimeOffset, long At) Latest() => Locked(() => latest);
 
     private T Locked<T>(Func<T> work)
     {
@@ -280,8 +284,14 @@ internal sealed class SessionClient : IDisposable
         }
     }
 
-    private Delivery NewDelivery(Session session, List<Call> calls, int host, Func<bool> isAbandoned) =>
-        new(new(credential.Name, session.Id, ++session.Sequence, Latest().Executed, calls), host, isAbandoned);
+    private Delivery NewDelivery(
+        Session session,
+        List<Call> calls,
+        int host,
+        Func<bool> isAbandoned,
+        long? since = null
+    ) =>
+        new(new(credential.Name, session.Id, ++session.Sequence, since ?? Latest().Executed, calls), host, isAbandoned);
 
     private async Task<Answer?> DeliverAsync(Delivery delivery)
     {
@@ -310,7 +320,7 @@ internal sealed class SessionClient : IDisposable
             {
                 latest = (
                     Math.Max(latest.Executed, executed),
-                    Math.Max(0, time - ServiceClock.Local),
+                    executed >= latest.Executed ? time - Clock.Milliseconds : latest.TimeOffset,
                     Math.Max(latest.At, delivery.Created)
                 );
                 clock.Time = time;
@@ -328,7 +338,7 @@ internal sealed class SessionClient : IDisposable
         {
             var key = credential.KeyFor(current.Epoch.Configuration.Operator.Key) ?? credential.Keys[0];
             var envelope = delivery.SealFor(current.Epoch, key, namesEpoch: false).ToArray();
-            Envelope.Stamp(envelope);
+            Envelope.Stamp(envelope, ServiceClock.Local);
             var own =
                 lanes
                 ?? throw new SettingException(

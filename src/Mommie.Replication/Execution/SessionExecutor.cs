@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
@@ -11,6 +12,8 @@ namespace Mommie.Replication.Execution;
 internal interface ISessionApplication : IPortableState
 {
     SessionTable Sessions { get; }
+
+    int Format { get; }
 
     /// <summary>How many batches have been executed, the present one included.</summary>
     long Position { get; }
@@ -107,7 +110,7 @@ internal sealed class SessionExecutor(
         Tick(encoded.Span);
         var answer = Sessions.Execute(
             envelope,
-            () => application.Run(isOperator, envelope.Calls, inner => Intercept(isOperator, inner))
+            () => application.Run(isOperator, envelope.Calls, inner => Intercept(isOperator, envelope, inner))
         );
         if (digest is not null)
         {
@@ -124,11 +127,11 @@ internal sealed class SessionExecutor(
             && Envelope.IsSignedBy(encoded, digest, key, null)
         );
 
-    private Answer? Intercept(bool isOperator, Call call) =>
+    private Answer? Intercept(bool isOperator, Envelope envelope, Call call) =>
         call.Kind switch
         {
             _ when isSkipped => Answer.Skipped,
-            _ when call.Deadline < Sessions.Clock.Now => new Answer(AnswerStatus.Late, default),
+            _ when Sessions.IsLate(call, envelope) => new Answer(AnswerStatus.Late, default),
             CallKind.Propose when isOperator => With<Proposal>(call, epoch.Propose),
             CallKind.Abandon when isOperator => Abandon(),
             CallKind.Describe when isOperator => Describe(),
@@ -150,7 +153,14 @@ internal sealed class SessionExecutor(
 
     private Answer Rewind(ReadOnlySpan<byte> clock)
     {
-        Sessions.Clock.Rewind(lane, BinaryPrimitives.ReadInt64LittleEndian(clock), Configuration);
+        if (
+            Sessions.Clock.Rewind(lane, BinaryPrimitives.ReadInt64LittleEndian(clock), Configuration)
+            && ServiceFormat.Of(application.Format).IsPortable
+        )
+        {
+            Sessions.ExpireDeadlines();
+        }
+
         return Answer.Ok();
     }
 

@@ -122,6 +122,17 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <summary>Whether its program has leadership transfer.</summary>
     public bool CanTransfer => protocol.Transfer is not null;
 
+    /// <summary>
+    /// The clock that this host reports to the service. PBFT needs no confirmation, as it takes t + 1 reports. Nor does format 3,
+    /// whose reads settle no calls.
+    /// </summary>
+    public long ReportedTime =>
+        View.Current
+            is { Record.Own: { Witnesses: 1, Members.Count: > 1 } }
+                and ({ IsFormat4: true } or { Staged: not null })
+            ? View.HostClock.Now ?? 0
+            : ServiceClock.Local;
+
     public CancellationToken Stopping => stopping.Token;
 
     /// <summary>Whether the node, or every lane, had to stop.</summary>
@@ -179,7 +190,7 @@ internal sealed class EpochReplica : IAsyncDisposable
             return new(AnswerStatus.Denied, default);
         }
 
-        Envelope.Stamp(envelope);
+        Envelope.Stamp(envelope, ReportedTime);
         Volatile.Write(ref ticked, Clock.Milliseconds);
         return await OrderAsync(new(kind, envelope), cancellation).NoContext();
     }
@@ -201,6 +212,11 @@ internal sealed class EpochReplica : IAsyncDisposable
             View.Current!.IsFormat4 && Lanes is not null && read.Queries.Count > 0
                 ? ServiceClock.Local - ServiceClock.MaxReadLag
                 : 0;
+        if (read.Time > ReportedTime)
+        {
+            return new(AnswerStatus.Late, default);
+        }
+
         var first = await (
             protocol.Read is null ? OrderAsync(Call.Of(CallKind.Barrier), cancellation) : AdvanceAsync(read.Time)
         ).NoContext();
@@ -284,7 +300,7 @@ internal sealed class EpochReplica : IAsyncDisposable
             && Math.Max(known, last?.IsUsable == true ? last.Time : 0) < least + (ServiceClock.MaxReadLag / 2)
         )
         {
-            var now = ServiceClock.Local;
+            var now = ReportedTime;
             last = advance = new(now, OrderAsync(Call.Of(CallKind.Tick, now), Stopping));
         }
 
@@ -297,7 +313,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         if (Clock.Milliseconds - Volatile.Read(ref ticked) > TickMilliseconds)
         {
             Volatile.Write(ref ticked, Clock.Milliseconds);
-            _ = Tasks.Run(() => OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), Stopping));
+            _ = Tasks.Run(() => OrderAsync(Call.Of(CallKind.Tick, ReportedTime), Stopping));
         }
     }
 

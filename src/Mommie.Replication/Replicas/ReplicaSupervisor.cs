@@ -6,6 +6,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
+using Mommie.Replication.Sessions;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting.Nodes;
 using Mommie.Runtime.Hosting.Observing;
@@ -210,11 +211,15 @@ internal sealed class ReplicaSupervisor(
             && report.Length % Outcome.Size == 0
         )
         {
+            long? clock = null;
             for (var cursor = new ByteCursor(report.ToArray()); !cursor.IsAtEnd; )
             {
-                Note(peer.Name, Outcome.Read(ref cursor));
+                var outcome = Outcome.Read(ref cursor);
+                clock = outcome is { Position: 0, Answers: > 0 } ? outcome.Answers : clock;
+                Note(peer.Name, outcome);
             }
 
+            view.HostClock.Note(clock);
             WithdrawIfOutvoted();
         }
     }
@@ -351,10 +356,12 @@ internal sealed class ReplicaSupervisor(
         Note(name, outcome);
     }
 
+    // The host's clock travels as the outcome of position 0, which earlier releases ignore.
     private byte[] Report(long from)
     {
         var report = new ArrayBufferWriter<byte>();
-        for (var at = Math.Max(from, state.Position - MaxReportedOutcomes + 1); at <= state.Position; at++)
+        new Outcome(0, ServiceClock.Local, 0).WriteTo(report);
+        for (var at = Math.Max(from, state.Position - MaxReportedOutcomes + 2); at <= state.Position; at++)
         {
             digests.OwnAt(at).WriteTo(report);
         }

@@ -63,6 +63,8 @@ internal sealed class ReplicaView(Action changed)
 
     public AnswerBoard Answers { get; } = new();
 
+    public ConfirmedClock HostClock { get; } = new();
+
     /// <summary>Pulsed when a credential may have changed.</summary>
     public Signal CallersChanged { get; } = new();
 

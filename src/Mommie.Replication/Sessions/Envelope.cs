@@ -41,8 +41,7 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
     public static bool NamesKey(ReadOnlySpan<byte> encoded, byte[]? key) =>
         key is { Length: > 0 } && encoded.EndsWith(key);
 
-    public static void Stamp(Span<byte> encoded) =>
-        BinaryPrimitives.WriteInt64LittleEndian(encoded, ServiceClock.Local);
+    public static void Stamp(Span<byte> encoded, long time) => BinaryPrimitives.WriteInt64LittleEndian(encoded, time);
 
     /// <summary>Null if it is malformed.</summary>
     public static Envelope? Decode(ReadOnlyMemory<byte> encoded)

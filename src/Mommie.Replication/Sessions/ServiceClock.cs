@@ -71,19 +71,23 @@ internal sealed class ServiceClock
     }
 
     /// <summary>Notes a host's objection. With those of a quorum, the time goes back to what t + 1 of them have at least.</summary>
-    public void Rewind(string lane, long time, Configuration configuration)
+    /// <returns>Whether it went back.</returns>
+    public bool Rewind(string lane, long time, Configuration configuration)
     {
         if (time >= Now - MaxSkew || HostOf(lane, configuration) is not { } host)
         {
-            return;
+            return false;
         }
 
         objections[host] = Math.Max(time, 0);
-        if (objections.Count >= Configuration.QuorumOf(configuration.Members.Count, configuration.MaxByzantine))
+        if (objections.Count < Configuration.QuorumOf(configuration.Members.Count, configuration.MaxByzantine))
         {
-            Now = objections.Values.OrderDescending().ElementAt(configuration.MaxByzantine);
-            HandOver(configuration);
+            return false;
         }
+
+        Now = objections.Values.OrderDescending().ElementAt(configuration.MaxByzantine);
+        HandOver(configuration);
+        return true;
     }
 
     /// <summary>Keeps the time, and forgets all reports but that.</summary>

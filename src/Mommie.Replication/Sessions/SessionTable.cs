@@ -16,6 +16,9 @@ internal sealed class SessionTable
     // Begins the first page in format 4, where format 3 has a count.
     private const long Format4Mark = -4;
 
+    // The entry of horizons for the last rewind of the time. No credential has this name.
+    private const string RewindKey = "";
+
     private readonly Dictionary<(string Caller, Guid Id), Place> sessions = [];
     private readonly Pool all = new();
     private readonly Dictionary<string, Pool> byCaller = [];
@@ -71,6 +74,21 @@ internal sealed class SessionTable
     /// <param name="oldCallers">The credentials that callers of format 3 may hold.</param>
     public void EnterFormat4(IEnumerable<Caller> oldCallers) =>
         (Clock.IsFormat4, Callers) = (true, Callers.WithOld(oldCallers).Pruned());
+
+    /// <summary>
+    /// Ends the deadlines of all envelopes that have been made so far, as they may follow a time that was ahead. It counts as an
+    /// execution, so only later receipts give an <see cref="Envelope.Since"/> that is high enough.
+    /// </summary>
+    public void ExpireDeadlines() => horizons[RewindKey] = ++Executed;
+
+    /// <summary>Whether a call of an envelope has missed its deadline. A caller that still waits sends it again.</summary>
+    public bool IsLate(Call call, Envelope envelope) =>
+        call.Deadline < Clock.Now
+        || (
+            call.Deadline != long.MaxValue
+            && horizons.TryGetValue(RewindKey, out var rewound)
+            && envelope.Since < rewound
+        );
 
     /// <summary>Executes an authenticated envelope at most once. One without calls only asks for a receipt.</summary>
     public Answer Execute(Envelope envelope, Func<List<Answer>> run)

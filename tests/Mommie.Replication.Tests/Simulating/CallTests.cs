@@ -60,6 +60,7 @@ public sealed class CallTests
                     foreach (var host in cluster.Members)
                     {
                         host.Machine.ClockLead = lead;
+                        await SecondsAsync(0.5);
                         Assert.NotEqual(Unknown, await cluster.CallerAt(host).SendAsync("count"));
                     }
 
@@ -146,7 +147,10 @@ public sealed class CallTests
                 );
                 Assert.Equal("1", TextOf(await caller.QueryAsync("")));
                 await Task.WhenAll(others.Select(host => host.ShutDownAsync()));
-                Assert.Equal(Unknown, TextOf(await caller.QueryAsync("")));
+                Assert.Equal(
+                    "no answer within 1 s: a query changes nothing, so it is safe to ask again",
+                    Assert.IsType<OutcomeUnknownException>((await caller.QueryAsync("")).Error).Message
+                );
                 others.ForEach(host => host.Start());
             }
         );

@@ -36,6 +36,7 @@ internal sealed class Mover : IDisposable
     private (long Time, long At)? objected;
     private List<Certificate> facts = [];
     private HostStatus? status;
+    private bool isClockAhead;
     private CancellationToken stop;
 
     public Mover(ReplicaHost host, ILogger logger)
@@ -186,6 +187,7 @@ internal sealed class Mover : IDisposable
 
         if (record.Phase == Phase.Serving)
         {
+            CheckOwnClock(replica);
             CheckClock(replica);
         }
     }
@@ -229,6 +231,16 @@ internal sealed class Mover : IDisposable
         if (record.Phase == Phase.Frozen && age > SlowFreeze)
         {
             Probe(replica);
+        }
+    }
+
+    private void CheckOwnClock(EpochReplica replica)
+    {
+        var (lead, wasAhead) = (ServiceClock.Local - replica.View.HostClock.Now ?? 0, isClockAhead);
+        isClockAhead = lead > ServiceClock.MaxSkew;
+        if (isClockAhead && !wasAhead)
+        {
+            ReplicationLog.ClockAhead(logger, host.Name, lead / 1000);
         }
     }
 
@@ -297,7 +309,7 @@ internal sealed class Mover : IDisposable
     private void Probe(EpochReplica replica) =>
         Once(
             (replica.Epoch!.Id, replica.View.Current?.Record.Arrival is { IsLoaded: true } loaded ? loaded.Step : -1),
-            () => replica.OrderAsync(Call.Of(CallKind.Tick, ServiceClock.Local), stop)
+            () => replica.OrderAsync(Call.Of(CallKind.Tick, replica.ReportedTime), stop)
         );
 
     private void Import(EpochReplica replica, Epoch own, Arrival arrival, Certificate offer)
