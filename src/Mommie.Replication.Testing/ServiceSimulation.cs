@@ -25,7 +25,7 @@ public sealed record SimulationOptions
     public CancellationToken Cancellation { get; init; }
 }
 
-/// <summary>A simulated service has done something wrong. The message has the seed and the last events.</summary>
+/// <summary>A simulated service has done something wrong. The message has the seed, what to check, and the last events.</summary>
 /// <param name="message">What happened.</param>
 public sealed class SimulationFailedException(string message) : Exception(message);
 
@@ -36,7 +36,8 @@ public static class ServiceSimulation
 
     /// <summary>
     /// Sends calls while replicas restart, crash, exchange snapshots and are handed over to new keys. Every answer, and the final
-    /// snapshot, must equal that of a state machine that has executed the same commands and was never restored.
+    /// snapshot, must equal that of a state machine that has executed the same commands and was never restored. The service starts in
+    /// application version 1, and is raised step by step to the latest.
     /// </summary>
     /// <typeparam name="TCommand">What the state machine executes.</typeparam>
     /// <typeparam name="TResult">What it returns.</typeparam>
@@ -94,7 +95,7 @@ public static class ServiceSimulation
         {
             var isQuery = query is not null && random.Next(3) == 0;
             var call = (isQuery ? query! : command)(random);
-            using var scope = CodecContext.Latest.Enter();
+            using var scope = CodecContext.Latest.ForCall(ServiceFormat.Latest, isInput: false).Enter();
             return (JsonCodec<TCommand>.For(Usage.Command, commandCodec).Encode(call), isQuery);
         }
 

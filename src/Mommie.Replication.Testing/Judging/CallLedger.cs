@@ -1,6 +1,4 @@
 using System.Text;
-using Mommie.Replication.Codecs;
-using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Testing.Worlds;
 using Mommie.Runtime.Hosting;
@@ -40,10 +38,11 @@ internal sealed class Operation(long id, object client, string caller, bool isQu
 internal sealed class CallLedger(World world, Lineage lineage)
 {
     private readonly List<Operation> operations = [];
+    private readonly Dictionary<History, (string Host, Answer Answer)> firstAnswers = [];
 
     public int Answered => operations.Count(operation => operation.Result is not null);
 
-    /// <summary>Whether some machine's clock has been wrong.</summary>
+    /// <summary>Whether clocks have been wrong in another way than one machine's being far ahead, which must unsettle only its own calls.</summary>
     public bool HasClockJumps { get; set; }
 
     public Operation this[long id] => operations[(int)id];
@@ -63,10 +62,26 @@ internal sealed class CallLedger(World world, Lineage lineage)
 
     public void End(Operation operation) => operation.Ended = operations.Count - 1;
 
+    /// <summary>Compares a replica's answer to a command with the first that any gave after the same history.</summary>
+    public void NoteAnswer(string host, History history, Answer answer)
+    {
+        firstAnswers.TryAdd(history, (host, answer));
+        var (other, first) = firstAnswers[history];
+        if (first.Status != answer.Status || !first.Payload.Span.SequenceEqual(answer.Payload.Span))
+        {
+            ReportDifference(
+                this[history.Call],
+                history.Stage,
+                (other, first),
+                (host == other ? $"{host}, on replay" : host, answer)
+            );
+        }
+    }
+
     /// <param name="final">The history of the closed service.</param>
     /// <param name="pages">Its state machine's pages.</param>
-    /// <param name="create">Makes a state machine, which then runs the history without ever being restored.</param>
-    public void Check(History final, IReadOnlyList<Page> pages, Func<ICommandExecutor> create)
+    /// <param name="reference">Runs the history again.</param>
+    public void Check(History final, IReadOnlyList<Page> pages, ReferenceMachine reference)
     {
         var prefixes = final.Prefixes();
         var executed = new Dictionary<long, int>();
@@ -81,7 +96,7 @@ internal sealed class CallLedger(World world, Lineage lineage)
         var seen = operations.ConvertAll(operation => PositionOf(operation, prefixes, executed));
         CheckOrder(seen);
         CheckSettled(seen, executed);
-        CheckValues(prefixes, seen, pages, create);
+        CheckValues(prefixes, seen, pages, reference);
     }
 
     private static bool IsSame(Operation operation, Answer expected) =>
@@ -188,39 +203,59 @@ internal sealed class CallLedger(World world, Lineage lineage)
         List<History> prefixes,
         List<int?> seen,
         IReadOnlyList<Page> pages,
-        Func<ICommandExecutor> create
+        ReferenceMachine reference
     )
     {
-        using var scope = new MachineRunner.Scope(CodecContext.Latest);
-        var reference = create();
-        Enumerable.Range(1, reference.LatestVersion).ToList().ForEach(reference.UseVersion);
         var answered = operations.Where(o => seen[(int)o.Id] is not null).ToLookup(o => seen[(int)o.Id]);
         foreach (var step in prefixes)
         {
-            var applied = step.Parent is null ? default : reference.Apply(Witness.CallOf(this[step.Call].Payload));
-            foreach (var operation in answered[step.Length])
+            Stage StageOf(Operation operation) => operation.Result?.Stage ?? step.Stage;
+            var applied = step.Parent is null ? default : reference.Apply(this[step.Call].Payload, step.Stage);
+            foreach (var operation in answered[step.Length].OrderBy(o => (StageOf(o).Encoding, StageOf(o).Version)))
             {
                 var expected =
                     step.Parent is not null && operation.Id == step.Call
                         ? applied
-                        : reference.Query(Witness.CallOf(operation.Payload));
+                        : reference.Query(operation.Payload, StageOf(operation));
                 if (!IsSame(operation, expected))
                 {
-                    var found = operation.Result is { } result ? Show(result.Payload.Span) : operation.Error!.Message;
-                    world.Report(
-                        "value",
-                        $"{operation} gave {found}, but {Show(expected.Payload.Span)} on a state machine that was never restored"
+                    var found = operation.Result is { } result
+                        ? Answer.Ok(result.Payload)
+                        : Answer.Reject(operation.Error!.Message);
+                    ReportDifference(
+                        operation,
+                        StageOf(operation),
+                        ("the service", found),
+                        ("a state machine that was never restored", expected)
                     );
                 }
             }
         }
 
-        if (!new PagedValue(reference.Snapshot()).Equals(new PagedValue(pages)))
+        if (!new PagedValue(reference.FinalSnapshot()).Equals(new PagedValue(pages)))
         {
             world.Report(
-                "value",
+                Advice.States,
                 $"after {prefixes[^1]}, the snapshot differs from that of a state machine that was never restored"
             );
         }
+    }
+
+    // Long answers are shown from just before their first difference.
+    private void ReportDifference(
+        Operation operation,
+        Stage stage,
+        (string Source, Answer Answer) one,
+        (string Source, Answer Answer) other
+    )
+    {
+        const int Context = 60;
+        var start = Math.Max(0, one.Answer.Payload.Span.CommonPrefixLength(other.Answer.Payload.Span) - Context);
+        string Line((string Source, Answer Answer) side) =>
+            $"\n  {side.Source}: {(side.Answer.Status == AnswerStatus.Ok ? "" : "error: ")}{(start > 0 ? "..." : "")}{Show(side.Answer.Payload.Span[start..])}";
+        world.Report(
+            Advice.Answers,
+            $"{operation} is the first call whose answers differ, in application version {stage.Version}:{Line(one)}{Line(other)}"
+        );
     }
 }

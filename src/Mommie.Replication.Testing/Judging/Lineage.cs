@@ -1,10 +1,14 @@
 namespace Mommie.Replication.Testing.Judging;
 
+/// <summary>The encoding and application version of a service between two upgrades.</summary>
+internal readonly record struct Stage(int Encoding, int Version);
+
 /// <summary>A sequence of executed calls, as a node in the tree of all that any replica has executed.</summary>
 /// <param name="Number">Names it in snapshots and answers.</param>
 /// <param name="Parent">The sequence without its last call; null for the empty one.</param>
 /// <param name="Call">The id of that call.</param>
-internal sealed record History(int Number, History? Parent, long Call)
+/// <param name="Stage">The stage in which it was executed.</param>
+internal sealed record History(int Number, History? Parent, long Call, Stage Stage)
 {
     public int Length { get; } = Parent?.Length + 1 ?? 0;
 
@@ -34,19 +38,19 @@ internal sealed record History(int Number, History? Parent, long Call)
 /// <summary>All histories of one run. Equal sequences are one object, so replicas that agree store the same number.</summary>
 internal sealed class Lineage
 {
-    private readonly List<History> all = [new(0, null, 0)];
-    private readonly Dictionary<(int Parent, long Call), History> extensions = [];
+    private readonly List<History> all = [new(0, null, 0, default)];
+    private readonly Dictionary<(int Parent, long Call, Stage Stage), History> extensions = [];
 
     public History Empty => all[0];
 
     /// <summary>Null if no replica has had a history of that number.</summary>
     public History? Find(int number) => all.ElementAtOrDefault(number);
 
-    public History Extend(History history, long call)
+    public History Extend(History history, long call, Stage stage)
     {
-        if (!extensions.TryGetValue((history.Number, call), out var longer))
+        if (!extensions.TryGetValue((history.Number, call, stage), out var longer))
         {
-            all.Add(extensions[(history.Number, call)] = longer = new(all.Count, history, call));
+            all.Add(extensions[(history.Number, call, stage)] = longer = new(all.Count, history, call, stage));
         }
 
         return longer;

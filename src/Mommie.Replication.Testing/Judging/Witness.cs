@@ -16,6 +16,9 @@ internal sealed record Tagged(long Call, int Number, ReadOnlyMemory<byte> Payloa
 {
     public static ICodec<Tagged> Codec { get; } = new TaggedCodec();
 
+    /// <summary>In a result, the stage in which it was computed.</summary>
+    public Stage Stage { get; init; }
+
     private sealed class TaggedCodec : ICodec<Tagged>
     {
         public byte[] Encode(Tagged value)
@@ -24,13 +27,18 @@ internal sealed record Tagged(long Call, int Number, ReadOnlyMemory<byte> Payloa
             buffer.WriteInt64(value.Call);
             buffer.WriteInt32(value.Number);
             buffer.WriteBlock(value.Payload.Span);
+            buffer.WriteInt32(value.Stage.Encoding);
+            buffer.WriteInt32(value.Stage.Version);
             return buffer.WrittenSpan.ToArray();
         }
 
         public Tagged Decode(ReadOnlySpan<byte> bytes)
         {
             var cursor = new ByteCursor(bytes.ToArray());
-            return new(cursor.ReadInt64(), cursor.ReadInt32(), cursor.ReadBlock());
+            return new(cursor.ReadInt64(), cursor.ReadInt32(), cursor.ReadBlock())
+            {
+                Stage = new(cursor.ReadInt32(), cursor.ReadInt32()),
+            };
         }
     }
 }
@@ -38,20 +46,27 @@ internal sealed record Tagged(long Call, int Number, ReadOnlyMemory<byte> Payloa
 /// <summary>Wraps the state machine under test, and adds to its state the calls that it has executed.</summary>
 /// <param name="inner">That state machine.</param>
 /// <param name="lineage">The histories of the run.</param>
-/// <param name="isOldBuild">Whether it lacks the version that the service runs, which is one above the state machine's latest.</param>
-/// <param name="observe">Is told of each command, with the history after it, and of each query, with null.</param>
+/// <param name="isOldBuild">Whether it has only application version 1.</param>
+/// <param name="observe">Is told of each call, the history after it (null for a query), and its answer.</param>
 internal sealed class Witness(
     ICommandExecutor inner,
     Lineage lineage,
     bool isOldBuild,
-    Action<Tagged, History?> observe
+    Action<Tagged, History?, Answer> observe
 ) : IStateMachine<Tagged, Tagged>, ICheckedState
 {
     private History history = lineage.Empty;
+    private int version = 1;
 
-    public int LatestVersion => inner.LatestVersion + (isOldBuild ? 0 : 1);
+    public int LatestVersion => isOldBuild ? 1 : inner.LatestVersion;
 
     public bool NeedsCheck => inner.Checked is not null;
+
+    private Stage Stage => new(CodecContext.Current!.Format, version);
+
+    /// <summary>The state machine's own part of what <see cref="MachineRunner.Snapshot"/> returns in a format.</summary>
+    public static IReadOnlyList<Page> OwnPages(IReadOnlyList<Page> snapshot, int format) =>
+        ServiceFormat.Of(format).IsPortable ? [.. snapshot.Skip(1)] : snapshot;
 
     public static (History History, IReadOnlyList<Page> Pages) Split(IReadOnlyList<Page> snapshot, Lineage lineage)
     {
@@ -63,16 +78,11 @@ internal sealed class Witness(
 
     public Tagged Apply(Tagged command)
     {
-        history = lineage.Extend(history, command.Call);
-        observe(command, history);
-        return Result(command, inner.Apply(CallOf(command.Payload)));
+        history = lineage.Extend(history, command.Call, Stage);
+        return Result(command, history, inner.Apply(CallOf(command.Payload)));
     }
 
-    public Tagged Query(Tagged query)
-    {
-        observe(query, null);
-        return Result(query, inner.Query(CallOf(query.Payload)));
-    }
+    public Tagged Query(Tagged query) => Result(query, null, inner.Query(CallOf(query.Payload)));
 
     public IReadOnlyList<Page> Snapshot() => Combine(inner.Snapshot());
 
@@ -84,16 +94,19 @@ internal sealed class Witness(
         inner.Restore(pages);
     }
 
-    public void UseVersion(int version) => inner.UseVersion(Math.Min(version, inner.LatestVersion));
+    public void UseVersion(int version) => inner.UseVersion(this.version = version);
 
     private IReadOnlyList<Page> Combine(IReadOnlyList<Page> pages) =>
         Pages.Combine([new(BitConverter.GetBytes(history.Number))], pages);
 
-    private Tagged Result(Tagged call, Answer answer) =>
-        answer.Status switch
+    private Tagged Result(Tagged call, History? after, Answer answer)
+    {
+        observe(call, after, answer);
+        return answer.Status switch
         {
-            AnswerStatus.Ok => new(call.Call, history.Number, answer.Payload),
+            AnswerStatus.Ok => new(call.Call, history.Number, answer.Payload) { Stage = Stage },
             AnswerStatus.Rejected => throw new CommandRejectedException(Encoding.UTF8.GetString(answer.Payload.Span)),
             _ => throw new InvalidOperationException(Encoding.UTF8.GetString(answer.Payload.Span)),
         };
+    }
 }

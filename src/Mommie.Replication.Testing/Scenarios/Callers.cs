@@ -41,6 +41,7 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
         using var deadline = cancelsAfter is { } time ? new Deadline(time, default) : null;
         var (call, token) = (new Tagged(operation.Id, milliseconds, operation.Payload), deadline?.Token ?? default);
         var hasFormat4 = ServiceFormat.Of(cluster.Format).IsVerifying;
+        var (machine, began) = (process.Machine, cluster.World.Now);
         try
         {
             operation.Result = await (
@@ -49,7 +50,11 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
         }
         catch (Exception e)
         {
-            (operation.Error, operation.IsSettledByReads) = (e, e is OutcomeUnknownException && hasFormat4);
+            var hadWrongClock = machine.ClockLead != default || machine.ClockSetAt >= began;
+            (operation.Error, operation.IsSettledByReads) = (
+                e,
+                e is OutcomeUnknownException && hasFormat4 && !hadWrongClock
+            );
         }
 
         cluster.Calls.End(operation);

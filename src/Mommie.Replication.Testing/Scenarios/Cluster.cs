@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
@@ -25,7 +26,11 @@ internal sealed class Cluster
         (World, Setting, Troubles, Dice) = (world, setting, troubles, world.Dice.Other(2));
         Keys = Path.Combine(world.Root, "keys");
         limits = new() { LogBytes = Simulated.Limit("log", new HostLimits().LogBytes, 8 << 10) };
-        Format = Has(Troubles.OldFormat) ? ServiceFormat.Sessions : ServiceFormat.Latest;
+        Format =
+            Has(Troubles.OldFormat) ? ServiceFormat.Sessions
+            : Has(Troubles.Format4) ? ServiceFormat.Verified
+            : ServiceFormat.Latest;
+        Stages = [new(ServiceFormat.Of(Format).Encoding, 1)];
         Deal(setting.Protocol ?? (Dice.Chance(0.5) ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft));
         Epochs = new(world, Chain.Load(Path.Combine(Keys, "c1"))!.First);
         Calls = new(world, Lineage);
@@ -43,6 +48,13 @@ internal sealed class Cluster
     public string Keys { get; }
 
     public int Format { get; private set; }
+
+    /// <summary>Where the service began, and where each upgrade has taken it.</summary>
+    public List<Stage> Stages { get; }
+
+    public int Version => Stages[^1].Version;
+
+    public int LatestVersion { get; private set; }
 
     public Lineage Lineage { get; } = new();
 
@@ -86,33 +98,34 @@ internal sealed class Cluster
             Limits = limits,
         };
 
-    /// <summary>Starts the first hosts, and moves the service to the latest version of its state machine.</summary>
+    /// <summary>Starts the first hosts, and moves the service to <see cref="Setting.FirstVersion"/>.</summary>
     public async Task StartAsync()
     {
         Members.ToList().ForEach(host => host.Start());
-        var latest = Members[0].CreateMachine(World.Spawn(new(World, "script")), (_, _) => { }).LatestVersion;
-        for (var version = 2; version <= latest; version++)
+        LatestVersion = Setting.Create("script", NullLogger.Instance).LatestVersion;
+        while (Version < Setting.FirstVersion)
         {
-            await OperateAsync(client => client.UpgradeAsync(version, default));
+            await RaiseVersionAsync();
         }
     }
 
+    public async Task RaiseVersionAsync()
+    {
+        World.Log("operator", $"upgrade to application version {Version + 1}");
+        await UpgradeAsync(client => client.UpgradeAsync(Version + 1, default));
+        Stages.Add(Stages[^1] with { Version = Version + 1 });
+    }
+
+    /// <summary>Raises the service to any later format.</summary>
     public async Task RaiseFormatAsync()
     {
-        // Before format 4 all callers share one table of sessions, and a shrunk one may evict the operator's at once.
-        const int MaxAttempts = 20;
-        for (var attempt = 1; Format < ServiceFormat.Latest; attempt++)
-        {
-            try
-            {
-                await OperateAsync(client => client.RaiseFormatAsync(ServiceFormat.Latest, isForced: false, default));
-                Format = ServiceFormat.Latest;
-            }
-            catch (OutcomeUnknownException e) when (e.HasLostSession && attempt < MaxAttempts)
-            {
-                World.Log("operator", $"repeats the command, since {e.Message}");
-            }
-        }
+        var target = Dice.Next(Format + 1, ServiceFormat.Latest + 1);
+        World.Log("operator", $"upgrade --service-format {target}");
+
+        // A Byzantine member can hold up a step that is not forced.
+        var isForced = Members.Any(host => host.IsByzantine);
+        await UpgradeAsync(client => client.RaiseFormatAsync(target, isForced, default));
+        Stages.Add(Stages[^1] with { Encoding = Format = target });
     }
 
     /// <summary>Runs a command of the operator in a process of its own.</summary>
@@ -142,6 +155,33 @@ internal sealed class Cluster
         if (Directory.Exists(host.Location))
         {
             host.Erase();
+        }
+    }
+
+    // Before format 4 all callers share one table of sessions, and a shrunk one may evict the operator's at once.
+    private async Task UpgradeAsync(Func<OperatorClient, Task> upgrade)
+    {
+        const int MaxAttempts = 20;
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await OperateAsync(upgrade);
+                return;
+            }
+            catch (Exception e)
+                when (e is OutcomeUnknownException { HasLostSession: true } or ReconfigurationException
+                    && attempt < MaxAttempts
+                )
+            {
+                World.Log("operator", $"repeats the command, since {e.Message}");
+            }
+            catch (Exception e)
+                when (e is CommandRejectedException or ChangeRefusedException or ReconfigurationException)
+            {
+                World.Report(Advice.Upgrade, $"the upgrade is refused: {e.Message}");
+                return;
+            }
         }
     }
 

@@ -45,9 +45,27 @@ internal sealed class Drills(Cluster cluster, SimulatedCaller probe)
             await AskSlowlyAsync();
         }
 
+        if (cluster.Setting.Certain.HasFlag(Troubles.Restarts))
+        {
+            await RestoreAsync(cluster.Dice.Of(cluster.Members));
+        }
+
         if (image is var (host, putBack) && cluster.Members.Contains(host))
         {
             await PutBackAsync(host, putBack);
+        }
+    }
+
+    // A handover restores no continuing member, and random faults may not either. An orderly stop leaves a snapshot.
+    private async Task RestoreAsync(SimulatedHost host)
+    {
+        World.Log("fault", $"{host.Name} restarts from a snapshot");
+        host.Terminate();
+        await host.Process!.Exited;
+        await Cluster.UntilAsync(() => host.IsServing, 4 * Interlude);
+        for (var i = 0; i < 10; i++)
+        {
+            await probe.CallAsync(cluster.Callers.NextCall(isQuery: false));
         }
     }
 

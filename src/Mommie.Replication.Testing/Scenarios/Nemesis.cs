@@ -20,6 +20,7 @@ internal sealed class Nemesis
     private readonly List<Action> faults;
     private readonly List<Action> cures = [];
     private int budget;
+    private Machine? firstToJump;
 
     public Nemesis(Cluster cluster)
     {
@@ -205,7 +206,7 @@ internal sealed class Nemesis
     {
         var machine = dice.Of(Processes()).Machine;
         machine.ClockLead = dice.Between(TimeSpan.FromSeconds(1), TimeSpan.FromDays(2)) * (dice.Chance(0.7) ? 1 : -1);
-        cluster.Calls.HasClockJumps = true;
+        cluster.Calls.HasClockJumps |= machine != (firstToJump ??= machine) || machine.ClockLead < LongestFault;
         Lasting($"the clock of {machine.Name} is off by {machine.ClockLead}", () => machine.ClockLead = default);
     }
 

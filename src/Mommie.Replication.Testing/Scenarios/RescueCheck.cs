@@ -41,7 +41,7 @@ internal sealed class RescueCheck(Cluster cluster)
             {
                 var report = ReplicaRescuer.WriteAsync(copy, path, default).GetAwaiter().GetResult();
                 var runner = new MachineRunner(
-                    () => host.CreateMachine(process, (_, _) => { }),
+                    () => host.CreateMachine(process, (_, _, _) => { }),
                     report.Header.Format,
                     host.Name,
                     NullLogger.Instance
@@ -50,7 +50,11 @@ internal sealed class RescueCheck(Cluster cluster)
                 {
                     Origin = () => BackupFile.Read(path),
                 }.LoadOrigin();
-                survivor = new(host, report.Rank, Witness.Split(runner.Snapshot(), cluster.Lineage).History);
+                survivor = new(
+                    host,
+                    report.Rank,
+                    Witness.Split(Witness.OwnPages(runner.Snapshot(), runner.Format), cluster.Lineage).History
+                );
             }
             catch (Exception e) when (e is SettingException or LogException)
             {

@@ -22,7 +22,11 @@ internal sealed record RunReport(
     /// <summary>The first violation, after the lines that led to it.</summary>
     public string Describe() =>
         Violations is [var first, ..]
-            ? $"seed {Seed}: {first.Text}\n\nThe last events, with their simulated time in seconds:\n{string.Join('\n', first.History)}"
+            ? Advice.WithoutRunbook(
+                $"seed {Seed}: {first.Text}\n\n"
+                    + (Advice.For(first.Kind) is { } advice ? $"{advice}\n\n" : "")
+                    + $"The last events, with their simulated time in seconds:\n{string.Join('\n', first.History)}"
+            )
             : $"seed {Seed}: {Handovers} handovers and {Calls} calls";
 }
 
@@ -37,7 +41,14 @@ internal sealed class Scenario(Cluster cluster)
     private readonly SimulatedOperator commands = new(cluster);
     private readonly SimulatedCaller probe = cluster.Callers.Probe();
 
+    // How many calls were answered before the present application version.
+    private int earlierCalls;
+
     private World World => cluster.World;
+
+    // Each application version gets an equal share.
+    private bool HasEnoughCalls =>
+        (cluster.Calls.Answered - earlierCalls) * cluster.LatestVersion >= cluster.Setting.Calls;
 
     public static RunReport Run(Setting setting, ulong seed, CancellationToken cancellation = default) =>
         Run(setting, seed, cluster => new Scenario(cluster).RunAsync(), cancellation);
@@ -93,6 +104,7 @@ internal sealed class Scenario(Cluster cluster)
         kind switch
         {
             Troubles.OldFormat => 0.2,
+            Troubles.Format4 => 0.35,
             Troubles.Impatience => 0.95,
             _ => 0.6,
         };
@@ -103,8 +115,14 @@ internal sealed class Scenario(Cluster cluster)
         cluster.Callers.IsActive = false;
         var path = Path.Combine(cluster.World.Root, "final.backup");
         await cluster.OperateAsync(client => client.BackupAsync(path, isFinal: true, default));
-        var (final, pages) = Witness.Split(BackupFile.Read(path).Pages, cluster.Lineage);
-        cluster.Calls.Check(final, pages, () => cluster.Setting.Create("reference", NullLogger.Instance));
+        var snapshot = BackupFile.Read(path).Pages;
+        var (final, pages) = Witness.Split(Witness.OwnPages(snapshot, cluster.Format), cluster.Lineage);
+        var table = ServiceFormat.Of(cluster.Format).IsPortable ? StaticTable.Decode(snapshot[0].Bytes) : null;
+        cluster.Calls.Check(
+            final,
+            pages,
+            new(() => cluster.Setting.Create("reference", NullLogger.Instance), cluster.Stages, table)
+        );
     }
 
     private async Task RunAsync()
@@ -113,6 +131,12 @@ internal sealed class Scenario(Cluster cluster)
         var (changes, drills) = (new Changes(cluster, commands, nemesis), new Drills(cluster, probe));
         for (var round = 0; round < cluster.Setting.Rounds || IsShort(round); round++)
         {
+            if (round > 0 && cluster.Version < cluster.LatestVersion && HasEnoughCalls)
+            {
+                await cluster.RaiseVersionAsync();
+                earlierCalls = cluster.Calls.Answered;
+            }
+
             drills.Prepare();
             nemesis.Storm();
             cluster.Callers.Stir();
@@ -133,14 +157,15 @@ internal sealed class Scenario(Cluster cluster)
             await changes.RepairAsync();
         }
 
-        if (cluster.Format < ServiceFormat.Latest)
+        while (cluster.Format < ServiceFormat.Latest)
         {
             await cluster.RaiseFormatAsync();
         }
     }
 
     private bool IsShort(int round) =>
-        round < 100 && (cluster.Epochs.Handovers == 0 || cluster.Calls.Answered < cluster.Setting.Calls);
+        round < 100 * cluster.LatestVersion
+        && (cluster.Epochs.Handovers == 0 || !HasEnoughCalls || cluster.Version < cluster.LatestVersion);
 
     // Small disks and a dead successor outlast the first check: the service must go on in spite of them.
     private async Task RecoverAsync(Changes changes)

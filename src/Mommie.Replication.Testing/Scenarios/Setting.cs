@@ -29,7 +29,8 @@ internal enum Troubles
     OldFormat = 1 << 18,
     SmallLimits = 1 << 19,
     Impatience = 1 << 20,
-    All = (1 << 21) - 1,
+    Format4 = 1 << 21,
+    All = (1 << 22) - 1,
 }
 
 /// <summary>What is tested, and how.</summary>
@@ -48,6 +49,9 @@ internal sealed record Setting(
 
     /// <summary>Those that every run has.</summary>
     public Troubles Certain { get; init; }
+
+    /// <summary>The application version of the first calls. A host with an old build has only version 1.</summary>
+    public int FirstVersion { get; init; } = 1;
 
     /// <summary>How often there are faults. The operator attempts at least one change each time.</summary>
     public int Rounds { get; init; } = 4;

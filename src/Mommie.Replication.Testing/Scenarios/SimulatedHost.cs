@@ -1,6 +1,7 @@
 using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Hosting;
+using Mommie.Replication.Messages;
 using Mommie.Replication.Testing.Judging;
 using Mommie.Replication.Testing.Worlds;
 using Mommie.Runtime.Modules.Logs;
@@ -92,7 +93,7 @@ internal sealed class SimulatedHost
         Directory.Delete(Location, recursive: true);
     }
 
-    public ICommandExecutor CreateMachine(SimulatedProcess process, Action<Tagged, History?> observe) =>
+    public ICommandExecutor CreateMachine(SimulatedProcess process, Action<Tagged, History?, Answer> observe) =>
         new CommandExecutor<Tagged, Tagged>(
             new Witness(cluster.Setting.Create(Name, process), cluster.Lineage, IsOldBuild, observe),
             Tagged.Codec,
@@ -120,7 +121,10 @@ internal sealed class SimulatedHost
             World.Log(Name, $"exits: {reason}");
             if (Machine.Disk.Refusals == refusals && !IsOldBuild && !IsRolledBack && !process.IsDead)
             {
-                World.Report("stopped", $"{Name} has stopped for no fault of its machine: {reason}");
+                World.Report(
+                    Advice.IsDivergence(reason) ? Advice.States : "stopped",
+                    $"{Name} has stopped, and no injected fault explains it: {reason}"
+                );
             }
         }
 
@@ -174,10 +178,10 @@ internal sealed class SimulatedHost
         // The state is a singleton of the process, as if it were injected: a second state machine would share it with the first.
         ICommandExecutor? singleton = null;
         var busy = 0;
-        void Executed(Tagged call, History? history)
+        void Executed(Tagged call, History? history, Answer answer)
         {
             busy += call.Number;
-            Observe(process, call, history);
+            Observe(process, call, history, answer);
         }
 
         var application = new HostedApplication(
@@ -198,7 +202,7 @@ internal sealed class SimulatedHost
         return host;
     }
 
-    private void Observe(SimulatedProcess process, Tagged call, History? history)
+    private void Observe(SimulatedProcess process, Tagged call, History? history, Answer answer)
     {
         if (!process.IsDead && history?.Length > Applied.Length)
         {
@@ -208,6 +212,10 @@ internal sealed class SimulatedHost
         if (history is null)
         {
             cluster.Calls[call.Call].QueryRuns++;
+        }
+        else if (!process.IsDead)
+        {
+            cluster.Calls.NoteAnswer(Name, history, answer);
         }
     }
 

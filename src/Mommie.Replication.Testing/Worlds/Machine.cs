@@ -6,7 +6,14 @@ internal sealed class Machine(World world, string name, string? directory = null
     public string Name => name;
 
     /// <summary>How far its wall clock is ahead.</summary>
-    public TimeSpan ClockLead { get; set; }
+    public TimeSpan ClockLead
+    {
+        get;
+        set => (field, ClockSetAt) = (value, world.Now);
+    }
+
+    /// <summary>When its wall clock last jumped; null if it never has.</summary>
+    public TimeSpan? ClockSetAt { get; private set; }
 
     public VirtualDisk Disk { get; } = new(directory, new(world.Dice.Next()));
 }

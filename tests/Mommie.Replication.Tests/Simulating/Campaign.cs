@@ -8,10 +8,13 @@ internal static class Campaign
 {
     public static Setting Setting { get; } =
         ServiceSimulation.SettingOf<TestCommand, string>(
-            () => new TestMachine(),
+            () => new ThirdRelease(),
             Command,
             random => new("get", Key(random))
-        );
+        ) with
+        {
+            FirstVersion = 2,
+        };
 
     /// <summary>The command <c>simulate FIRST COUNT</c>: a line for each seed and violation, or with one seed, its whole log.</summary>
     public static int Print(int first, int count, bool isBusy)
@@ -42,8 +45,14 @@ internal static class Campaign
             0 => new("bug"),
             1 => new("unknown"),
             2 => new("put", Key(random), new('x', random.Next(12_000))),
+            3 => new("version"),
             < 8 => new("count", "n" + Key(random)),
             < 11 => new("get", Key(random)),
             _ => new("put", Key(random), $"{random.Next()}"),
         };
+
+    private sealed class ThirdRelease : TestMachine
+    {
+        public override int LatestVersion => 3;
+    }
 }

@@ -31,15 +31,39 @@ public sealed class ServiceSimulationTests
                 )
                 .Message;
         var message = Failure();
-        Assert.StartsWith("seed 7: ", message);
+        Assert.Matches(
+            @"^seed 7: \w+'s command \d+ \(\d+\) is the first call whose answers differ, in application version 1:\n  r.*: \d+\n  r.*: \d+\n\nCheck that Snapshot",
+            message
+        );
         Assert.Equal(message, Failure());
     }
 
     [Fact]
-    public void A_state_machine_that_is_not_deterministic_fails() =>
-        Assert.Throws<SimulationFailedException>(() =>
-            ServiceSimulation.Run(() => new Erratic(), _ => 1, options: Brief)
+    public void A_state_machine_that_is_not_deterministic_fails_with_advice_for_its_developer()
+    {
+        var message = FailureOf(() => new Erratic());
+        Assert.Contains("random numbers", message);
+        Assert.DoesNotMatch("mommie reconfigure|Start the build", message);
+    }
+
+    [Fact]
+    public void Every_application_version_is_run_in_turn()
+    {
+        var versions = new List<int>();
+        ServiceSimulation.Run(() => new Growing(versions.Add), random => random.Next(100), _ => 0, Brief);
+        Assert.Equal([1, 2, 3], versions.Distinct());
+    }
+
+    [Fact]
+    public void A_member_that_is_used_before_its_version_fails() =>
+        Assert.Contains(
+            "answers differ, in application version 1",
+            FailureOf(() => new Growing(_ => { }, countsFrom: 1))
         );
+
+    [Fact]
+    public void A_shared_dictionary_fails_with_its_name() =>
+        Assert.Contains("shares Sharing.Tables, a PagedDictionary", FailureOf(() => new Sharing()));
 
     [Fact]
     public void A_value_that_cannot_be_stored_fails_with_its_name() =>
@@ -51,6 +75,43 @@ public sealed class ServiceSimulationTests
                 )
                 .Message
         );
+
+    private static string FailureOf(Func<IStateMachine<int, int>> create) =>
+        Assert.Throws<SimulationFailedException>(() => ServiceSimulation.Run(create, _ => 1, options: Brief)).Message;
+
+    private sealed class Tally
+    {
+        public int Sum { get; set; }
+
+        [Versioned(AddedIn = 2)]
+        public int Count { get; set; }
+    }
+
+    private sealed class Growing(Action<int> ran, int countsFrom = 2) : StateMachine<Tally, int, int>(new())
+    {
+        public override int LatestVersion => 3;
+
+        public override int Apply(int command)
+        {
+            ran(Version);
+            State.Sum += command;
+            State.Count += Version >= countsFrom && command > 0 ? 1 : 0;
+            return Query(0);
+        }
+
+        public override int Query(int query) => (State.Sum * Version) + State.Count;
+    }
+
+    private sealed class Sharing : IStateMachine<int, int>
+    {
+        private static readonly List<PagedDictionary<int, int>> Tables = [new()];
+
+        public int Apply(int command) => Tables[0][command] = command;
+
+        public IReadOnlyList<Page> Snapshot() => Tables[0].Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => Tables[0].Restore(pages);
+    }
 
     private sealed class Totals() : StateMachine<List<long>, int, long>([])
     {
