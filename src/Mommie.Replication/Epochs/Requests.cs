@@ -44,6 +44,12 @@ internal enum Request : byte
 
     /// <summary>A <see cref="Epochs.Hello"/> of an operator. Answer: the name of the next leader, if one has taken over.</summary>
     Transfer,
+
+    /// <summary>An <see cref="InspectRequest"/>. Answer: a <see cref="Codecs.Inspection"/>, or <c>Retry</c> while that is under way.</summary>
+    Inspect,
+
+    /// <summary>A <see cref="Epochs.Hello"/> of a member of this epoch. Answer: a <see cref="ConstantDigests"/>.</summary>
+    Constants,
 }
 
 /// <summary>What a host offers a caller. Those of format 3 take any other value than none for <see cref="Lanes"/>.</summary>
@@ -58,21 +64,18 @@ internal enum Services : byte
 }
 
 /// <summary>Authenticates a connection.</summary>
-/// <param name="Name">A caller, or a member of the proposed successor.</param>
+/// <param name="Name">A caller, or a member of the proposed successor or, for <see cref="Request.Constants"/>, of this epoch.</param>
 /// <param name="IsMember">Which of the two.</param>
 /// <param name="Signatures">Of <see cref="MemberKeys.HelloText"/>, one for each key.</param>
 internal sealed record Hello(string Name, bool IsMember, IReadOnlyList<byte[]> Signatures)
 {
-    public static byte[] Of(Credential credential, Epoch epoch, string host)
+    public static byte[] Of(Credential credential, Epoch epoch, string host) =>
+        ServiceJson.Write(Sign(credential, epoch, host));
+
+    public static Hello Sign(Credential credential, Epoch epoch, string host)
     {
         var text = MemberKeys.HelloText(epoch, host);
-        return ServiceJson.Write(
-            new Hello(
-                credential.Name,
-                IsMember: false,
-                [.. credential.Keys.Select(key => key.Sign(Purpose.Hello, text))]
-            )
-        );
+        return new(credential.Name, IsMember: false, [.. credential.Keys.Select(key => key.Sign(Purpose.Hello, text))]);
     }
 }
 
@@ -104,6 +107,8 @@ internal sealed record Hitch(string Epoch, string Reason, bool IsFinal);
 /// <param name="FreeBytes">The space on its disk.</param>
 /// <param name="Callers">The credentials, but for the operators'.</param>
 /// <param name="Handover">Null if no successor is proposed.</param>
+/// <param name="LatestFormat">The highest service format that it can run. Release 0.5.0 omits this and the next.</param>
+/// <param name="LatestVersion">The highest application version that it can run.</param>
 internal sealed record HostReport(
     string? Leader,
     long Position,
@@ -113,8 +118,26 @@ internal sealed record HostReport(
     long StateBytes,
     long FreeBytes,
     IReadOnlyList<string> Callers,
-    HandoverReport? Handover
+    HandoverReport? Handover,
+    int LatestFormat = Codecs.ServiceFormat.Verified,
+    long? LatestVersion = null
 );
+
+/// <summary>The application version or the service format that an upgrade switches to.</summary>
+internal sealed record UpgradeStep(bool IsFormat, int Target)
+{
+    public static UpgradeStep ToFormat(int format) => new(IsFormat: true, format);
+
+    public static UpgradeStep ToVersion(int version) => new(IsFormat: false, version);
+
+    public override string ToString() => $"{(IsFormat ? "format" : "version")} {Target}";
+}
+
+/// <summary>Asks what a step would break. The answer holds application data, so the hello must be an operator's.</summary>
+internal sealed record InspectRequest(Hello Hello, UpgradeStep Step);
+
+/// <summary>A digest of the contents of each of a replica's constants.</summary>
+internal sealed record ConstantDigests(IReadOnlyDictionary<string, string> ByName);
 
 /// <summary>A handover as a member of the old epoch sees it.</summary>
 /// <param name="Phase">That of the old epoch.</param>

@@ -83,6 +83,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
         staging = new(directory);
         Machine = new(Name, application, link => Extend([link]));
+        Constants = new(this);
         server = new(this, application.Options.Limits);
         door = new(application.Options.Limits, server.Accept, () => chain is not null);
         slots = [.. directory.Slots()];
@@ -117,6 +118,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public string Address { get; }
 
     public HostedApplication Application { get; }
+
+    public ConstantWatch Constants { get; }
 
     public HostedMachine Machine { get; }
 
@@ -169,7 +172,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             ReplicationLog.Standby(Application.Logger, Name, Address);
         }
 
-        moving = Tasks.Run(MoveAsync);
+        moving = Task.WhenAll(Tasks.Run(MoveAsync), Tasks.Run(() => Constants.RunAsync(stopping.Token)));
     }
 
     public Task StopAsync(CancellationToken cancellationToken) => DisposeAsync().AsTask();

@@ -81,6 +81,17 @@ internal abstract class HostConnection(string pin) : IDisposable
         CancellationToken cancellation
     );
 
+    /// <summary>Sends a request that holds a <see cref="Hello"/>. That admits whoever shows it, so only the member itself may see it.</summary>
+    public Task<Answer> AskMemberAsync(
+        Member member,
+        Request request,
+        byte[] payload,
+        CancellationToken cancellation
+    ) =>
+        Pin == member.TlsPin
+            ? AskAsync(request, payload, cancellation)
+            : throw new InvalidDataException("its host runs no replica of this epoch");
+
     /// <summary>Asks for the links after an epoch, until <paramref name="extend"/> takes no more of them.</summary>
     public async Task FollowAsync(
         Func<int> number,

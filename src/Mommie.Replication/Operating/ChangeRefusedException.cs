@@ -8,4 +8,7 @@ internal sealed class ChangeRefusedException(string code, string place, string r
     public string Place => place;
 
     public string? Fix => fix;
+
+    /// <summary>The findings behind the refusal, each reported as a diagnostic of its own.</summary>
+    public IReadOnlyList<string> Causes { get; init; } = [];
 }

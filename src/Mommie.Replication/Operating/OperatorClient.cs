@@ -15,14 +15,39 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
 {
     public ServiceConnection Connection { get; } = ServiceConnection.OfOperator(options, logger);
 
+    /// <summary>Receives the warnings about an upgrade, before the switch. They hold text from untrusted members.</summary>
+    public Action<string> Noted { private get; set; } = _ => { };
+
+    /// <summary>Checks that every replica has an application version, and that the version breaks no commands or state.</summary>
+    /// <exception cref="ChangeRefusedException">The switch is not safe.</exception>
+    public async Task CheckVersionAsync(int version, CancellationToken cancellation)
+    {
+        var step = UpgradeStep.ToVersion(version);
+        await RequireSupportAsync(step, cancellation).NoContext();
+        await PingAsync(cancellation).NoContext();
+        if (Connection.Sessions is not null)
+        {
+            await ReviewAsync(step, isForced: false, cancellation).NoContext();
+        }
+    }
+
+    /// <summary>Switches to an application version, without <see cref="CheckVersionAsync"/>.</summary>
     public Task UpgradeAsync(int version, CancellationToken cancellation) =>
         PingAndCallAsync(Call.Of(CallKind.Upgrade, version), cancellation);
 
-    /// <exception cref="ReconfigurationException">A replica cannot run format 3, or the service has not reached it before format 4.</exception>
+    /// <summary>Checks the members, and raises the service format. It does nothing if the service has reached that format.</summary>
+    /// <exception cref="ChangeRefusedException">The step is neither safe nor forced.</exception>
+    /// <exception cref="ReconfigurationException">Too few members answer, or the service has to reach format 3 first.</exception>
     public async Task RaiseFormatAsync(int format, bool isForced, CancellationToken cancellation)
     {
+        // Adoption asks the replicas by itself.
+        if (!isForced && format != ServiceFormat.Sessions)
+        {
+            await RequireSupportAsync(UpgradeStep.ToFormat(format), cancellation).NoContext();
+        }
+
         await PingAsync(cancellation).NoContext();
-        var step = (format, Connection.Sessions) switch
+        var step = (format, await FormatAsync(cancellation).NoContext()) switch
         {
             (> ServiceFormat.Sessions, null) => throw new ReconfigurationException(
                 "the service has no sessions yet: run `mommie upgrade --service-format 3` first"
@@ -33,12 +58,8 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
                 isForced,
                 cancellation
             ),
-            (> ServiceFormat.Sessions, _) or (_, null) => Connection.CallAsync(
-                ServiceFormat.Of(format).IsPortable
-                    ? Call.ToPortableFormat(StaticTable.Empty)
-                    : Call.Of(CallKind.RaiseFormat, format),
-                cancellation
-            ),
+            (_, null) => Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation),
+            (_, var current) when current < format => ReviewAndRaiseAsync(format, isForced, cancellation),
             _ => Task.CompletedTask,
         };
         await step.NoContext();
@@ -79,6 +100,29 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     }
 
     public ValueTask DisposeAsync() => Connection.DisposeAsync();
+
+    private Task RequireSupportAsync(UpgradeStep step, CancellationToken cancellation) =>
+        new UpgradeSupport(options.Keys, step).RequireAsync(Connection.Sessions, cancellation);
+
+    private async Task ReviewAndRaiseAsync(int format, bool isForced, CancellationToken cancellation)
+    {
+        var needsTable = ServiceFormat.Of(format).IsPortable;
+        var review =
+            needsTable || !isForced
+                ? await ReviewAsync(UpgradeStep.ToFormat(format), isForced, cancellation).NoContext()
+                : null;
+        var raise = needsTable ? Call.ToPortableFormat(review!.Table) : Call.Of(CallKind.RaiseFormat, format);
+        await Connection.CallAsync(raise, cancellation).NoContext();
+    }
+
+    private async Task<UpgradeReview> ReviewAsync(UpgradeStep step, bool isForced, CancellationToken cancellation)
+    {
+        var (caller, epoch) = (Connection.Sessions!.Directory, Connection.Sessions.Chain.Head);
+        var members = await MemberInspection.CollectAsync(caller, epoch, step, cancellation).NoContext();
+        var review = new UpgradeReview(step, members, epoch.Quorum, epoch.Configuration.MaxByzantine);
+        review.Approve(isForced, Noted);
+        return review;
+    }
 
     // Before format 3, an unanswered call stays in this client's log, and runs at its next start. One that cannot be undone is
     // therefore only sent to a service that answers.

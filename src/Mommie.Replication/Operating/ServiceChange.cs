@@ -158,7 +158,7 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
             host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");
         }
 
-        var format = isFormat4 ? ServiceFormat.Verified : ServiceFormat.Sessions;
+        var format = isFormat4 ? await client.Connection.AskFormatAsync(stop).NoContext() : ServiceFormat.Sessions;
         var next = new NextEpoch(
             plan,
             source,

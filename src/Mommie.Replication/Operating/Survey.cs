@@ -108,7 +108,6 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
         }
     }
 
-    // A hello admits whoever shows it, so only the member itself may see one.
     private static Task<Answer> AskAsync(
         HostConnection host,
         Request request,
@@ -116,10 +115,7 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
         Epoch epoch,
         Member member,
         CancellationToken cancellation
-    ) =>
-        host.Pin == member.TlsPin
-            ? host.AskAsync(request, Hello.Of(caller.ReadCredential(), epoch, member.Name), cancellation)
-            : throw new InvalidDataException("its host runs no replica of this epoch");
+    ) => host.AskMemberAsync(member, request, Hello.Of(caller.ReadCredential(), epoch, member.Name), cancellation);
 
     private static async Task<(MemberFinding Finding, Chain Chain)> AskAsync(
         CallerDirectory caller,

@@ -28,6 +28,20 @@ internal sealed class Scratch : IDisposable
         }
     }
 
+    /// <summary>Copies a directory here, as if to another machine, and returns the copy's path.</summary>
+    public string CopyOf(string source)
+    {
+        var copy = this[Path.GetFileName(source)];
+        foreach (var file in Directory.GetFiles(source, "*", SearchOption.AllDirectories))
+        {
+            var target = Path.Combine(copy, Path.GetRelativePath(source, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(target)!);
+            File.Copy(file, target);
+        }
+
+        return copy;
+    }
+
     public void Dispose() => Directory.Delete(directory, true);
 
     private static bool IsFree(int port)

@@ -77,7 +77,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
             Path.Combine(scratch["far"], "spare", IdentityCard.FileName)
         );
         Assert.Contains(
-            "the service runs format 4",
+            "the service runs format 5",
             await Tool.MommieAsync("upgrade", "--keys", scratch["far"], "--service-format", "3")
         );
     }

@@ -1,21 +1,27 @@
+using System.Collections.Concurrent;
 using Xunit;
 
 namespace KeyValueStore.Tests;
 
-/// <summary>The key-value store as the previous release built it, from the repository's history.</summary>
+/// <summary>The key-value store as an earlier release built it, from the repository's history.</summary>
 internal static class PreviousRelease
 {
-    private const string Commit = "fa44710";
+    /// <summary>Release 0.5.0, whose services start in format 4.</summary>
+    public const string Commit = "6af18e15";
 
-    private static readonly Lazy<Task<string>> Built = new(BuildAsync);
+    /// <summary>Release 0.4.0, whose services start in format 3.</summary>
+    public const string Format3Commit = "fa44710";
+
+    private static readonly ConcurrentDictionary<string, Lazy<Task<string>>> Built = [];
 
     /// <summary>The path of its assembly. The build stays in the temporary directory for later runs.</summary>
-    public static Task<string> StoreAsync() => Built.Value;
+    public static Task<string> StoreAsync(string commit) =>
+        Built.GetOrAdd(commit, key => new(() => BuildAsync(key))).Value;
 
-    private static async Task<string> BuildAsync()
+    private static async Task<string> BuildAsync(string commit)
     {
         Assert.SkipUnless(Path.Exists(Repository.PathOf(".git")), "needs the repository's history");
-        var source = Path.Combine(Path.GetTempPath(), $"mommie-{Commit}-{Environment.UserName}");
+        var source = Path.Combine(Path.GetTempPath(), $"mommie-{commit}-{Environment.UserName}");
         var store = Path.Combine(source, "store", "KeyValueStore.dll");
         if (!File.Exists(store))
         {
@@ -23,7 +29,7 @@ internal static class PreviousRelease
                 mkdir -p "$1" && git archive "$0" | tar -x -C "$1" && cd "$1" &&
                 scripts/with-packages.sh dotnet build samples/KeyValueStore -c Release -o store -p:RunAnalyzers=false -nodeReuse:false
                 """;
-            await Tool.RunAsync("sh", "-c", Script, Commit, source);
+            await Tool.RunAsync("sh", "-c", Script, commit, source);
         }
 
         return store;

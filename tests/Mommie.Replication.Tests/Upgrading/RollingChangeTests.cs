@@ -42,33 +42,61 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("raft")]
-    [InlineData("pbft")]
-    public async Task A_service_of_the_previous_release_moves_to_format_4_and_keeps_its_callers(string protocol)
+    [InlineData("raft", PreviousRelease.Commit)]
+    [InlineData("pbft", PreviousRelease.Commit)]
+    [InlineData("raft", PreviousRelease.Format3Commit)]
+    [InlineData("pbft", PreviousRelease.Format3Commit)]
+    public async Task A_service_of_an_earlier_release_moves_to_format_5_and_keeps_its_callers(
+        string protocol,
+        string commit
+    )
     {
-        TestTier.SkipUnlessLong("builds the previous release");
+        TestTier.SkipUnlessLong("builds an earlier release");
+        using var scratch = new Scratch();
         using var store = new StoreProcesses(
             protocol,
             canPartition: false,
-            release: await PreviousRelease.StoreAsync()
+            release: await PreviousRelease.StoreAsync(commit)
         );
+        var remote = scratch.CopyOf(Path.Combine(store.Keys, "c5"));
         await UnderLoadAsync(
             store,
             protocol,
             async () =>
             {
-                string[] raise = ["upgrade", "--keys", store.Keys, "--service-format", "4"];
-                Assert.Contains("format 4 is not installed on r1", await Tool.RefusalAsync(raise));
-                var (_, status, _) = await Tool.OutcomeAsync("status", "--service", store.Keys);
-                Assert.Contains($"not counted: {store.Replicas.Count} running members", status);
+                await OperateOldReplicasAsync(store, commit);
+                string[] raise = ["upgrade", "--keys", remote, "--service-format", "5"];
+                var refusal =
+                    commit == PreviousRelease.Commit
+                        ? "format 5 is not installed"
+                        : "unknown whether format 5 is installed";
                 store.ReplicaAssembly = "KeyValueStore.dll";
-                await RestartEachAsync(store);
-                Assert.Contains("the service runs format 4", await Tool.MommieAsync(raise));
+                foreach (var replica in store.Replicas)
+                {
+                    Assert.Contains($"{refusal} on {replica}", await Tool.RefusalAsync(raise));
+                    await RestartAsync(store, replica);
+                }
+
+                Assert.Equal("the service runs format 5", (await Tool.MommieAsync(raise)).Trim());
             }
         );
-        var backup = Path.Combine(store.Keys, "store.backup");
-        await Tool.MommieAsync("backup", "--keys", store.Keys, "-o", backup);
-        Assert.Equal(4, Mommie.Replication.Directories.BackupFile.Read(backup).Header.Format);
+        await Tool.MommieAsync("backup", "--keys", remote, "-o", scratch["backup"]);
+        Assert.Equal(5, Mommie.Replication.Directories.BackupFile.Read(scratch["backup"]).Header.Format);
+    }
+
+    // Old replicas report no application version, so the tool reads their directories.
+    private static async Task OperateOldReplicasAsync(StoreProcesses store, string commit)
+    {
+        string[] upgrade = ["upgrade", "--keys", store.Keys, "--to"];
+        Assert.Contains("the service runs version 1", await Tool.MommieAsync([.. upgrade, "1"]));
+        Assert.Contains("version 2 is not installed on r1", await Tool.RefusalAsync([.. upgrade, "2"]));
+        var (_, status, _) = await Tool.OutcomeAsync("status", "--service", store.Keys);
+        Assert.Contains(
+            commit == PreviousRelease.Commit
+                ? "service format 4"
+                : $"not counted: {store.Replicas.Count} running members",
+            status
+        );
     }
 
     private async Task UnderLoadAsync(StoreProcesses store, string protocol, Func<Task> change)
@@ -124,10 +152,15 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     {
         foreach (var replica in store.Replicas)
         {
-            await store.StopAsync(replica);
-            store.Start(replica);
-            await store.CatchUpAsync(replica);
+            await RestartAsync(store, replica);
         }
+    }
+
+    private static async Task RestartAsync(StoreProcesses store, string replica)
+    {
+        await store.StopAsync(replica);
+        store.Start(replica);
+        await store.CatchUpAsync(replica);
     }
 
     private static Task ForEachStoredAsync(Func<string, string, Task> action) =>

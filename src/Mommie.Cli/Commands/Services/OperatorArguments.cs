@@ -68,7 +68,9 @@ internal sealed class OperatorArguments(bool isRequired = true)
         }
         catch (ChangeRefusedException e)
         {
-            throw new InputException(e.Code, e.Place, e.Message, e.Fix);
+            Diagnostic Error(string message, string? fix) =>
+                Diagnostic.Create(e.Code, Severity.Error, SourceSpan.WholeFile(e.Place), message, fix);
+            throw new InputException([.. e.Causes.Select(cause => Error(cause, null)), Error(e.Message, e.Fix)]);
         }
     }
 

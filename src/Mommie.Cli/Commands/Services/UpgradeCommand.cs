@@ -1,9 +1,6 @@
 using System.CommandLine;
 using Mommie.Replication.Codecs;
-using Mommie.Replication.Directories;
-using Mommie.Replication.Execution;
 using Mommie.Replication.Operating;
-using Mommie.Runtime.Modules.Keys;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -23,7 +20,7 @@ internal static class UpgradeCommand
         };
         var force = new Option<bool>("--force")
         {
-            Description = "Do not check in DIR that every replica can follow; one that cannot drops out",
+            Description = "Switch even if a replica cannot follow, or commands or state would break",
         };
         var command = new Command("upgrade", "Switch a running service to its next version or format")
         {
@@ -38,85 +35,55 @@ internal static class UpgradeCommand
                 result.AddError("give either --to or --service-format");
         });
         command.SetAction(parse =>
-        {
-            var step = parse.GetValue(version) is { } next
-                ? ToVersion(next)
-                : ToFormat(parse.GetValue(format) ?? 0, parse.GetValue(force));
-            return arguments.Run(
+            arguments.Run(
                 session,
                 parse,
-                keys => Validate(keys, step, parse.GetValue(force)),
-                async (client, cancel) =>
+                _ => Validate(parse.GetValue(format)),
+                async (client, renderer, cancel) =>
                 {
-                    await step.Take(client, cancel);
-                    var reached = parse.GetValue(format) is null ? null : await client.FormatAsync(cancel);
-                    return $"the service runs {step.Kind} {Math.Max(step.Target, reached ?? 0)}";
+                    client.Noted = note => renderer.Line($"note: {Words.Printable(note)}");
+                    var reached = parse.GetValue(version) is { } next
+                        ? await ToVersionAsync(client, next, parse.GetValue(force), cancel)
+                        : await ToFormatAsync(client, parse.GetValue(format) ?? 0, parse.GetValue(force), cancel);
+                    return OperatorArguments.Done(renderer, $"the service runs {reached}");
                 }
-            );
-        });
+            )
+        );
         return command;
     }
 
-    private static Step ToVersion(int version) =>
-        new(
-            "version",
-            version,
-            files => files.LatestVersion,
-            $"an application whose LatestVersion is at least {version}",
-            (client, cancel) => client.UpgradeAsync(version, cancel)
-        );
-
-    private static Step ToFormat(int format, bool isForced) =>
-        new(
-            "format",
-            format,
-            files => files.LatestFormat,
-            "this version of Mommie.Replication",
-            (client, cancel) => client.RaiseFormatAsync(format, isForced, cancel)
-        );
-
-    private static void Validate(string root, Step step, bool isForced)
+    private static void Validate(int? format)
     {
-        var (kind, target) = (step.Kind, step.Target);
-        if (kind == "format" && target is < ServiceFormat.Exact or > ServiceFormat.Latest)
+        if (format is < ServiceFormat.Exact or > ServiceFormat.Latest)
             throw new InputException(
                 "MOM8001",
                 "",
-                $"a service cannot move to format {target}",
+                $"a service cannot move to format {format}",
                 $"The latest format is {ServiceFormat.Latest}."
-            );
-        // For format 3 the replicas themselves are asked.
-        var replicas = isForced || (kind, target) is ("format", ServiceFormat.Sessions) ? [] : ReplicasOf(root);
-        var installed = replicas.ToLookup(name =>
-            step.Installed(new(PlanFiles.Current(Path.Combine(root, name)))) is { } latest
-                ? latest >= target
-                : (bool?)null
-        );
-        if (installed[false].ToList() is { Count: > 0 } older)
-            throw new InputException(
-                "MOM8001",
-                root,
-                $"{kind} {target} is not installed on {Words.List(older)}, which the upgrade would stop",
-                $"Restart each replica with {step.Requirement}."
-            );
-        if (installed[null].ToList() is { Count: > 0 } unknown)
-            throw new InputException(
-                "MOM8001",
-                root,
-                $"this directory does not show which {kind} is installed on {Words.List(unknown)}",
-                $"Check that the file latest-{kind} in each replica's own directory says at least {target}, then pass --force."
             );
     }
 
-    private static IEnumerable<string> ReplicasOf(string root) =>
-        CallerDirectory.OfOperator(root)?.ReadChain().Head.Members.Select(member => member.Name)
-        ?? ServiceDirectory.Read(root).Replicas;
+    private static async Task<string> ToVersionAsync(
+        OperatorClient client,
+        int version,
+        bool isForced,
+        CancellationToken cancel
+    )
+    {
+        if (!isForced)
+            await client.CheckVersionAsync(version, cancel);
+        await client.UpgradeAsync(version, cancel);
+        return $"version {version}";
+    }
 
-    private sealed record Step(
-        string Kind,
-        int Target,
-        Func<ReplicaFiles, long?> Installed,
-        string Requirement,
-        Func<OperatorClient, CancellationToken, Task> Take
-    );
+    private static async Task<string> ToFormatAsync(
+        OperatorClient client,
+        int format,
+        bool isForced,
+        CancellationToken cancel
+    )
+    {
+        await client.RaiseFormatAsync(format, isForced, cancel);
+        return $"format {Math.Max(format, await client.FormatAsync(cancel) ?? 0)}";
+    }
 }

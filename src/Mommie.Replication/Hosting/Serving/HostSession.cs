@@ -2,6 +2,7 @@ using System.Buffers;
 using System.Security.Cryptography;
 using System.Text;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
@@ -30,6 +31,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
 
     private readonly TaskCompletionSource<Caller> greeted = new(Tasks.Asynchronous);
     private readonly HashSet<PendingRead> reads = [];
+    private PendingInspection? inspection;
     private bool hasName;
     private volatile bool isCaller;
     private volatile string? successor;
@@ -84,6 +86,13 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
                     .NoContext(),
                 Request.Transfer when ServiceJson.Read<Hello>(payload) is var hello && IsOperator(hello) =>
                     await TransferAsync(ended).NoContext(),
+                Request.Inspect
+                    when ServiceJson.Read<InspectRequest>(payload) is var (hello, step) && IsOperator(hello) => await (
+                    inspection ??= new(replica!, step, ended)
+                )
+                    .PollAsync()
+                    .NoContext(),
+                Request.Constants when IsPeer(ServiceJson.Read<Hello>(payload)) => host.Constants.Own,
                 Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(
                         payload,
                         ended
@@ -179,6 +188,16 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
     private bool IsOperator(Hello hello) =>
         !hello.IsMember && Verify(hello) is not null && Record!.Own.Configuration.FindOperator(hello.Name) is not null;
 
+    private bool IsPeer(Hello hello) =>
+        Record?.Own is { } own
+        && hello.Signatures is [var signature]
+        && SigningKey.Verify(
+            own.Configuration.Find(hello.Name)?.SigningKey,
+            Purpose.Hello,
+            MemberKeys.HelloText(own, host.Name),
+            signature
+        );
+
     // The figures are those that the event loop last published, so they mean nothing if it is stuck.
     private async Task<Answer> ReportAsync(CancellationToken ended)
     {
@@ -207,7 +226,9 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
             figures.StateBytes - (view.Pinned?.Length ?? 0),
             host.FreeBytes,
             [.. view.Callers.Keys.Keys],
-            handover
+            handover,
+            ServiceFormat.Latest,
+            new ReplicaFiles(replica.Slot.Location).LatestVersion
         );
     }
 

@@ -1,0 +1,47 @@
+using System.Drawing;
+using Mommie.Replication;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>A machine on the default codec whose statics come from its process's environment.</summary>
+internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine.Order, string>(new())
+{
+    public const string RateVariable = "LOAN_RATE";
+    public const string BranchVariable = "LOAN_BRANCH";
+
+    public override int LatestVersion => 2;
+
+    public override string Apply(Order command)
+    {
+        State.Loan = command.Terms ?? State.Loan;
+        return $"{State.Loan?.Rate}";
+    }
+
+    internal static class Defaults
+    {
+        public static readonly Terms Usual = new(
+            Environment.GetEnvironmentVariable(RateVariable) ?? "the caller's rate"
+        );
+        public static readonly Terms Local = new($"the rate of process {Environment.ProcessId}");
+    }
+
+    internal sealed record Order(Terms? Terms = null, Branch? Branch = null, Color? Ink = null);
+
+    internal sealed class Terms(string rate)
+    {
+        public string Rate { get; } = rate;
+    }
+
+    internal sealed class Branch(string? name)
+    {
+        public static readonly Branch Head = new("head office");
+        public static readonly Branch Own = new(Environment.GetEnvironmentVariable(BranchVariable));
+
+        public string? Name { get; } = name;
+    }
+
+    internal sealed class Book
+    {
+        public Terms? Loan { get; set; }
+    }
+}

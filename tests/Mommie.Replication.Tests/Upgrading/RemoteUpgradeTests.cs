@@ -1,0 +1,118 @@
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Directories;
+using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
+using Mommie.Replication.Network;
+using Mommie.Replication.Operating;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary><c>mommie upgrade</c> with only the operator's credential, on replicas whose statics differ.</summary>
+public sealed class RemoteUpgradeTests
+{
+    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_format_that_would_reject_a_command_is_refused()
+    {
+        TestTier.SkipUnlessLong("runs replicas' processes");
+        using var service = new LoanService(ServiceFormat.Sessions);
+        await service.StartAllAsync("4%");
+        await using var client = service.Connect();
+        var order = new LoanMachine.Order(new("5%"), Ink: System.Drawing.Color.Red);
+        Assert.Matches("MOM6044.*Ink", await Tool.RefusalAsync(service.Upgrade("--service-format", "4")));
+        Assert.Equal("5%", await client.InvokeAsync(order, Cancel));
+        Assert.Contains("the service runs format 5", await Tool.MommieAsync(service.Upgrade("--service-format", "5")));
+        Assert.Equal("5%", await client.InvokeAsync(order, Cancel));
+    }
+
+    [Fact]
+    public async Task Format_5_stores_the_contents_on_which_the_members_agree()
+    {
+        TestTier.SkipUnlessLong("restarts replicas' processes");
+        using var service = new LoanService(ServiceFormat.Verified);
+        await service.StartAllAsync("4%");
+        await using var client = service.Connect();
+        Assert.Equal("4%", await client.InvokeAsync(new(LoanMachine.Defaults.Usual), Cancel));
+        var raise = service.Upgrade("--service-format", "5");
+
+        await service.StopAsync("r3");
+        Assert.Contains("installed on r3 (it does not answer", await Tool.RefusalAsync(raise));
+        await service.StartAsync("r3", "9%");
+        Assert.Matches(@"(?s)Usual \(r1, r2 against r3\).*the service refuses.*Usual", await Tool.RefusalAsync(raise));
+
+        await service.StopAsync("r3");
+        await service.StartAsync("r3", "4%");
+        var said = await Tool.MommieAsync(raise);
+        Assert.Contains("Local (r1 against r2 against r3)", said);
+        Assert.DoesNotContain("the rate of process", said);
+        Assert.Contains("the service runs format 5", said);
+
+        await service.StopAsync("r1", "r2", "r3");
+        await service.StartAllAsync("9%");
+        Assert.Equal("4%", await client.InvokeAsync(new(), Cancel));
+        Assert.Equal("the caller's rate", await client.InvokeAsync(new(LoanMachine.Defaults.Usual), Cancel));
+    }
+
+    [Fact]
+    public async Task A_member_that_missed_a_forced_step_takes_the_agreed_contents()
+    {
+        TestTier.SkipUnlessLong("restarts replicas' processes");
+        using var service = new LoanService(ServiceFormat.Verified);
+        await service.StartAllAsync("4%");
+        await using var client = service.Connect();
+        await client.InvokeAsync(new(LoanMachine.Defaults.Usual), Cancel);
+        Assert.Contains(
+            "version 3 is not installed on r1, r2, r3",
+            await Tool.RefusalAsync(service.Upgrade("--to", "3"))
+        );
+        Assert.Contains("the service runs version 2", await Tool.MommieAsync(service.Upgrade("--to", "2")));
+
+        await service.StopAsync("r3");
+        Assert.Contains(
+            "note: r3 has not inspected",
+            await Tool.MommieAsync(service.Upgrade("--service-format", "5", "--force"))
+        );
+        await service.StartAsync("r3", "9%");
+        await service.StopAsync("r1", "r2");
+        await service.StartAsync("r2", "9%");
+        Assert.Equal("4%", await client.InvokeAsync(new(), Cancel));
+        Assert.DoesNotContain(service.Log, line => line.Contains("differ at"));
+    }
+
+    [Fact]
+    public async Task A_constant_that_differs_after_a_restart_is_logged_once_by_each_host()
+    {
+        TestTier.SkipUnlessLong("waits for the hosts' next comparison");
+        using var service = new LoanService(ServiceFormat.Portable);
+        await service.StartAllAsync("4%");
+        await service.StopAsync("r3");
+        await service.StartAsync("r3", "4%", branch: "south");
+        foreach (var sides in (string[])["r1 and r3", "r2 and r3", "r3 and r"])
+        {
+            await service.LoggedAsync(sides, "Branch.Own", "[StoredByName(false)]");
+        }
+
+        Assert.Equal(3, service.Log.Count(line => line.Contains("different contents")));
+    }
+
+    [Fact]
+    public async Task An_ordinary_caller_sees_neither_statics_nor_constants()
+    {
+        using var scratch = new Scratch();
+        await using var service = LocalService.Create(scratch["keys"], Mommie.Replication.ReplicationProtocol.Raft);
+        await service.StartAsync<NewerTestMachine>("r1");
+        var (caller, owner) = (CallerDirectory.All(scratch["keys"])[0], CallerDirectory.OfOperator(scratch["keys"])!);
+        var (epoch, step) = (caller.ReadChain().Head, UpgradeStep.ToVersion(2));
+        Assert.NotNull((await MemberInspection.CollectAsync(owner, epoch, step, Cancel))[0].Result);
+        Assert.True((await MemberInspection.CollectAsync(caller, epoch, step, Cancel))[0].HasDenied);
+
+        using var host = await HostConnection.OpenAsync(epoch.Members[0].Address, epoch.Tag, Cancel);
+        var hello = Hello.Sign(caller.ReadCredential(), epoch, "r1") with { Name = "r2", IsMember = true };
+        Assert.Equal(
+            AnswerStatus.Denied,
+            (await host.AskAsync(Request.Constants, ServiceJson.Write(hello), Cancel)).Status
+        );
+    }
+}
