@@ -81,7 +81,7 @@ internal sealed class StateCodec<T>(object machine)
     private static HeldObjects? SharedAfterCopying(object state, HeldObjects statics)
     {
         var shapes = VerifyingJson<T>.Shapes;
-        if (statics.Find(state) is not null && IsTemplate(state.GetType()))
+        if (statics.Find(state) is { Field.IsInitOnly: true } && IsTemplate(state.GetType()))
         {
             return new(statics.All.Where(one => one.IsDirect && !ReferenceEquals(one.Value, state)));
         }

@@ -5,10 +5,12 @@ internal static class Cautions
 {
     public const string RaiseFormat = "run `mommie upgrade --service-format 5`";
 
+    public const string Decide = "mark it [StoredByName] if it is a constant, or else [StoredByName(false)]";
+
     private const int MaxQuoted = 80;
 
     public static string Copied(string name) =>
-        $"{name} has mutable parts, so commands, results and dictionaries hold a copy of it, which is not == to it: mark it [StoredByName] if it is a constant, or else [StoredByName(false)]";
+        $"{name} has mutable parts, so commands, results and dictionaries hold a copy of it, which is not == to it: {Decide}";
 
     /// <summary>A caller's text, made safe for a log.</summary>
     public static string Quote(string text) =>

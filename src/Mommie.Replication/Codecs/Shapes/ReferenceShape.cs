@@ -3,10 +3,12 @@ using System.Text.Json;
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>A variable of a reference type: null, a reference to an earlier object, or an instance of any allowed type.</summary>
-internal class ReferenceShape<T>(ShapeSet shapes) : Shape<T?>
+/// <param name="shapes">Those of its format.</param>
+/// <param name="further">The types that it may hold beyond those that its declaration allows.</param>
+internal class ReferenceShape<T>(ShapeSet shapes, Type[] further) : Shape<T?>
     where T : class
 {
-    private readonly Variants variants = new(shapes, typeof(T));
+    private readonly Variants variants = new(shapes, typeof(T)) { Further = further };
 
     public override IEnumerable<Shape> Parts => variants.All.Select(variant => variant.Shape);
 

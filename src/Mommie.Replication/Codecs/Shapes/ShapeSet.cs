@@ -90,7 +90,12 @@ internal sealed class ShapeSet
 
     /// <summary>The shape of a variable of a reference type, whatever else is known about that.</summary>
     public Shape OfReference(Type declared) =>
-        Create(IsVerifying ? typeof(SharedReferenceShape<>) : typeof(ReferenceShape<>), [declared], this);
+        Create(
+            IsVerifying ? typeof(SharedReferenceShape<>) : typeof(ReferenceShape<>),
+            [declared],
+            this,
+            Type.EmptyTypes
+        );
 
     /// <exception cref="PlatformNotSupportedException">The application was trimmed.</exception>
     public static Shape Create(Type definition, Type[] typeArguments, params object?[] arguments) =>

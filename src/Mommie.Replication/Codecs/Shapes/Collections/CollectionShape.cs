@@ -62,6 +62,9 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
     /// <summary>Whether <c>Equals</c> compares its items, as in F#.</summary>
     public bool IsStructural { get; init; }
 
+    /// <summary>Whether it hashes its keys, although it has no comparer.</summary>
+    public bool HidesHashTable { get; init; }
+
     public override Audit? Audit =>
         (
             audit ??= new(
@@ -182,7 +185,7 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
     private void RefuseCollisions(List<TItem> all, object? instance, object? comparer)
     {
         const int MostAlike = 1024;
-        if (all.Count <= MostAlike || Comparers is not [{ IsHashing: true }, ..])
+        if (all.Count <= MostAlike || !(HidesHashTable || Comparers is [{ IsHashing: true }, ..]))
         {
             return;
         }

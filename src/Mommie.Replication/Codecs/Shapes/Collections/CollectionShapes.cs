@@ -122,7 +122,7 @@ internal sealed class CollectionShapes(ShapeSet shapes)
         : type.IsArray ? ShapeSet.Create(typeof(MatrixShape<,>), [type, type.GetElementType()!], shapes)
         : Catalogue.GetValueOrDefault(DefinitionOf(type)) is { } method
             ? (Shape?)method.MakeGenericMethod(type.GenericTypeArguments).Invoke(new CollectionCatalogue(shapes), null)
-        : shapes.IsVerifying ? FSharpCollections.Find(shapes, type)
+        : shapes.IsVerifying ? FSharpCollections.Find(shapes, type) ?? ProtobufMessages.FindMap(shapes, type)
         : null;
 
     private Variant? CreateView((Type Declared, Type Runtime) types)

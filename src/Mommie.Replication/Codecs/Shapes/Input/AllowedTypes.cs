@@ -24,7 +24,10 @@ internal sealed class AllowedTypes
         }
     }
 
-    public static string FixFor(Type type) => $"add [assembly: AllowInCommands(typeof({TypeNames.Short(type)}))]";
+    public static string FixFor(Type type) =>
+        !type.IsVisible && !ApplicationTypes.IsOwned(type)
+            ? $"give the member that holds this part of {type.Assembly.GetName().Name} a [JsonConverter]"
+            : $"add [assembly: AllowInCommands(typeof({TypeNames.Short(type)}))]";
 
     public bool Contains(Type type) =>
         types.Contains(TypeNames.DefinitionOf(type)) || assemblies.Contains(type.Assembly) || IsPlainValue(type);

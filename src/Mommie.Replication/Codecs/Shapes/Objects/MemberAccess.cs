@@ -22,7 +22,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
             && shapes.View.HasConverter(member.Versions)
             && (member.Property?.PropertyType ?? member.Type) == member.Type
                 ? shapes.OfConverted(member.Type, converter)
-                : shapes.OfVariable(member.Type);
+                : ProtobufMessages.FindOneof(shapes, member) ?? shapes.OfVariable(member.Type);
 
     protected JsonEncodedText JsonName { get; } = JsonEncodedText.Encode(name, LegacyJson.Format1.Options.Encoder);
 

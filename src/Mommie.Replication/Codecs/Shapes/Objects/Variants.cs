@@ -63,6 +63,9 @@ internal sealed class Variants
                 : CollectionShapes.DefaultOf(declared) ?? (isReadable ? declared : null);
     }
 
+    /// <summary>The types that this variable may hold beyond those that its declaration allows.</summary>
+    public Type[] Further { get; init; } = [];
+
     public ReadOnlySpan<byte> DiscriminatorName => discriminatorName;
 
     /// <summary>Without those of later versions, which must not change what is known of the variable, and so its bytes.</summary>
@@ -262,6 +265,7 @@ internal sealed class Variants
     private Table Scan()
     {
         var subtypes = Subtypes()
+            .Concat(Further)
             .Where(type => !type.ContainsGenericParameters || !shapes.View.IsBefore(type))
             .ToList();
         var byType = new Dictionary<Type, Variant>();

@@ -91,7 +91,7 @@ internal sealed class HeldObjects
             }
 
             // An object's name must not depend on its neighbours, which may be settings of one replica.
-            var (whole, objects) = ValueWriter.Survey(shapes, shapes.OfVariable(declared), value);
+            var (whole, objects) = Survey(shapes, declared, value);
             var shared = objects.Count > MostSeparateDigests ? DigestOf(whole) : null;
             return
             [
@@ -194,6 +194,28 @@ internal sealed class HeldObjects
     /// <summary>Null if this build has no such field, or starts it with other contents, which stored ones must not replace.</summary>
     public object? Find(string name, string digest) =>
         Named(name) is { } held && held.Digest == digest ? held.Value : null;
+
+    // A state may hold the values of a dictionary that cannot be stored itself, for example because its keys are types.
+    private static (byte[] Bytes, List<object> Objects) Survey(ShapeSet shapes, Type declared, object value)
+    {
+        try
+        {
+            return ValueWriter.Survey(shapes, shapes.OfVariable(declared), value);
+        }
+        catch (UnsupportedValueException)
+            when (shapes.IsPortable && value is IDictionary { Count: <= MostSeparateDigests } map)
+        {
+            var objects = map
+                .Values.OfType<object>()
+                .SelectMany(one =>
+                    (List<object>?)ValueOf(() =>
+                        ValueWriter.Survey(shapes, shapes.OfVariable(one.GetType()), one).Objects
+                    )
+                    ?? []
+                );
+            return ([], [.. objects.Distinct<object>(ReferenceEqualityComparer.Instance)]);
+        }
+    }
 
     private static string DigestOf(byte[] contents, Type? type = null) =>
         Convert.ToHexStringLower(

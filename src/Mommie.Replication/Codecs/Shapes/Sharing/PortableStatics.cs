@@ -76,6 +76,19 @@ internal sealed class PortableStatics<T>
             return new(name);
         }
 
+        if (
+            writer.Usage == Usage.Key
+            && takesHints
+            && ApplicationTypes.IsOwned(typeof(T))
+            && Statics.Find(value) is { IsDirect: true } key
+            && !IsChosen(key)
+        )
+        {
+            CodecContext.Caution(
+                $"a PagedDictionary finds the key {key.Name} by its contents, which an equal object shares and a later build may change: {Cautions.Decide}"
+            );
+        }
+
         // Keys are found by their bytes, so an equal object must have the same ones.
         if (writer.Coding.IgnoresStatics || writer.Usage == Usage.Key)
         {
@@ -117,7 +130,9 @@ internal sealed class PortableStatics<T>
         if (CodecContext.Current is not { IsForCall: true } && !hint.Contains('#') && !IsChosen(Statics.Named(hint)))
         {
             CodecContext.Caution(
-                $"a stored {TypeNames.Short(typeof(T))} keeps the contents that {Cautions.Quote(hint)} had in another process or build, and is not == to that field here: mark the field [StoredByName] if it is a constant, or else [StoredByName(false)]"
+                Statics.Named(hint) is null
+                    ? $"a stored {TypeNames.Short(typeof(T))} comes from the static field {Cautions.Quote(hint)}, which this build lacks: if it was renamed, keep that name with [JsonPropertyName]"
+                    : $"a stored {TypeNames.Short(typeof(T))} keeps the contents that {hint} had in another process or build, and is not == to that field here: {Cautions.Decide}"
             );
         }
 

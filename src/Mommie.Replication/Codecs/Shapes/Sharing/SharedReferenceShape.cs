@@ -6,7 +6,7 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// A variable of a reference type from format 4 on. A restored replica must write the bytes of one that never stopped, so nothing that it
 /// writes may depend on sharing that a restore loses: an object keeps its identity, also with a static field, and a value has none.
 /// </summary>
-internal sealed class SharedReferenceShape<T>(ShapeSet shapes) : ReferenceShape<T>(shapes)
+internal sealed class SharedReferenceShape<T>(ShapeSet shapes, Type[] further) : ReferenceShape<T>(shapes, further)
     where T : class
 {
     protected override void WriteInstance(ValueWriter writer, Variant variant, T value)

@@ -20,7 +20,9 @@ internal sealed class StaticObjects(ShapeSet shapes)
     public FieldInfo[] Marked =>
         field ??= [
             .. FieldsNear([])
-                .Where(one => HeldObjects.ValueOf(() => ChoiceFor(StoredMember.OfStatic(one))) is true)
+                .Where(one =>
+                    one.IsInitOnly && HeldObjects.ValueOf(() => ChoiceFor(StoredMember.OfStatic(one))) is true
+                )
                 .OrderBy(one => TypeNames.Stored(one.DeclaringType!), StringComparer.Ordinal)
                 .ThenBy(one => one.MetadataToken),
         ];
@@ -117,6 +119,11 @@ internal sealed class StaticObjects(ShapeSet shapes)
                 .SelectMany(shape => shape.HasUnknownParts ? [shape.Type, typeof(object)] : (Type[])[shape.Type]),
         ];
 
+    // Such a field is rarely assigned again, and a state may share its first value.
+    private static bool HasInitialiser(FieldInfo field) =>
+        !field.IsDefined(typeof(ThreadStaticAttribute))
+        && MethodBodies.UsedBy(field.DeclaringType!.TypeInitializer).Contains(field);
+
     private static bool CanGrow(Type type) =>
         CollectionShapes.CanBeBase(type) || type.Name is "IList`1" or "IDictionary`2" or "ISet`1" or "ICollection`1";
 
@@ -132,13 +139,14 @@ internal sealed class StaticObjects(ShapeSet shapes)
     private static IEnumerable<FieldInfo> StaticFields(Type type) =>
         type.ContainsGenericParameters || TypeNames.IsGenerated(type)
             ? []
-            : type.GetFields(Declared | BindingFlags.Static).Where(field => field.IsInitOnly);
+            : type.GetFields(Declared | BindingFlags.Static).Where(field => !field.IsLiteral);
 
     // Reading a static field runs its class's initialiser, so only those of a fitting type are read.
     private HeldObjects Reaching(List<Type> wanted, Func<Type, bool>? isFitting, Func<HeldObject, bool> isKept)
     {
         var byDeferral = (wanted.Count == 0 ? [] : FieldsNear(wanted))
             .Where(field => isFitting?.Invoke(field.FieldType) ?? MayReach(field.FieldType, wanted))
+            .Where(field => field.IsInitOnly || (shapes.IsPortable && isFitting is null && HasInitialiser(field)))
             .Where(field => !shapes.View.IsBefore(StoredMember.OfStatic(field).Versions))
             .ToLookup(field => IsDeferred(field.FieldType, wanted));
         return new(
@@ -194,7 +202,7 @@ internal sealed class StaticObjects(ShapeSet shapes)
         type.Namespace == "System.Collections.ObjectModel"
         && type.Name is "ReadOnlyCollection`1" or "ReadOnlySet`1" or "ReadOnlyDictionary`2";
 
-    private static Type[] Reached(Type root)
+    private Type[] Reached(Type root)
     {
         var reached = new HashSet<Type>();
         var pending = new Stack<Type>([root]);
@@ -209,9 +217,20 @@ internal sealed class StaticObjects(ShapeSet shapes)
                 type.IsArray || !ApplicationTypes.IsOwned(type)
                     ? []
                     : StoredMember.FieldsOf(type).Select(field => field.FieldType);
+            // Format 4 overlooks an array that is a type argument or an element, and what a collection of `object` holds.
+            Type[] items =
+                !shapes.IsPortable ? []
+                : type.IsArray ? [type.GetElementType()!]
+                : type.GenericTypeArguments;
+            if (items.Contains(typeof(object)) && IsData(type))
+            {
+                reached.Add(typeof(object));
+            }
+
             foreach (
                 var part in ApplicationTypes
                     .Mentioned(type)
+                    .Concat(items)
                     .Concat(fields)
                     .Concat(
                         IsWrapper(type)
