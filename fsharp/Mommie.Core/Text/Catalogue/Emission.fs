@@ -103,7 +103,7 @@ let entries: CatalogueEntry list =
              `[StoredByName(false)]` to send its contents, or `[StoredByName]` if they are the same everywhere. \
              MommieNondeterminism sets the severity."
             "public static readonly Owner Self = new(Environment.MachineName);"
-            "replication.md, Types"
+            "replication.md, Static objects"
         entry
             "MOM5201"
             "tla2tools.jar not found"
