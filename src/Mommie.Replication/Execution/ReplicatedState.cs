@@ -135,21 +135,20 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
     /// <summary>Answers queries until the answers fill a message. It changes nothing.</summary>
     public List<Answer> Query(List<Call> queries) =>
-        Inspect(_ =>
+        Leased(() =>
         {
+            LoadOrigin();
             using var scope = machine.Enter();
             return RunCalls(queries, query => isClosed ? ClosedAnswer : machine.Query(query));
         });
 
     /// <summary>Runs something on the machine between two batches. It must leave the state as it was.</summary>
-    /// <exception cref="InvalidDataException">The epoch has not opened.</exception>
-    public T Inspect<T>(Func<MachineRunner, T> work)
-    {
-        LoadOrigin();
-        return IsStaging
-            ? throw new InvalidDataException($"{node} has not yet received the service's state")
+    /// <remarks>It does not load <see cref="Origin"/>: a failure of that must stop the replica, and an inspection's does not.</remarks>
+    /// <exception cref="InvalidDataException">The machine does not hold this epoch's state yet.</exception>
+    public T Inspect<T>(Func<MachineRunner, T> work) =>
+        IsStaging || Origin is not null
+            ? throw new InvalidDataException($"{node} has not yet loaded the service's state")
             : Leased(() => work(machine));
-    }
 
     PagedValue IPortableState.Export() => Capture([]);
 

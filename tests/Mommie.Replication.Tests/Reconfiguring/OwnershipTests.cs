@@ -102,6 +102,16 @@ public sealed class OwnershipTests
         Assert.Equal(("2", restores), (next.Call(Command("count")), host.Machine.Restores));
     }
 
+    [Fact]
+    public void An_inspection_sees_only_the_state_of_its_own_epoch()
+    {
+        var (_, old, next) = Frozen();
+        Assert.Equal(1, old.State.Inspect(machine => machine.Version));
+        Assert.Throws<InvalidDataException>(() => next.State.Inspect(machine => machine.Version));
+        old.State.Origin = () => throw new IOException("the backup was read");
+        Assert.Throws<InvalidDataException>(() => old.State.Inspect(machine => machine.Version));
+    }
+
     private static (Host Host, DirectEpoch Old, DirectEpoch Next) Frozen(int format = ServiceFormat.Latest)
     {
         var host = new Host(format);

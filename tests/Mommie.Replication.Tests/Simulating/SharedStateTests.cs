@@ -102,6 +102,50 @@ public sealed class SharedStateTests
             }
         );
 
+    [Fact]
+    public void Handovers_under_steady_writes_lose_none_even_if_abandoned()
+    {
+        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 50));
+        var setting = Campaign.Setting with { Possible = Troubles.OldFormat | Troubles.Format4 | Troubles.SmallLimits };
+        foreach (var seed in Enumerable.Range(first, count))
+        {
+            var run = Scenario.Run(setting, (ulong)seed, ChurnAsync, TestContext.Current.CancellationToken);
+            TestContext.Current.TestOutputHelper!.WriteLine($"{Campaign.Summary(run)}, {run.Abandoned} more abandoned");
+            Assert.True(run.Violations.Count == 0, run.Describe());
+        }
+    }
+
+    // Each pinned state is followed by a write, which a restore of that state would lose.
+    private static async Task ChurnAsync(Cluster cluster)
+    {
+        var (commands, caller, dice) = (new SimulatedOperator(cluster), cluster.Callers.Probe(), cluster.Dice);
+        var pending = new List<Task>();
+        void Disturb(Fact fact)
+        {
+            if (fact.Kind is FactKind.Pinned or FactKind.Frozen)
+            {
+                pending.Add(caller.SendAsync("count"));
+            }
+
+            if (fact is { Kind: FactKind.Loaded, Step: 0 } && dice.Chance(0.3))
+            {
+                pending.Add(commands.CancelAsync());
+            }
+            else if (dice.Chance(0.02))
+            {
+                dice.Of(cluster.Members).Process!.Kill(losesPower: true);
+            }
+        }
+
+        cluster.Epochs.Stepped += fact => cluster.World.After(default, () => Disturb(fact));
+        for (var attempt = 0; cluster.Epochs.Handovers < TestTier.Size(4, 10); attempt++)
+        {
+            Assert.InRange(attempt, 0, 100);
+            await commands.ChangeAsync(new());
+            await Task.WhenAll(pending);
+        }
+    }
+
     private static async Task SettleAsync(Cluster cluster, int count)
     {
         Assert.True(
