@@ -59,6 +59,15 @@ internal sealed class Inspector(CodecContext present, ServiceFormat target, int 
         return new([.. Obstacles], [.. Notes], Statics);
     }
 
+    // A converter replaces the fields. A library's type is reported once, and not for each of its private parts.
+    private static bool IsEntered(Shape shape) =>
+        shape.Unconverted is null
+        && (
+            shape is not IMemberwiseShape
+            || shape.Audit is null
+            || ApplicationTypes.Mentioned(shape.Type).Any(ApplicationTypes.IsOwned)
+        );
+
     private void NoteRemovedMembers(HashSet<Shape> stored) =>
         Notes.UnionWith(
             from shape in stored
@@ -71,11 +80,7 @@ internal sealed class Inspector(CodecContext present, ServiceFormat target, int 
     private void InspectCommands(Type root, Usage usage)
     {
         var shapes = ShapeSet.For(root, To.Number, version);
-        foreach (
-            var (shape, member) in usage == Usage.Command
-                ? shapes.OfVariable(root).Declared(one => one.Unconverted is null)
-                : []
-        )
+        foreach (var (shape, member) in usage == Usage.Command ? shapes.OfVariable(root).Declared(IsEntered) : [])
         {
             (shape as IMemberwiseShape)?.InspectInput(this, member);
             if (!From.IsVerifying && ComparerNames.ComparedBy(shape.Type) is not null)

@@ -122,6 +122,23 @@ internal sealed class InputConstructor<T>
                 $"{member} holds a {name}, whose private fields a command may not set: {inspector.FixFor(typeof(T))}"
             );
         }
+        else if (
+            isLibrary
+            && isPortable
+            && members.Any(one =>
+                one.Shape.Reaches(part =>
+                    part is IMemberwiseShape
+                    && part.Audit is not null
+                    && !ApplicationTypes.IsOwned(part.Type)
+                    && !shapes.Allowed.Contains(part.Type)
+                )
+            )
+        )
+        {
+            inspector.Notes.Add(
+                $"{member} holds a {name}, some of whose values a command may not have: give it a [JsonConverter] if they are refused"
+            );
+        }
         else if (!isLibrary && bindings is [var binding] && !ChecksEveryInstance && MayThrow(binding.Constructor))
         {
             inspector.Notes.Add(

@@ -23,14 +23,16 @@ internal sealed class Constants
     private readonly Candidate[] constants;
     private readonly Candidate[] undecided;
     private readonly bool mayChange;
-    private readonly bool hasCopies;
+    private readonly Func<string, StaticTable, object?> agreed;
+    private readonly ConditionalWeakTable<StaticTable, ILookup<string?, Candidate>> byContents = [];
 
     /// <param name="shapes">Those of format 5.</param>
     /// <param name="shape">The class, field by field.</param>
     /// <param name="isFrozen">Whether its declaration lets nothing in it change.</param>
-    public Constants(ShapeSet shapes, Shape shape, bool isFrozen)
+    /// <param name="agreed">Reads an entry of a service's table.</param>
+    public Constants(ShapeSet shapes, Shape shape, bool isFrozen, Func<string, StaticTable, object?> agreed)
     {
-        (this.shapes, this.shape) = (shapes, shape);
+        (this.shapes, this.shape, this.agreed) = (shapes, shape, agreed);
         var (type, isImmutable) = (shape.Type, shape is IMemberwiseShape { IsConstant: true });
         var isByReference = !type.IsValueType && !shape.IsMutable && !ObjectComparer.OverridesEquals(type);
         var isDefault = isByReference
@@ -67,7 +69,7 @@ internal sealed class Constants
                 ? Array.FindAll(candidates, one => !one.IsChosen && !one.IsConstant && ApplicationTypes.IsOwned(type))
                 : [];
         mayChange = !isImmutable && ApplicationTypes.IsOwned(type);
-        hasCopies =
+        HasCopies =
             !isByReference
             || !isImmutable
             || Array.Exists(constants, one => one.IsChosen && !own.Contains(one.Member.Field!));
@@ -75,10 +77,11 @@ internal sealed class Constants
 
     public bool IsEmpty => constants.Length == 0;
 
+    /// <summary>Whether an earlier format or version wrote their contents, so that stored values and old callers have copies.</summary>
+    public bool HasCopies { get; }
+
     private IEnumerable<Candidate> Instances =>
         constants.Where(one => one.Value is { } value && value.GetType() == shape.Type && Find(value) == one);
-
-    private ILookup<string?, Candidate> ByContents => field ??= Instances.ToLookup(one => DigestOf(one.Value!));
 
     public static void BeginCommand() => isExecuting = true;
 
@@ -120,13 +123,13 @@ internal sealed class Constants
     {
         if (Find(value) is not { } one)
         {
-            // Format 4 stored copies of these constants. As keys, those must still find the same entries as the constant.
+            // As a key, a copy must find the same entries as the constant.
             return
                 writer.Usage == Usage.Key
-                && hasCopies
+                && HasCopies
                 && !IsEmpty
                 && DigestOf(value) is { } digest
-                && ByContents[digest].ToList() is [var only]
+                && ByContents(writer.Coding.Table ?? StaticTable.Empty)[digest].ToList() is [var only]
                 ? only.Name
                 : null;
         }
@@ -212,6 +215,10 @@ internal sealed class Constants
     private Candidate? Find(object value) => Find(constants, value);
 
     private bool IsIntact(Candidate one) => !mayChange || InitialOf(one.Value!).IsIntact;
+
+    // The copies keep the contents on which the members agreed at the upgrade, even if a later build changes the constant.
+    private ILookup<string?, Candidate> ByContents(StaticTable table) =>
+        byContents.GetValue(table, _ => Instances.ToLookup(one => DigestOf(agreed(one.FullName, table) ?? one.Value!)));
 
     private string? DigestOf(object value)
     {

@@ -39,7 +39,7 @@ internal sealed class PortableStatics<T>
         var declared = shapes.OfInstance(typeof(T));
         (this.shapes, shape) = (shapes, (Shape<T>)(declared.Unconverted ?? declared));
         IsFrozenClass = IsFrozen(shape, []);
-        Constants = new(shapes, shape, IsFrozenClass);
+        Constants = new(shapes, shape, IsFrozenClass, (name, table) => Agreed(name, table, null));
         takesHints = IsFrozenClass && shape.HasIdentity;
         mayBeEnumeration =
             !shape.IsMutable
@@ -89,18 +89,18 @@ internal sealed class PortableStatics<T>
             );
         }
 
-        // Keys are found by their bytes, so an equal object must have the same ones.
-        if (writer.Coding.IgnoresStatics || writer.Usage == Usage.Key)
-        {
-            return default;
-        }
-
-        if (!takesHints && writer.Usage != Usage.State && CopiedName(value) is { } copied)
+        if (
+            !takesHints
+            && !writer.Coding.IgnoresStatics
+            && writer.Usage != Usage.State
+            && CopiedName(value) is { } copied
+        )
         {
             CodecContext.Caution(Cautions.Copied(copied));
         }
 
-        return new(HintOf(value), IsHint: true);
+        // Keys are found by their bytes, so an equal object must have the same ones.
+        return writer.Coding.IgnoresStatics || writer.Usage == Usage.Key ? default : new(HintOf(value), IsHint: true);
     }
 
     /// <summary>The one object that a hint and the contents of a copy stand for.</summary>
@@ -173,14 +173,15 @@ internal sealed class PortableStatics<T>
     /// <exception cref="UnsupportedValueException">Its contents cannot be stored.</exception>
     public string EntryOf(T value)
     {
-        var apart = new Coding(shapes, Usage.Value) { IgnoresStatics = true };
+        var coding = new Coding(shapes, Usage.Value) { Unnamed = Constants.Contains(value!) ? value : null };
+        var apart = coding with { IgnoresStatics = true };
         var variable = shapes.Of<T>();
         if (ValueWriter.Write(variable, value, apart) is { Audited: not null } written)
         {
             Verification.Copy(variable, written, apart);
         }
 
-        return EntryPrefix + Encoding.UTF8.GetString(ValueWriter.Write(shape, value, new(shapes, Usage.Value)).Bytes);
+        return EntryPrefix + Encoding.UTF8.GetString(ValueWriter.Write(shape, value, coding).Bytes);
     }
 
     /// <summary>Null unless an object is an immutable static one, or the copy of another process's.</summary>

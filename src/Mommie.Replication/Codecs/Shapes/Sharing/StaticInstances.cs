@@ -119,6 +119,15 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
 
         if (Portable.Constants.Contains(value))
         {
+            if (
+                Portable.Constants.HasCopies
+                && ApplicationTypes.IsOwned(typeof(T))
+                && HeldObjects.ValueOf(() => Portable.EntryOf((T)value)) is string entry
+            )
+            {
+                inspector.Statics[name] = entry;
+            }
+
             return Portable.IsFrozenClass || !inspector.From.IsVerifying
                 ? null
                 : $"{name} becomes a constant, as in service format 3, so commands must not change it: mark it [StoredByName(false)] if it is a template";
