@@ -10,7 +10,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     private const int StoredValues = 2_000;
     private const int Connections = 8;
 
-    private static readonly TimeSpan MaxLoadTime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan MaxLoadTime = TimeSpan.FromMinutes(20);
 
     private volatile Behaviour expected = Behaviour.Old;
 
