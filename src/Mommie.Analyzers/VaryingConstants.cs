@@ -98,7 +98,7 @@ public sealed class VaryingConstants : DiagnosticAnalyzer
         where
             field is { IsStatic: true, IsReadOnly: true }
             && lineage.Contains(field.Type, SymbolEqualityComparer.Default)
-            && !lineage.Append(member).Append(field).Any(IsMarked)
+            && !new[] { member, field, field.ContainingType }.Any(IsMarked)
             && HasConstants(stored, use)
         select member.OriginalDefinition;
 
