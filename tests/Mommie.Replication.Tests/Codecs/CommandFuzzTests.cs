@@ -1,21 +1,17 @@
-using System.Collections.Immutable;
-using System.Collections.ObjectModel;
-using System.Numerics;
 using System.Text;
-using System.Text.Json.Nodes;
-using System.Text.Json.Serialization;
-using Microsoft.Extensions.Primitives;
-using Mommie.Replication;
+using System.Text.RegularExpressions;
+using KeyValueStore.Tests.Applications;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace KeyValueStore.Tests.Fuzzed;
 
-/// <summary>Mutated commands, in each format that a service of format 4 accepts, are answered and break no promise about input.</summary>
-public sealed class CommandFuzzTests
+/// <summary>Mutated commands, in each format that a service accepts, are answered and break no promise about input.</summary>
+public sealed partial class CommandFuzzTests
 {
-    private const int CommandsPerSeed = 10_000;
+    private const int CommandsPerSeed = 5_000;
     private const int BatchSize = 50;
     private const long MaxHeapBytes = 512 << 20;
 
@@ -33,13 +29,22 @@ public sealed class CommandFuzzTests
         "true",
         "[[2000000000,0],[]]",
         """{"$type":"Int64","$value":2000000000}""",
-        """{"$type":"List<KeyValueStore.Tests.CommandFuzzTests+Wipe>","$value":[{}]}""",
-        """{"$type":"KeyValueStore.Tests.CommandFuzzTests+Wipe[]","$value":[{}]}""",
-        """{"$type":"KeyValueStore.Tests.CommandFuzzTests+Wipe"}""",
-        """{"$type":"KeyValueStore.Tests.CommandFuzzTests+Tagged<KeyValueStore.Tests.CommandFuzzTests+Wipe>","Tag":{}}""",
-        """{"$comparer":{"$type":"KeyValueStore.Tests.CommandFuzzTests+Backwards"},"$items":[]}""",
+        """{"$type":"List<KeyValueStore.Tests.Fuzzed.Wipe>","$value":[{}]}""",
+        """{"$type":"KeyValueStore.Tests.Fuzzed.Wipe[]","$value":[{}]}""",
+        """{"$type":"KeyValueStore.Tests.Fuzzed.Wipe"}""",
+        """{"$type":"KeyValueStore.Tests.Fuzzed.Tagged<KeyValueStore.Tests.Fuzzed.Wipe>","Tag":{}}""",
+        """{"$comparer":{"$type":"KeyValueStore.Tests.Fuzzed.Backwards"},"$items":[]}""",
         """{"$comparer":"Reference","$items":[]}""",
         """{"$static":"High"}""",
+        """{"$static":"Admin","Rights":[]}""",
+        """{"$static":"KeyValueStore.Tests.Fuzzed.ThisProcess.Owner"}""",
+        """{"$static":"KeyValueStore.Tests.Fuzzed.ThisProcess.Home"}""",
+        """{"$like":"KeyValueStore.Tests.Fuzzed.ThisProcess.Home","Id":1}""",
+        """{"$like":"KeyValueStore.Tests.Fuzzed.Sites.Main","Id":-1}""",
+        """{"$like":"KeyValueStore.Tests.Fuzzed.Role.Admin","Rights":[]}""",
+        """{"$comparer":{"$type":"KeyValueStore.Tests.Fuzzed.Signed","sign":0},"$items":[1,2]}""",
+        """{"Id":3}""",
+        "\"bob\"",
         """{"$held":"x","$initial":"","$value":{}}""",
         """{"$fields":{}}""",
         """{"$inner":null}""",
@@ -47,99 +52,124 @@ public sealed class CommandFuzzTests
         """{"a":1,"a":2}""",
     ];
 
-    [Fact]
-    public void No_mutated_command_stops_a_replica_or_gets_past_the_checks()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void No_mutated_command_stops_a_replica_or_gets_past_the_checks(int format)
     {
+        // Only format 5 promises that replicas with different statics agree.
+        using var builds = new ApplicationBuilds();
+        using var peer =
+            format == ServiceFormat.Portable
+                ? builds.Start(
+                    "bob",
+                    builds.Compile(ApplicationBuilds.SourceOf("FuzzedApplication.cs"), Library.Current),
+                    Library.Current
+                )
+                : null;
         var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 100));
-        var executed = Enumerable.Range(first, count).Sum(Run);
+        var executed = Enumerable.Range(first, count).Sum(seed => Run(seed, format, peer));
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{executed:N0} of {count * CommandsPerSeed:N0} commands were executed"
         );
         Assert.InRange(executed, count * CommandsPerSeed / 20, count * CommandsPerSeed * 9 / 10);
     }
 
-    private static int Run(int seed)
+    private static int Run(int seed, int format, ApplicationProcess? peer)
     {
         var (random, log, executed) = (new Random(seed), new TestLog(), 0);
-        Keeper? machine = null;
-        var replica = DirectReplica.Of(() => machine = new(), log);
-        var corpus = Corpus();
+        Machine? machine = null;
+        var replica = DirectReplica.Of(() => machine = new(), log, ServiceFormat.Verified);
+        if (peer is not null)
+        {
+            Upgrade(replica, peer);
+        }
+
+        var corpus = Corpus(format);
         for (var sent = 0; sent < CommandsPerSeed; sent += BatchSize)
         {
-            Call[] batch =
-            [
-                .. random
-                    .GetItems(corpus, BatchSize)
-                    .Select(call => call with { Payload = Mutate(random, call.Payload.ToArray()) }),
-            ];
+            var batch = Array.ConvertAll(
+                random.GetItems(corpus, BatchSize),
+                call => call with { Payload = Mutate(random, call.Payload.ToArray()) }
+            );
             var allocated = GC.GetAllocatedBytesForCurrentThread();
-            executed += DirectReplica.Execute(replica, "c1", batch).Count(answer => answer.Status == AnswerStatus.Ok);
+            var answers = DirectReplica.Execute(replica, "c1", batch);
+            executed += answers.Count(answer => answer.Status == AnswerStatus.Ok);
             Assert.True(machine!.Breach is null, $"seed {seed}: {machine.Breach}");
-            var restored = DirectReplica.Of(() => new Keeper(), log);
+            var restored = DirectReplica.Of(() => new Machine(), log, format);
             restored.Restore(replica.Snapshot());
             Assert.Equal(replica.Machine.Snapshot().Count, restored.Machine.Snapshot().Count);
 
             // The heap is shared with other tests. This includes a copy of the state, and so bounds all that the replica holds.
             Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - allocated, 0, MaxHeapBytes);
+            if (peer is not null)
+            {
+                AssertAgrees(peer, batch, answers.Select(ApplicationProcess.TextOf), seed);
+                Assert.All(
+                    [peer.Snapshot(), restored.Snapshot()],
+                    pages =>
+                        Assert.Equal(ApplicationProcess.TextOf(replica.Snapshot()), ApplicationProcess.TextOf(pages))
+                );
+                peer.Restore(replica.Snapshot());
+            }
         }
 
         return executed;
     }
 
-    private static Call[] Corpus()
+    // An upgraded service has a table of statics, which older callers' names reach.
+    private static void Upgrade(ReplicatedState replica, ApplicationProcess peer)
     {
-        var shared = new Term { Left = new() };
-        Order[] orders =
-        [
-            new()
-            {
-                Steps = [new Note("a")],
-                Terms = [shared, new() { Left = shared }],
-                Level = Level.High,
-            },
-            new()
-            {
-                Tags = "a",
-                Point = new(1, 2),
-                Names = new(StringComparer.OrdinalIgnoreCase) { "a", "b" },
-            },
-            new()
-            {
-                Counts = ImmutableSortedDictionary<int, decimal>.Empty.Add(1, 2),
-                Grid = new int[1, 2],
-                Anything = new List<object> { 1, "a" },
-            },
-            new()
-            {
-                Json = JsonNode.Parse("""{"a":[1,"b"]}"""),
-                Link = new("https://example.org/"),
-                Big = 7,
-                Amount = new(5),
-            },
-            new()
-            {
-                Lines = ["a"],
-                View = new List<int> { 1 }.AsReadOnly(),
-                Mail = new("a@b"),
-                Event = new Started(),
-            },
-        ];
+        peer.Select(typeof(Machine).Namespace!);
+        peer.Start(ServiceFormat.Verified);
+        var table = StaticTable.AgreedBy([
+            replica.Machine.Inspect(ServiceFormat.Portable, 1).Statics,
+            peer.Inspect().Entries,
+        ]);
+        replica.Machine.RaiseFormat(ServiceFormat.Portable, table);
+        peer.RaiseFormat(table);
+    }
+
+    private static void AssertAgrees(ApplicationProcess peer, Call[] batch, IEnumerable<string> answers, int seed)
+    {
+        foreach (var (call, own, other) in batch.Zip(answers, peer.Execute(batch).Select(ApplicationProcess.TextOf)))
+        {
+            Assert.True(
+                own == other,
+                $"seed {seed}: {call.Kind} {Encoding.UTF8.GetString(call.Payload.Span)} gets\n{own}\nand\n{other}"
+            );
+        }
+    }
+
+    private static Call[] Corpus(int service)
+    {
+        int[] callers = [ServiceFormat.Exact, ServiceFormat.Verified, service];
         return
         [
-            .. from order in orders
-            from format in new[] { new CodecContext(ServiceFormat.Exact), CodecContext.Latest }
+            .. from order in Orders.Common().Concat(Orders.WithStatics())
+            from format in callers
             select Encode(order, format),
+            .. Orders.WithStatics().Select(order => Encode(order, ServiceFormat.Legacy)),
+            .. Orders.Portable().Select(order => Call.Command(service, Encode(order, ServiceFormat.Portable).Payload)),
+            .. Orders.Portable().Take(2).Select(order => Encode(order, ServiceFormat.Exact)),
         ];
     }
 
-    private static Call Encode(Order order, CodecContext format)
+    private static Call Encode(Order order, int format)
     {
-        using var scope = format.Enter();
-        return new(
-            format.IsVerifying ? CallKind.VerifiedCommand : CallKind.ExactCommand,
-            new JsonCodec<Order>(Usage.Command).Encode(order)
+        using var scope = new CodecContext(format).Enter();
+        var text = Encoding.UTF8.GetString(new JsonCodec<Order>(Usage.Command).Encode(order));
+
+        // Most mutations would land on the many null members. References are offsets, so their documents must stay as they are.
+        return Call.Command(
+            format,
+            Encoding.UTF8.GetBytes(
+                text.Contains("$ref", StringComparison.Ordinal) ? text : NullMember().Replace(text, "")
+            )
         );
     }
+
+    [GeneratedRegex("\"[A-Z]\\w*\":null,")]
+    private static partial Regex NullMember();
 
     // Most mutations replace a whole value, so that the result is still JSON.
     private static byte[] Mutate(Random random, byte[] bytes)
@@ -179,109 +209,5 @@ public sealed class CommandFuzzTests
         }
 
         return end;
-    }
-
-    /// <summary>Keeps the last command, and notes one that the decoder should have rejected.</summary>
-    private sealed class Keeper() : StateMachine<Order?, Order, int>(null)
-    {
-        public string? Breach { get; private set; }
-
-        public override int Apply(Order order)
-        {
-            Breach ??=
-                order.Steps?.Any(step => step is Wipe) == true ? "an unlisted class"
-                : order.Event is Tagged<Wipe> ? "a chosen type argument"
-                : order.Terms?.Any(term => Depth(term) > 128) == true ? "a deep value"
-                : order.Names?.Comparer is Backwards or ReferenceEqualityComparer ? "a chosen comparer"
-                : order.Tags.Count > 1000 ? "a forged private field"
-                : order.Amount?.Cents < 0 || order.Mail?.Address.Contains('@') == false
-                    ? "a value that its constructor refuses"
-                : null;
-            State = order;
-            return 0;
-        }
-
-        private static int Depth(Term? term) => term is null ? 0 : 1 + Depth(term.Left);
-    }
-
-    [JsonDerivedType(typeof(Note), "note")]
-    private abstract record Step;
-
-    private sealed record Note(string Text) : Step;
-
-    private sealed record Wipe : Step;
-
-    private abstract record Event;
-
-    private sealed record Started : Event;
-
-    private sealed record Tagged<T>(T Tag) : Event;
-
-    private sealed class Term
-    {
-        public Term? Left { get; set; }
-    }
-
-    private sealed class Level
-    {
-        public static readonly Level High = new();
-    }
-
-    private sealed class Amount
-    {
-        public Amount(long value) => Cents = value >= 0 ? value : throw new ArgumentOutOfRangeException(nameof(value));
-
-        public long Cents { get; }
-    }
-
-    private sealed class Mail(string text)
-    {
-        public string Address { get; } = text.Contains('@') ? text.Trim() : throw new FormatException();
-    }
-
-    private sealed class Lines : Collection<string>;
-
-    private sealed class Backwards : IEqualityComparer<string>
-    {
-        public bool Equals(string? x, string? y) => x != y;
-
-        public int GetHashCode(string obj) => 0;
-    }
-
-    private sealed record Order
-    {
-        public IReadOnlyList<Step>? Steps { get; init; }
-
-        public List<Term>? Terms { get; init; }
-
-        public Level? Level { get; init; }
-
-        public StringValues Tags { get; init; }
-
-        public Complex Point { get; init; }
-
-        public HashSet<string>? Names { get; init; }
-
-        public ImmutableSortedDictionary<int, decimal>? Counts { get; init; }
-
-        public int[,]? Grid { get; init; }
-
-        public object? Anything { get; init; }
-
-        public JsonNode? Json { get; init; }
-
-        public Uri? Link { get; init; }
-
-        public BigInteger Big { get; init; }
-
-        public Amount? Amount { get; init; }
-
-        public Mail? Mail { get; init; }
-
-        public Lines? Lines { get; init; }
-
-        public ReadOnlyCollection<int>? View { get; init; }
-
-        public Event? Event { get; init; }
     }
 }

@@ -15,7 +15,7 @@ using Xunit;
 
 namespace KeyValueStore.Tests;
 
-/// <summary>What is plain in format 4, what is verified, and what a command may hold.</summary>
+/// <summary>What is plain in formats 4 and 5, what is verified, and what a command may hold.</summary>
 public sealed class Format4Tests
 {
     private static readonly Type[] NeedVerification =
@@ -47,8 +47,9 @@ public sealed class Format4Tests
             definition.Name.StartsWith("ReadOnly", StringComparison.Ordinal) && !type.IsValueType
                 ? $"{{\"$inner\":{json}}}"
                 : json;
-        var (copy, isVerified) = ((string, bool))Generic(nameof(Rewrite), type, json)!;
-        Assert.Equal((json, NeedVerification.Contains(definition)), (copy, isVerified));
+        VerifyingFormats.InEach(() =>
+            Assert.Equal((json, NeedVerification.Contains(definition)), Generic(nameof(Rewrite), type, json))
+        );
     }
 
     [Theory]
@@ -88,11 +89,15 @@ public sealed class Format4Tests
     [InlineData("""{"Key":1,"Value":2}""", typeof(KeyValuePair<int, int>))]
     [InlineData("""{"Value":1}""", typeof(FSharpOption<int>), typeof(Index))]
     public void Each_listed_scalar_is_plain(string json, params Type[] types) =>
-        Assert.All(types, type => Assert.Equal((json, false), Generic(nameof(Rewrite), type, json)));
+        VerifyingFormats.InEach(() =>
+            Assert.All(types, type => Assert.Equal((json, false), Generic(nameof(Rewrite), type, json)))
+        );
 
-    [Fact]
-    public void The_bytes_of_values_do_not_show_which_copies_are_shared()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void The_bytes_of_values_do_not_show_which_copies_are_shared(int format)
     {
+        using var context = new CodecContext(format).Enter();
         static ImmutableList<int> Long() => [.. Enumerable.Range(0, 300)];
         var (list, tree) = (Long(), Tree.Of(8, isShared: true));
         Assert.Equal(Text(new[] { Long(), Long() }), Text(new[] { list, list }));
@@ -100,34 +105,42 @@ public sealed class Format4Tests
         Assert.Equal(tree, Restored(tree));
     }
 
-    [Fact]
-    public void A_heavily_shared_value_stays_small()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_heavily_shared_value_stays_small(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var tree = Tree.Of(60, isShared: true);
         Assert.InRange(Text(tree).Length, 1, 50_000);
         Assert.Equal(Text(tree), Text(Restored(tree)));
     }
 
-    [Fact]
-    public void Sets_of_deep_values_have_one_order()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Sets_of_deep_values_have_one_order(int format)
     {
+        using var context = new CodecContext(format).Enter();
         static Nest Chain(int depth, int leaf) =>
             depth == 0 ? new(leaf, []) : new(0, [Chain(depth - 1, leaf), new(1, [])]);
         Nest[] items = [Chain(40, 2), Chain(40, 3)];
         Assert.Equal(Text(new HashSet<Nest>(items)), Text(new HashSet<Nest>(items.Reverse())));
     }
 
-    [Fact]
-    public void A_record_that_compares_a_list_by_reference_is_still_found_in_another_place()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_record_that_compares_a_list_by_reference_is_still_found_in_another_place(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var user = new User("ann", ["reader"]);
         var (all, current) = Restored((new List<User> { user }, user));
         Assert.Contains(current, all);
     }
 
-    [Fact]
-    public void A_default_in_a_field_of_the_machine_keeps_its_identity()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_default_in_a_field_of_the_machine_keeps_its_identity(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var (live, restored) = (new Defaults(), new Defaults());
 
         // A replica takes a snapshot before its first command.
@@ -138,9 +151,11 @@ public sealed class Format4Tests
         Assert.Equal(new PagedValue(live.Snapshot()), new PagedValue(restored.Snapshot()));
     }
 
-    [Fact]
-    public void A_machine_that_keeps_its_initial_state_in_a_field_gets_its_new_parts_back()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_machine_that_keeps_its_initial_state_in_a_field_gets_its_new_parts_back(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var (live, restored) = (new Carts([new()]), new Carts([new()]));
         live.Snapshot();
         live.Apply(0);
@@ -148,9 +163,11 @@ public sealed class Format4Tests
         Assert.Equal(new PagedValue(live.Snapshot()), new PagedValue(restored.Snapshot()));
     }
 
-    [Fact]
-    public void Commands_that_are_replayed_find_a_default_as_it_was()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Commands_that_are_replayed_find_a_default_as_it_was(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var machine = new Defaults();
         var start = machine.Snapshot();
         var first = machine.Apply(0);
@@ -158,18 +175,22 @@ public sealed class Format4Tests
         Assert.Equal(first, machine.Apply(0));
     }
 
-    [Fact]
-    public void An_array_in_a_cycle_through_its_wrapper_comes_back()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void An_array_in_a_cycle_through_its_wrapper_comes_back(int format)
     {
+        using var context = new CodecContext(format).Enter();
         Player[] players = [new()];
         var view = players[0].Mates = Array.AsReadOnly(players);
         var copy = Restored(view);
         Assert.Same(copy[0], copy[0].Mates![0]);
     }
 
-    [Fact]
-    public void A_static_key_has_the_bytes_of_format_2()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_static_key_has_the_bytes_of_format_2(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var keys = new JsonCodec<(Currency, Plan)>(Usage.Key);
         var latest = keys.Encode((Currency.Dollar, Plan.Basic));
         Assert.Same(Plan.Basic, keys.Decode(latest).Item2);
@@ -177,26 +198,41 @@ public sealed class Format4Tests
         Assert.Equal(keys.Encode((new("USD"), Plan.Basic)), latest);
     }
 
-    [Fact]
-    public void A_subclass_of_a_collection_gets_its_cache() => Assert.NotNull(Restored(new Tallies()).Cache);
-
-    [Fact]
-    public void Replicas_in_one_process_do_not_share_a_static_initial_state()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_subclass_of_a_collection_gets_its_cache(int format)
     {
+        using var context = new CodecContext(format).Enter();
+        Assert.NotNull(Restored(new Tallies()).Cache);
+    }
+
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Replicas_in_one_process_do_not_share_a_static_initial_state(int format)
+    {
+        using var context = new CodecContext(format).Enter();
         var (one, other) = (new Holder<Ledger>(Ledger.Initial), new Holder<Ledger>(Ledger.Initial));
         one.Apply(0).Balances["a"] = 1;
         Assert.Empty(other.Apply(0).Balances);
         var accounts = new PagedDictionary<int, Ledger> { [0] = Ledger.Initial };
-        Assert.NotSame(Ledger.Initial, accounts[0]);
+
+        // Its constructor is private, which makes it a constant in format 5.
+        Assert.Equal(format == ServiceFormat.Portable, ReferenceEquals(Ledger.Initial, accounts[0]));
     }
 
-    [Fact]
-    public void An_enumeration_with_a_list_keeps_its_identity_in_a_dictionary() =>
-        Assert.Same(Plan.Basic, new PagedDictionary<int, Plan> { [0] = Plan.Basic }[0]);
-
-    [Fact]
-    public void What_a_copy_would_lose_is_refused()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void An_enumeration_with_a_list_keeps_its_identity_in_a_dictionary(int format)
     {
+        using var context = new CodecContext(format).Enter();
+        Assert.Same(Plan.Basic, new PagedDictionary<int, Plan> { [0] = Plan.Basic }[0]);
+    }
+
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void What_a_copy_would_lose_is_refused(int format)
+    {
+        using var context = new CodecContext(format).Enter();
         var (array, list, json) = (new int[2], new List<int>(), new JsonObject { ["a"] = new JsonArray() });
         var (key, keys) = (new Mutable(), new HashSet<Mutable> { new() { N = 1 } });
         keys.Add(key);
@@ -215,9 +251,11 @@ public sealed class Format4Tests
         Assert.Contains("a constructor that may refuse", RefusalOf(new Indexed("ann")));
     }
 
-    [Fact]
-    public void A_changed_key_type_is_re_encoded_or_refused()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_changed_key_type_is_re_encoded_or_refused(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var pages = new PagedDictionary<Key, int> { [new("a")] = 100 }.Snapshot();
         var extended = new PagedDictionary<ExtendedKey, int>();
         extended.Restore(pages);
@@ -230,9 +268,11 @@ public sealed class Format4Tests
         Assert.ThrowsAny<NotSupportedException>(() => new PagedDictionary<string, int>().Restore(numbered));
     }
 
-    [Fact]
-    public void A_command_cannot_skip_what_its_constructor_normalises()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_command_cannot_skip_what_its_constructor_normalises(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var commands = new JsonCodec<Key>(Usage.Command);
         Assert.Equal("a", commands.Decode("""{"Name":"a"}"""u8).Name);
         Assert.Contains(
@@ -242,27 +282,37 @@ public sealed class Format4Tests
         Assert.Equal(500, new JsonCodec<Price>(Usage.Command).Decode("""{"Amount":500}"""u8).Amount);
     }
 
-    [Fact]
-    public void A_command_passes_the_public_constructor_only_with_its_own_arguments()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_command_passes_the_public_constructor_only_with_its_own_arguments(int format)
     {
-        Assert.Throws<ArgumentOutOfRangeException>(() =>
-            new JsonCodec<Payment>(Usage.Command).Decode("""{"Amount":-5,"Tags":[]}"""u8)
+        using var context = new CodecContext(format).Enter();
+
+        // Format 5 skips it, since a valid Payment may come from the other constructor.
+        Assert.Equal(
+            format == ServiceFormat.Verified ? typeof(ArgumentOutOfRangeException) : null,
+            Record
+                .Exception(() => new JsonCodec<Payment>(Usage.Command).Decode("""{"Amount":-5,"Tags":[]}"""u8))
+                ?.GetType()
         );
         Assert.Equal("b", new JsonCodec<Invite>(Usage.Command).Decode("""{"Domain":"b"}"""u8).Domain);
     }
 
-    [Fact]
-    public void The_encodings_of_older_callers_get_the_same_checks()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void The_encodings_of_older_callers_get_the_same_checks(int format)
     {
-        using var scope = new CodecContext(ServiceFormat.Verified).ForCall(ServiceFormat.Exact, isInput: true).Enter();
+        using var scope = new CodecContext(format).ForCall(ServiceFormat.Exact, isInput: true).Enter();
         Assert.Throws<ArgumentOutOfRangeException>(() =>
             new JsonCodec<Quantity>(Usage.Command).Decode(""" {"Value":-5}"""u8).Value
         );
     }
 
-    [Fact]
-    public void A_command_cannot_flood_one_bucket_of_a_set()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_command_cannot_flood_one_bucket_of_a_set(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var bytes = Codec
             .Json<HashSet<long>>()
             .Encode([.. Enumerable.Range(0, 1100).Select(i => (long)i * new HashSet<int>().EnsureCapacity(1100))]);
@@ -274,9 +324,11 @@ public sealed class Format4Tests
         );
     }
 
-    [Fact]
-    public void A_command_may_hold_a_generic_subclass_of_scalars()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_command_may_hold_a_generic_subclass_of_scalars(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var commands = new JsonCodec<Event>(Usage.Command);
         Assert.Equal(new Set<int>(1), commands.Decode(commands.Encode(new Set<int>(1))));
         Assert.ThrowsAny<NotSupportedException>(() => commands.Encode(new Set<Key>(new("a"))));

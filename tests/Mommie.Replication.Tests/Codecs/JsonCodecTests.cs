@@ -16,9 +16,11 @@ public sealed class JsonCodecTests
 {
     private static readonly string[] DefaultRoles = ["user"];
 
-    [Fact]
-    public void Plain_types_keep_the_JSON_of_format_1()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Plain_types_keep_the_JSON_of_format_1(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var plain = new Plain(
             "é\"",
             1.5m,
@@ -31,9 +33,11 @@ public sealed class JsonCodecTests
         Assert.Equal(Text(LegacyJson.Format1.Encode(plain)), Text(Codec.Json<Plain>().Encode(plain)));
     }
 
-    [Fact]
-    public void Shared_objects_stay_shared_and_cycles_close()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Shared_objects_stay_shared_and_cycles_close(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var (a, b) = (new Vertex { Name = "a" }, new Vertex { Name = "b" });
         (a.Edges, b.Edges, a.All) = ([a, b], [b, a], [a, b]);
         b.All = a.All;
@@ -48,9 +52,11 @@ public sealed class JsonCodecTests
         Assert.Equal([1, 2], view);
     }
 
-    [Fact]
-    public void A_restored_replica_writes_the_same_pages_although_it_holds_copies_of_static_defaults()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_restored_replica_writes_the_same_pages_although_it_holds_copies_of_static_defaults(int format)
     {
+        using var context = new CodecContext(format).Enter();
         List<string[]> live = [DefaultRoles, DefaultRoles];
         var restored = Restored(live);
         live.Add(DefaultRoles);
@@ -59,9 +65,11 @@ public sealed class JsonCodecTests
         Assert.Same(Level.High, Restored(Level.High));
     }
 
-    [Fact]
-    public void A_priority_queue_and_its_copy_break_ties_alike_then_and_later()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_priority_queue_and_its_copy_break_ties_alike_then_and_later(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var random = new Random(1);
         var live = new PriorityQueue<int, int>();
         for (var round = 0; round < 200; round++)
@@ -81,9 +89,11 @@ public sealed class JsonCodecTests
         }
     }
 
-    [Fact]
-    public void A_long_chain_needs_no_deep_stack_and_is_no_command()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_long_chain_needs_no_deep_stack_and_is_no_command(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var chain = Enumerable.Range(0, 100_000).Aggregate((Link?)null, (next, i) => new(next, i));
         var length = 0;
         for (var link = Restored(chain); link is not null; link = link.Next)
@@ -100,9 +110,11 @@ public sealed class JsonCodecTests
         Assert.ThrowsAny<JsonException>(() => commands.Decode(Codec.Json<Link?>().Encode(chain)));
     }
 
-    [Fact]
-    public void A_command_is_not_cyclic_does_not_explode_and_passes_its_constructor()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_command_is_not_cyclic_does_not_explode_and_passes_its_constructor(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var commands = new JsonCodec<Vertex>(Usage.Command);
         var loop = new Vertex();
         loop.All = [loop];
@@ -124,14 +136,19 @@ public sealed class JsonCodecTests
     public void Input_selects_no_type_outside_the_declared_ones_subclasses(string name)
     {
         var json = Encoding.UTF8.GetBytes($$"""{"$type":"{{name}}"}""");
-        Assert.ThrowsAny<NotSupportedException>(() => new JsonCodec<Listed>(Usage.Command).Decode(json));
-        Assert.ThrowsAny<NotSupportedException>(() => new JsonCodec<object>(Usage.Command).Decode(json));
-        Assert.ThrowsAny<NotSupportedException>(() => new JsonCodec<IEnumerable<int>>(Usage.Command).Decode(json));
+        VerifyingFormats.InEach(() =>
+        {
+            Assert.ThrowsAny<NotSupportedException>(() => new JsonCodec<Listed>(Usage.Command).Decode(json));
+            Assert.ThrowsAny<NotSupportedException>(() => new JsonCodec<object>(Usage.Command).Decode(json));
+            Assert.ThrowsAny<NotSupportedException>(() => new JsonCodec<IEnumerable<int>>(Usage.Command).Decode(json));
+        });
     }
 
-    [Fact]
-    public void What_cannot_come_back_is_refused_with_its_member()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void What_cannot_come_back_is_refused_with_its_member(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var list = new List<int>();
         Assert.Contains("Box<Func<Int32>>.Value holds a delegate", RefusalOf<Func<int>>(() => list.Count));
         Assert.Contains(
@@ -144,9 +161,11 @@ public sealed class JsonCodecTests
         Assert.Contains("holds a Random", RefusalOf(new Random(1)));
     }
 
-    [Fact]
-    public void A_type_that_format_1_preserves_is_never_refused()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_type_that_format_1_preserves_is_never_refused(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var guarded = Restored(new Guarded { Text = "x" });
         Assert.True(guarded.IsValid());
         var dated = Restored(
@@ -162,12 +181,19 @@ public sealed class JsonCodecTests
         Assert.Contains("Friday", Text(Codec.Json<Dated>().Encode(dated)));
     }
 
-    [Fact]
-    public void A_lossy_converter_is_bypassed() => Assert.Equal(1.25, Restored(new Rounded(1.25)).Value);
-
-    [Fact]
-    public void A_stored_member_that_the_type_lacks_is_refused_and_a_new_one_gets_its_initialiser()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_lossy_converter_is_bypassed(int format)
     {
+        using var context = new CodecContext(format).Enter();
+        Assert.Equal(1.25, Restored(new Rounded(1.25)).Value);
+    }
+
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_stored_member_that_the_type_lacks_is_refused_and_a_new_one_gets_its_initialiser(int format)
+    {
+        using var context = new CodecContext(format).Enter();
         var pages = new Holder<Box<int>>(new(7)).Snapshot();
         Assert.Contains(
             "'Value'",
@@ -178,9 +204,11 @@ public sealed class JsonCodecTests
         Assert.Equal((7, "new"), (extended.Apply(0).Renamed, extended.Apply(0).Added));
     }
 
-    [Fact]
-    public void A_local_time_keeps_its_clock_time_in_every_zone()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void A_local_time_keeps_its_clock_time_in_every_zone(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var time = Codec.Json<DateTime>().Decode("\"2026-03-01T00:30:00+01:00\""u8);
         Assert.Equal((new DateTime(2026, 2, 28, 23, 30, 0), DateTimeKind.Local), (time, time.Kind));
         Assert.Equal(
@@ -189,9 +217,11 @@ public sealed class JsonCodecTests
         );
     }
 
-    [Fact]
-    public void Matrices_generic_subclasses_and_objects_come_back()
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Matrices_generic_subclasses_and_objects_come_back(int format)
     {
+        using var context = new CodecContext(format).Enter();
         var (grid, option, values) = Restored<(int[,], Maybe<string>, List<object>)>(
             (
                 new[,]

@@ -19,7 +19,8 @@ public sealed class RandomTypeTests
 
     [Theory]
     [InlineData(ServiceFormat.Exact)]
-    [InlineData(ServiceFormat.Latest)]
+    [InlineData(ServiceFormat.Verified)]
+    [InlineData(ServiceFormat.Portable)]
     public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time(int format)
     {
         using var scope = new CodecContext(format).Enter();
@@ -72,9 +73,12 @@ public sealed class RandomTypeTests
             Assert.True(new PagedDictionary<(T, int), int> { [(value, 0)] = 1 }.ContainsKey((restored.Apply(0), 0)));
             Assert.Equal(expected, Describe(Codec.Json<T>().Decode(Codec.Json<T>().Encode(value))));
 
-            // A caller may not choose a class of the application as a comparer.
+            // In format 4, a caller may not choose a class of the application as a comparer.
             var commands = new JsonCodec<T>(Usage.Command);
-            if (CodecContext.Current!.IsVerifying && expected.Contains("Descending", StringComparison.Ordinal))
+            if (
+                CodecContext.Current!.Format == ServiceFormat.Verified
+                && expected.Contains("Descending", StringComparison.Ordinal)
+            )
             {
                 Assert.Contains(
                     "comparer",

@@ -3,7 +3,7 @@ namespace KeyValueStore.Tests;
 /// <summary>
 /// A way to declare and use a type in <see cref="RandomMachines"/>. <c>#</c> is a fresh number, and <c>$I</c> an inner type with the
 /// functions <c>$Make</c>, <c>$Show</c> and <c>$Touch</c>. Nothing removes a value, since a changed static object that the state no
-/// longer holds is state outside the machine.
+/// longer holds is state outside the machine. <c>$Next … $Else … $End</c> gives the text of the second build and of the first.
 /// </summary>
 /// <param name="Feature">Its name in reports.</param>
 /// <param name="Name">The type.</param>
@@ -26,7 +26,7 @@ internal sealed record TypeTemplate(
 
     public static readonly TypeTemplate[] Leaves =
     [
-        new("int", "int", "n", "v.ToString()", "return v + 1;"),
+        new("int", "int", "n", "v.ToString()", "return v + 1;") { Forms = MachineForm.Any },
         new("long string", "string", "new string((char)('a' + n % 2), 600)", "v[..1] + v.Length"),
         new("decimal", "decimal", "n / 8.00m", "v.ToString()"),
         new(
@@ -82,7 +82,10 @@ internal sealed record TypeTemplate(
             "string.Join(',', v)",
             "v.Add(n); return v;",
             "static class Tags# { public static List<int> None { get; } = []; }"
-        ),
+        )
+        {
+            Forms = MachineForm.Small | MachineForm.Applied,
+        },
         new(
             "static of a generic base",
             "Maybe#<int>",
@@ -96,7 +99,10 @@ internal sealed record TypeTemplate(
             "Op#.Twice",
             "v.Run(2) + v.Kind.Name + (v == Op#.Twice)",
             Declarations: "sealed record Op#(Func<int, int> Run, Type Kind) { public static readonly Op# Twice = new(x => 2 * x, typeof(int)); }"
-        ),
+        )
+        {
+            Forms = MachineForm.Any,
+        },
         new(
             "static wrapper",
             "ReadOnlyCollection<string>",
@@ -118,7 +124,10 @@ internal sealed record TypeTemplate(
                 [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)] public ImmutableArray<int> Extra { get; set; }
             }
             """
-        ),
+        )
+        {
+            Forms = MachineForm.Values & ~MachineForm.Sent,
+        },
         new(
             "set of equal objects",
             "Hall#",
@@ -211,7 +220,10 @@ internal sealed record TypeTemplate(
             "($Make(n), $Make(n + 1))",
             "$Show(v.Item1) + $Show(v.Item2)",
             "return ($Touch(v.Item2, n), v.Item1);"
-        ),
+        )
+        {
+            Forms = MachineForm.Any,
+        },
         new(
             "record",
             "User#",
@@ -219,7 +231,10 @@ internal sealed record TypeTemplate(
             "v.Name + $Show(v.Part)",
             "return n % 2 == 0 ? v with { Name = \"\" + n } : v with { Part = $Touch(v.Part, n) };",
             "sealed record User#(string Name, $I Part);"
-        ),
+        )
+        {
+            Forms = MachineForm.Any,
+        },
         new(
             "static record",
             "Guest#",
@@ -227,7 +242,10 @@ internal sealed record TypeTemplate(
             "v.Id + $Show(v.Part)",
             "return v with { Id = n };",
             "sealed record Guest#(int Id, $I Part) { public static readonly Guest# Default = new(0, $Make(1)); }"
-        ),
+        )
+        {
+            Forms = MachineForm.Any,
+        },
         new(
             "class with a cycle",
             "Node#",
@@ -243,14 +261,20 @@ internal sealed record TypeTemplate(
                 public Node# Next { get; init; }
             }
             """
-        ),
+        )
+        {
+            Forms = MachineForm.Values & ~MachineForm.Sent,
+        },
         Hierarchy("inheritance", "sealed record Sub#($I Part) : Event#", "Sub#"),
         Hierarchy("file type", "file sealed record Sub#($I Part) : Event#", "Sub#"),
         Hierarchy(
             "generic subclass",
             "sealed record Sub#<T>($I Part, T Tag = default) : Event#",
             "Sub#<(int, string)>"
-        ),
+        ) with
+        {
+            Forms = MachineForm.Values & ~MachineForm.Sent,
+        },
         new(
             "delegate from the constructor",
             "Tidy#",
@@ -324,6 +348,18 @@ internal sealed record TypeTemplate(
         ),
     ];
 
+    /// <summary>The forms of machine in which it has a right answer.</summary>
+    public MachineForm Forms { get; init; } = MachineForm.Values;
+
+    /// <summary>Whether it also has one inside a container.</summary>
+    public bool CanNest { get; init; } = true;
+
+    /// <summary>If format 5 may get it wrong, the attribute that a message must name. It belongs at <c>$Fix</c>.</summary>
+    public string? Fix { get; init; }
+
+    /// <summary>Whether its values depend on the process or the build that makes them.</summary>
+    public bool Varies => Make.Contains("World.Per", StringComparison.Ordinal);
+
     public bool HasInner => $"{Name}{Declarations}".Contains("$I", StringComparison.Ordinal);
 
     private static TypeTemplate Growing(string name, string add) =>
@@ -361,5 +397,9 @@ internal sealed record TypeTemplate(
             $"{read}.ToString()",
             $"{change} return v;",
             $"sealed class View#({whole} all) {{ public {whole} All = all; public {view} Shown = {show}; }}"
-        );
+        )
+        {
+            // Anywhere else, a view is copied as a collection of its own.
+            Forms = MachineForm.Small | MachineForm.Applied,
+        };
 }

@@ -1,0 +1,41 @@
+using Mommie.Replication.Codecs;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>Runs single templates in format 5, in each form of machine. A failure here is a minimal example.</summary>
+public sealed class TypeTemplateTests
+{
+    [Fact]
+    public void Commands_and_states_may_hold_NodaTime_and_Protobuf_types()
+    {
+        var machines = new RandomMachines(0).Each(LibraryTemplates.All);
+        var sample = machines.FindAll(machine => machine.Form == (MachineForm.Small | MachineForm.Sent));
+        MachineTrial.AssertNone(Run(TestTier.Size(sample, machines)).Where(trial => !trial.IsRight));
+    }
+
+    [Fact]
+    public void A_static_object_means_the_same_in_every_process_and_build()
+    {
+        TestTier.SkipUnlessLong("it compiles over a hundred machines twice");
+        MachineTrial.AssertNone(
+            Run(new RandomMachines(0).Each(StaticTemplates.Portable)).Where(trial => !trial.IsRight)
+        );
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void Each_exception_names_its_fix_and_the_fix_works(bool isFixed)
+    {
+        TestTier.SkipUnlessLong("it compiles dozens of machines twice");
+        var trials = Run(new RandomMachines(0, isFixed).Each(StaticTemplates.Exceptions));
+        MachineTrial.AssertNone(trials.Where(trial => !trial.IsRight && (isFixed || !trial.NamesFix)));
+    }
+
+    private static List<MachineTrial> Run(List<GeneratedMachine> machines)
+    {
+        using var campaign = new MachineCampaign(0, machines);
+        return campaign.Run(ServiceFormat.Portable);
+    }
+}
