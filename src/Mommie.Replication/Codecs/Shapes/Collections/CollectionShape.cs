@@ -226,7 +226,7 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
     {
         if (!coding.Shapes.Allowed.IsComparer(comparer))
         {
-            throw ApplicationTypes.IsFramework(comparer)
+            throw ApplicationTypes.IsFramework(comparer) && comparer != typeof(ReferenceEqualityComparer)
                 ? ChosenComparer()
                 : new(
                     $"a command's {TypeNames.Short(typeof(TCollection))} has the comparer {TypeNames.Short(comparer)}, which has state or belongs to a library: {AllowedTypes.FixFor(comparer)}"
