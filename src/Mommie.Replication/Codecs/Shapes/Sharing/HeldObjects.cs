@@ -83,6 +83,39 @@ internal sealed class HeldObjects
     /// <summary>The objects with an identity in a field's value; none if it cannot be stored.</summary>
     public static IEnumerable<HeldObject> In(ShapeSet shapes, string name, Type declared, object? value)
     {
+        var entries =
+            shapes.IsPortable && value is IDictionary map
+                ? (List<HeldObject>?)ValueOf(() => InEntries(shapes, name, map))
+                : null;
+        return (entries ?? [])
+            .Concat(ByContents(shapes, name, declared, value, isPart: false))
+            .DistinctBy(held => held.Value, ReferenceEqualityComparer.Instance);
+    }
+
+    // A key tells equal values apart even if a build adds entries, and even if the dictionary itself cannot be stored.
+    private static List<HeldObject> InEntries(ShapeSet shapes, string name, IDictionary map) =>
+        [
+            .. map
+                .Keys.Cast<object>()
+                .Select(key =>
+                    (
+                        Digest: key is Type type
+                            ? DigestOf([], type)
+                            : DigestOf(ValueWriter.Survey(shapes, shapes.OfVariable(key.GetType()), key).Bytes),
+                        Value: map[key]
+                    )
+                )
+                .GroupBy(entry => entry.Digest, entry => entry.Value)
+                .OrderBy(values => values.Key, StringComparer.Ordinal)
+                .SelectMany(values =>
+                    values.ToList() is [{ } only]
+                        ? ByContents(shapes, $"{name}#{values.Key}", only.GetType(), only, isPart: true)
+                        : []
+                ),
+        ];
+
+    private static List<HeldObject> ByContents(ShapeSet shapes, string name, Type declared, object? value, bool isPart)
+    {
         try
         {
             if (value is null)
@@ -91,7 +124,7 @@ internal sealed class HeldObjects
             }
 
             // An object's name must not depend on its neighbours, which may be settings of one replica.
-            var (whole, objects) = Survey(shapes, declared, value);
+            var (whole, objects) = ValueWriter.Survey(shapes, shapes.OfVariable(declared), value);
             var shared = objects.Count > MostSeparateDigests ? DigestOf(whole) : null;
             return
             [
@@ -106,7 +139,7 @@ internal sealed class HeldObjects
                     .SelectMany(alike =>
                         alike.Select(
                             (one, rank) =>
-                                ReferenceEquals(one, value)
+                                !isPart && ReferenceEquals(one, value)
                                     ? new HeldObject(one, name, alike.Key, true)
                                     : new(one, $"{name}#{alike.Key}.{rank}", alike.Key, false)
                         )
@@ -194,28 +227,6 @@ internal sealed class HeldObjects
     /// <summary>Null if this build has no such field, or starts it with other contents, which stored ones must not replace.</summary>
     public object? Find(string name, string digest) =>
         Named(name) is { } held && held.Digest == digest ? held.Value : null;
-
-    // A state may hold the values of a dictionary that cannot be stored itself, for example because its keys are types.
-    private static (byte[] Bytes, List<object> Objects) Survey(ShapeSet shapes, Type declared, object value)
-    {
-        try
-        {
-            return ValueWriter.Survey(shapes, shapes.OfVariable(declared), value);
-        }
-        catch (UnsupportedValueException)
-            when (shapes.IsPortable && value is IDictionary { Count: <= MostSeparateDigests } map)
-        {
-            var objects = map
-                .Values.OfType<object>()
-                .SelectMany(one =>
-                    (List<object>?)ValueOf(() =>
-                        ValueWriter.Survey(shapes, shapes.OfVariable(one.GetType()), one).Objects
-                    )
-                    ?? []
-                );
-            return ([], [.. objects.Distinct<object>(ReferenceEqualityComparer.Instance)]);
-        }
-    }
 
     private static string DigestOf(byte[] contents, Type? type = null) =>
         Convert.ToHexStringLower(

@@ -226,7 +226,7 @@ internal sealed class PortableStatics<T>
     {
         object copy = ValueReader.Read(shape, contents, new(shapes, Usage.Value))!;
         LazyInitializer.EnsureInitialized(ref copyHints).Add(copy, hint);
-        ForeignLabels.AddParts(shapes, hint.Split('#')[0], copy);
+        ForeignLabels.AddParts(shapes, hint.Contains('#') ? hint[..hint.LastIndexOf('#')] : hint, copy);
         return copy;
     }
 }
