@@ -27,6 +27,9 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     /// <summary>The application version. Only a replica knows it.</summary>
     public int Version { get; init; } = VersionView.Any;
 
+    /// <summary>While a switch reads the state, the version in which it will be written.</summary>
+    public int? NextVersion { get; private init; }
+
     /// <summary>What the names of earlier formats stand for. Null except at a replica whose service has format 5.</summary>
     public StaticTable? Table { get; init; }
 
@@ -90,6 +93,7 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
         migrating.Source = new(old.Format)
         {
             Version = old.Version,
+            NextVersion = Version > old.Version ? Version : null,
             Table = Table,
             Observer = Observer,
         };

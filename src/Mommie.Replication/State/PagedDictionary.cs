@@ -136,11 +136,29 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         try
         {
             var value = codec.Decode(bytes.Span);
-            return migration.Migrated == before ? bytes : codec.Encode(value);
+            return migration.Migrated == before ? bytes : Readable(codec, codec.Encode(value), migration);
         }
         catch (Exception e) when (migration.Migrated == before && LegacyJson.IsRefusal(e))
         {
             return bytes;
+        }
+    }
+
+    // Removing a member can make two items of a set equal. That must refuse the switch, while the old pages are still at hand.
+    private static byte[] Readable<T>(ICodec<T> codec, byte[] bytes, CodecContext migration)
+    {
+        try
+        {
+            using var scope = migration.Settled.Enter();
+            _ = migration.Source!.NextVersion is null ? default : codec.Decode(bytes);
+            return bytes;
+        }
+        catch (Exception e) when (e is not UnsupportedValueException && !LocalFaults.Includes(e))
+        {
+            throw new UnsupportedValueException(
+                $"a stored {typeof(T).Name} could not be read afterwards, perhaps because two of its keys become equal: remove one of them first",
+                e
+            );
         }
     }
 

@@ -48,22 +48,32 @@ internal class ReferenceShape<T>(ShapeSet shapes, Type[] further) : Shape<T?>
             return (T?)ReadInstance(ref json, reader);
         }
 
-        var start = reader.Start = json.TokenStartIndex;
+        var start = reader.Start = reader.Origin + json.TokenStartIndex;
+        if (reader.Origin > 0 && reader.Find(start) is T known && !IsValue(known))
+        {
+            json.Skip();
+            return known;
+        }
+
         if (json.TokenType == JsonTokenType.StartObject && ValueReader.TryEnterProperty(ref json, "$ref"u8))
         {
-            var shared = reader.Resolve<T>(json.GetInt64());
+            var offset = json.GetInt64();
+            var shared = reader.Resolve<T>(offset);
             ValueReader.ReadEndOfObject(ref json);
             if (reader.Coding.IsGuarded)
             {
                 variants.RequireInput(shared.GetType());
             }
 
-            return shared;
+            // Equal values are stored once. If the next version lets them change, each must become an object of its own.
+            return CodecContext.Current?.NextVersion is { } next && IsValue(shared) && GainsIdentity(shapes.In(next))
+                ? reader.Reread(this, offset)
+                : shared;
         }
 
         var outer = reader.BeginExtent();
         var value = ReadInstance(ref json, reader);
-        reader.EndExtent(outer, start, json.BytesConsumed, value);
+        reader.EndExtent(outer, start, reader.Origin + json.BytesConsumed, value);
         return (T?)value;
     }
 
@@ -116,6 +126,16 @@ internal class ReferenceShape<T>(ShapeSet shapes, Type[] further) : Shape<T?>
 
     private static object DiscriminatorAt(in Utf8JsonReader json) =>
         json.TokenType == JsonTokenType.Number ? json.GetInt32() : json.GetString() ?? "";
+
+    private bool IsValue(T value) =>
+        CollectionShapes.IsFixedList(value.GetType()) || variants.Find(value.GetType()) is { HasIdentity: false };
+
+    private bool GainsIdentity(ShapeSet next) =>
+        Reaches(part =>
+            part is IMemberwiseShape
+            && !part.HasIdentity
+            && next.OfInstance(part.Type).Reaches(later => later.HasIdentity)
+        );
 
     // If a member could be taken for the discriminator, format 5 writes a null one before it.
     private bool TagsDefault()

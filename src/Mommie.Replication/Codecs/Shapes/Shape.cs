@@ -140,6 +140,9 @@ internal interface IMemberwiseShape
     /// <param name="isDeclared">Whether the application's documents are known to hold this type.</param>
     void InspectStatics(Inspector inspector, bool isDeclared);
 
+    /// <summary>Reports the static instances that a new member would part from their stored copies.</summary>
+    void InspectVersion(Inspector inspector, bool isKey);
+
     /// <summary>Reports how its format treats it in a command, if that differs from an earlier one.</summary>
     void InspectInput(Inspector inspector, string member);
 

@@ -15,10 +15,11 @@ internal sealed class ShapeSet
     private readonly ConcurrentDictionary<Type, Shape> instances = new();
 
     private readonly Family family;
+    private readonly ServiceFormat format;
 
     private ShapeSet(Family family, ServiceFormat format, VersionView view)
     {
-        (this.family, IsVerifying, IsPortable, View) = (family, format.IsVerifying, format.IsPortable, view);
+        (this.family, this.format, View) = (family, format, view);
         Home = IsVerifying ? family.Home : AssemblyLoadContext.Default;
         (Collections, Statics, Generics) = (new(this), new(this), new(this));
     }
@@ -26,9 +27,9 @@ internal sealed class ShapeSet
     /// <summary>For questions about a type that depend on neither the format nor the version.</summary>
     public static ShapeSet Format2 { get; } = FamilyOf(typeof(object)).Get(ServiceFormat.Exact, new(1, 1));
 
-    public bool IsVerifying { get; }
+    public bool IsVerifying => format.IsVerifying;
 
-    public bool IsPortable { get; }
+    public bool IsPortable => format.IsPortable;
 
     public VersionView View { get; }
 
@@ -36,7 +37,10 @@ internal sealed class ShapeSet
     public IReadOnlyList<int> Versions => family.Versions;
 
     /// <summary>The set in which format 5 stores this version. It identifies static objects for all the others.</summary>
-    public ShapeSet Portable => field ??= In(ServiceFormat.Portable);
+    public ShapeSet Portable => field ??= family.Get(ServiceFormat.Portable, new(View.Version, View.Version));
+
+    /// <summary>The same format in version 1. It decides how static objects are named, so that callers and all versions agree on that.</summary>
+    public ShapeSet First => field ??= In(1);
 
     public AllowedTypes Allowed => field ??= new(Portable);
 
@@ -55,8 +59,9 @@ internal sealed class ShapeSet
         return family.Get(format, new(family.Earliest(version), family.Earliest(converters ?? version)));
     }
 
-    /// <summary>The set in which another format stores this version.</summary>
-    public ShapeSet In(int format) => family.Get(format, new(View.Version, View.Version));
+    /// <summary>The same format in another version.</summary>
+    public ShapeSet In(int version) =>
+        family.Get(format.Number, new(family.Earliest(version), family.Earliest(version)));
 
     /// <summary>Whether its variables may hold the classes of an assembly.</summary>
     public bool Sees(Assembly assembly) => Home == AssemblyLoadContext.Default || IsAtHome(assembly);

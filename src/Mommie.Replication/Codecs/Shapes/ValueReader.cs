@@ -16,6 +16,7 @@ internal sealed class ValueReader
     private long expandedBytes;
 
     private int deepest;
+    private byte[]? document;
 
     private ValueReader(Coding coding, int maxDepth, bool hasReferences) =>
         (Coding, this.maxDepth, objects) = (coding, maxDepth, hasReferences ? [] : null);
@@ -39,6 +40,9 @@ internal sealed class ValueReader
     public long HintedBytes { get; set; }
 
     public int Depth { get; set; }
+
+    /// <summary>Where the JSON reader's input begins in the document. Zero unless a part is being read again.</summary>
+    public long Origin { get; private set; }
 
     /// <summary>The offset of the object whose reading has just begun.</summary>
     public long Start { get; set; }
@@ -143,6 +147,21 @@ internal sealed class ValueReader
             : throw new JsonException($"the object at offset {offset} has another type");
     }
 
+    /// <summary>The object that was read at an offset; null if there is none.</summary>
+    public object? Find(long offset) => objects!.GetValueOrDefault(offset).Value;
+
+    /// <summary>During a switch of the version, reads another copy of the value at an offset.</summary>
+    public T Reread<T>(Shape<T> shape, long offset)
+    {
+        var outer = Origin;
+        Origin = offset + (document![offset] == ',' ? 1 : 0);
+        var json = new Utf8JsonReader(document.AsSpan((int)Origin), new JsonReaderOptions { MaxDepth = int.MaxValue });
+        json.Read();
+        var value = shape.Read(ref json, this);
+        Origin = outer;
+        return value;
+    }
+
     /// <summary>Counts the bytes that a reference or a name stands for; null if it closes a cycle.</summary>
     public void Expand<T>(long? bytes)
     {
@@ -193,6 +212,7 @@ internal sealed class ValueReader
         var reader = new ValueReader(coding, maxDepth, hasMarks && bytes.IndexOf("\"$ref\""u8) >= 0)
         {
             HasMarks = hasMarks,
+            document = hasMarks && CodecContext.Current?.NextVersion is not null ? bytes.ToArray() : null,
         };
         var json = new Utf8JsonReader(
             bytes,

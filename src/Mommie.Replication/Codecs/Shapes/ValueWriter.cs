@@ -48,6 +48,10 @@ internal sealed class ValueWriter
 
     public Usage Usage => Coding.Usage;
 
+    /// <summary>Whether a caller writes, who does not know the service's application version.</summary>
+    public bool IsForAnyVersion =>
+        Coding.Shapes.View.Version == VersionView.Any && CodecContext.Current is { IsForCall: true };
+
     public bool IsAtRoot => depth == 0;
 
     public bool HasReferences { get; set; }
@@ -161,7 +165,7 @@ internal sealed class ValueWriter
     public long? FirstOffsetOf(object value)
     {
         ref var offset = ref CollectionsMarshal.GetValueRefOrAddDefault(offsets, value, out var isKnown);
-        if (isKnown)
+        if (isKnown && !Repeats.IsHidden(offset))
         {
             return offset;
         }

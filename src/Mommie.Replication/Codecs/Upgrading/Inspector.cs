@@ -12,6 +12,8 @@ internal sealed class Inspector(CodecContext present, ServiceFormat target, int 
 
     public ServiceFormat To => target;
 
+    public int Version => version;
+
     public SortedSet<string> Obstacles { get; } = new(StringComparer.Ordinal);
 
     public SortedSet<string> Notes { get; } = new(StringComparer.Ordinal);
@@ -39,6 +41,11 @@ internal sealed class Inspector(CodecContext present, ServiceFormat target, int 
             if (usage is Usage.State or Usage.Key or Usage.Value)
             {
                 NoteRemovedMembers(reached);
+            }
+
+            foreach (var shape in version > present.Version ? reached.OfType<IMemberwiseShape>() : [])
+            {
+                shape.InspectVersion(this, isKey: usage == Usage.Key);
             }
 
             if (To.IsVerifying && To.Number > From.Number)

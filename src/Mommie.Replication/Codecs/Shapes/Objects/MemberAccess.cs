@@ -47,6 +47,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
     {
         private readonly FieldOf? field = member.Field is null ? null : Compile(member.Field);
         private readonly bool isOptional = member.IsOptional;
+        private readonly bool isAdded = member.Versions?.AddedIn > 1;
         private readonly bool mayBeOmitted =
             shapes.IsVerifying && ApplicationTypes.Mentioned(member.Type).Any(IsBehaviour);
         private Shape<TValue>? typed;
@@ -69,7 +70,12 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
                 if (!mayBeOmitted || value is null || !TryOmit(writer, value))
                 {
                     writer.Json.WritePropertyName(JsonName);
+                    var start = writer.Repeats.Position;
                     TypedShape.Write(writer, value);
+                    if (isAdded && writer.IsForAnyVersion)
+                    {
+                        writer.Repeats.Hide(start);
+                    }
                 }
             }
         }

@@ -21,12 +21,7 @@ internal static class MethodBodies
         var pending = new Queue<MethodBase>(root is null ? [] : [root]);
         for (var count = 0; count < MaxMethods && pending.TryDequeue(out var method); count++)
         {
-            foreach (
-                var member in Tokens(method)
-                    .Select(token => Resolve(method, token))
-                    .OfType<MemberInfo>()
-                    .Where(used.Add)
-            )
+            foreach (var member in DirectlyUsedBy(method).Where(used.Add))
             {
                 if (member is MethodBase { DeclaringType: { } owner } called && ApplicationTypes.IsOwned(owner))
                 {
@@ -37,6 +32,10 @@ internal static class MethodBodies
 
         return used;
     }
+
+    /// <summary>Those that its own code uses, in order.</summary>
+    public static IEnumerable<MemberInfo> DirectlyUsedBy(MethodBase method) =>
+        Tokens(method).Select(token => Resolve(method, token)).OfType<MemberInfo>();
 
     // ECMA-335, III.1.2 and VI.C.2.
     private static IEnumerable<int> Tokens(MethodBase method)

@@ -14,6 +14,8 @@ internal sealed class ObjectLayout<T>
 
     private readonly (int Member, object? Default)[] parameters;
     private readonly FieldInfo[] unstored;
+    private HashSet<string>? assigned;
+    private HashSet<string>? varying;
 
     public ObjectLayout(ShapeSet shapes)
     {
@@ -24,6 +26,11 @@ internal sealed class ObjectLayout<T>
         [
             .. fields.Where(member => member.IsIgnored || Absent.Contains(member)).Select(member => member.Field!),
         ];
+        Removed = Absent
+            .Where(member => !shapes.View.IsBefore(member.Versions))
+            .DistinctBy(member => member.Name)
+            .ToDictionary(member => member.Name, member => MemberAccess<T>.Of(shapes, member, member.Name));
+        RequireVersionedFields(fields, computed);
         var root = TypeTraits.FrameworkBase(typeof(T));
         BaseCollection = root == typeof(T) ? null : shapes.Collections.Find(root);
         Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
@@ -72,6 +79,9 @@ internal sealed class ObjectLayout<T>
     /// <summary>The members that only other application versions have.</summary>
     public List<StoredMember> Absent { get; }
 
+    /// <summary>Those of earlier versions, by name.</summary>
+    public Dictionary<string, MemberAccess<T>> Removed { get; }
+
     /// <summary>The properties that format 1 stored instead of their fields.</summary>
     public HashSet<string> Settable { get; }
 
@@ -106,6 +116,29 @@ internal sealed class ObjectLayout<T>
             ? Audits.ConstructedCache((original, copy) => !LacksCache(original, copy) || Constructs(copy))
         : null;
 
+    /// <summary>Refuses to initialise a member that each replica would give another value.</summary>
+    /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
+    public void RequireDeterministic(bool[]? isMissing)
+    {
+        varying ??= VaryingMembers.Of(typeof(T), Constructor);
+        var lacking = Members
+            .Where((one, i) => isMissing?[i] == true && !one.Member.IsOptional)
+            .Select(one => one.Member)
+            .Concat(Absent.Where(one => one.Versions!.AddedIn == CodecContext.Current?.NextVersion));
+        if (
+            varying.Count > 0
+            && lacking.FirstOrDefault(one =>
+                one.Field is { } field && varying.Contains(field.Name) && !TypeTraits.IsForeign(one.Type)
+            )
+                is { } member
+        )
+        {
+            throw new UnsupportedValueException(
+                $"a {TypeNames.Short(typeof(T))} lacks its {member.SourceName}, whose initialiser would give each replica another value: remove the initialiser, and let the caller set it"
+            );
+        }
+    }
+
     /// <summary>Runs the constructor on an object that has been read, so that it initialises the fields that were not.</summary>
     /// <param name="instance">The object, or the boxed struct.</param>
     /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
@@ -130,6 +163,7 @@ internal sealed class ObjectLayout<T>
             isMissing is not null || (Absent.Count > 0 && !mustAccept)
                 ? new Memento(arguments, MaxGuardedObjects, instance)
                 : null;
+        var isConstructed = Constructor is not null || BaseCollection is not null;
         try
         {
             Constructor?.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
@@ -137,6 +171,12 @@ internal sealed class ObjectLayout<T>
         catch (Exception e) when (!mustAccept && LegacyJson.IsRefusal(e))
         {
             // A stored object may have moved beyond what its constructor allows.
+            isConstructed = false;
+        }
+
+        if (!isConstructed && CodecContext.Current?.NextVersion is { } next)
+        {
+            RequireInitialised(instance, next);
         }
 
         if (isPortable || Absent.Count > 0)
@@ -183,6 +223,53 @@ internal sealed class ObjectLayout<T>
 
     private static bool LacksCache(object original, object copy) =>
         Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
+
+    // Which field belongs to a property is known only by its name, and a wrong guess would drop a stored one.
+    private static void RequireVersionedFields(List<StoredMember> fields, List<StoredMember> computed)
+    {
+        foreach (var member in computed.Where(one => one.Versions is not null))
+        {
+            var used = MethodBodies.UsedBy(member.Property!.GetMethod);
+            if (
+                fields.Find(one =>
+                    one is { Property: null, IsIgnored: false, Versions: null } && used.Contains(one.Field!)
+                ) is
+                { } field
+            )
+            {
+                throw new UnsupportedValueException(
+                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} is computed, so [Versioned] has no effect on it: move the attribute to the field {field.SourceName}, or remove it"
+                );
+            }
+        }
+    }
+
+    // The switch stores a new member for good, so it must not get a zero in place of what the constructor would give it.
+    private void RequireInitialised(object instance, int version)
+    {
+        assigned ??=
+        [
+            .. typeof(T)
+                .GetConstructors(Any)
+                .Where(one => !one.IsDefined(typeof(CompilerGeneratedAttribute)))
+                .SelectMany(MethodBodies.UsedBy)
+                .OfType<FieldInfo>()
+                .Select(field => field.Name),
+        ];
+        foreach (
+            var member in Absent.Where(one =>
+                one.Versions!.AddedIn == version && one.Field is { } field && assigned.Contains(field.Name)
+            )
+        )
+        {
+            if (Equals(member.Field!.GetValue(instance), Array.CreateInstance(member.Type, 1).GetValue(0)))
+            {
+                throw new UnsupportedValueException(
+                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} would not be initialised, because no constructor accepts a stored object: add one without parameters, which may be private"
+                );
+            }
+        }
+    }
 
     // Makes the members that the constructor has just made show the stored object, instead of the one that it replaces.
     private void RedirectViews(

@@ -88,6 +88,8 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     void IMemberwiseShape.InspectStatics(Inspector inspector, bool isDeclared) =>
         Statics.Inspect(inspector, isDeclared);
 
+    void IMemberwiseShape.InspectVersion(Inspector inspector, bool isKey) => Portable.InspectVersion(inspector, isKey);
+
     void IMemberwiseShape.InspectInput(Inspector inspector, string member) =>
         Input.Inspect(inspector, member, hasConstants: inspector.To.IsPortable && !Portable.Constants.IsEmpty);
 
@@ -156,6 +158,16 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
                 observer.Caution(
                     $"{TypeNames.Short(typeof(T))}.{member.SourceName} is neither stored nor returned before application version {member.Versions!.AddedIn}: once all replicas have this build, run `mommie upgrade --to {member.Versions.AddedIn}`"
                 );
+                if (
+                    ComparesParts
+                    && !TypeTraits.HasOwnEquals(typeof(T))
+                    && shapes.OfVariable(member.Type).Reaches(part => part.HasIdentity)
+                )
+                {
+                    observer.Caution(
+                        $"the Equals of {TypeNames.Short(typeof(T))} compares its new member {member.SourceName} by reference, so this build may tell values apart that the old one does not: start it as null, or as an empty immutable collection"
+                    );
+                }
             }
         }
     }
@@ -235,6 +247,14 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         if (shapes.IsVerifying && isMissing is not null && !Layout.HasIgnored && Layout.LacksOnlyDefaults(isMissing))
         {
             isMissing = null;
+        }
+
+        if (
+            reader.Usage != Usage.General
+            && ((isMissing is not null && reader.Coding.IsPortable) || Layout.Absent.Count > 0)
+        )
+        {
+            Layout.RequireDeterministic(reader.Coding.IsPortable ? isMissing : null);
         }
 
         var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
@@ -317,10 +337,17 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         var name = json.GetString()!;
 
         // A build that lacks the static instance still has its contents.
+        var removed = Layout.Removed.GetValueOrDefault(name);
+        if (removed is not null && reader.HasReferences)
+        {
+            // A later member may refer to an object in it.
+            json.Read();
+            removed.Shape.ReadObject(ref json, reader);
+            return;
+        }
+
         var isExpected =
-            Layout.Ignored.Contains(name)
-            || (shapes.IsVerifying && name == "$like")
-            || Layout.Absent.Exists(member => member.Name == name && !shapes.View.IsBefore(member.Versions));
+            Layout.Ignored.Contains(name) || (shapes.IsVerifying && name == "$like") || removed is not null;
         if (!isExpected && (reader.IsStrict || Layout.Settable.Contains(name) || name == "$static"))
         {
             // Before format 5, this text can be an answer, on which replicas of different releases must agree.

@@ -234,8 +234,8 @@ internal sealed class Variants
         : ApplicationTypes.IsFramework(declared) ? "declare its own type, or a base class of your own"
         : $"list that type in a [JsonDerivedType] on {TypeNames.Short(declared)}";
 
-    // The framework hides the classes that implement some of its types, such as FrozenSet.
-    private Variant? Find(Type type)
+    /// <summary>The variant of a runtime type. The framework hides the classes that implement some of its types, such as FrozenSet.</summary>
+    public Variant? Find(Type type)
     {
         var visible =
             ApplicationTypes.IsFramework(type) && !type.IsArray

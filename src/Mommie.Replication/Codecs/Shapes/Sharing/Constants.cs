@@ -28,13 +28,22 @@ internal sealed class Constants
 
     /// <param name="shapes">Those of format 5.</param>
     /// <param name="shape">The class, field by field.</param>
-    /// <param name="isFrozen">Whether its declaration lets nothing in it change.</param>
+    /// <param name="first">The class in version 1, and whether nothing in it can change there. A later member neither makes nor ends a constant.</param>
     /// <param name="agreed">Reads an entry of a service's table.</param>
-    public Constants(ShapeSet shapes, Shape shape, bool isFrozen, Func<string, StaticTable, object?> agreed)
+    public Constants(
+        ShapeSet shapes,
+        Shape shape,
+        (Shape Shape, bool IsFrozen) first,
+        Func<string, StaticTable, object?> agreed
+    )
     {
         (this.shapes, this.shape, this.agreed) = (shapes, shape, agreed);
-        var (type, isImmutable) = (shape.Type, shape is IMemberwiseShape { IsConstant: true });
-        var isByReference = !type.IsValueType && !shape.IsMutable && !ObjectComparer.OverridesEquals(type);
+        var (type, isFrozen, isImmutable) = (
+            shape.Type,
+            first.IsFrozen,
+            first.Shape is IMemberwiseShape { IsConstant: true }
+        );
+        var isByReference = !type.IsValueType && !first.Shape.IsMutable && !ObjectComparer.OverridesEquals(type);
         var isDefault = isByReference
             ? isFrozen || isImmutable || !TypeTraits.HasPublicConstructor(type)
             : isFrozen && ApplicationTypes.IsOwned(type) && NeedsName(type);
@@ -65,10 +74,14 @@ internal sealed class Constants
         ];
         constants = Array.FindAll(candidates, one => one.IsConstant);
         undecided =
-            isByReference || !(TypeTraits.HasPublicConstructor(type) || ObjectComparer.OverridesEquals(type))
+            isByReference
+            || (
+                !TypeTraits.HasValueEquality(type)
+                && !type.GetProperties().Any(property => property.SetMethod?.IsPublic == true)
+            )
                 ? Array.FindAll(candidates, one => !one.IsChosen && !one.IsConstant && ApplicationTypes.IsOwned(type))
                 : [];
-        mayChange = !isImmutable && ApplicationTypes.IsOwned(type);
+        mayChange = shape is not IMemberwiseShape { IsConstant: true } && ApplicationTypes.IsOwned(type);
         HasCopies =
             !isByReference
             || !isImmutable
@@ -116,6 +129,14 @@ internal sealed class Constants
 
     /// <summary>Whether an object is a constant, and still has its initial contents.</summary>
     public bool Contains(object value) => Find(value) is { } one && IsIntact(one);
+
+    /// <summary>The hint for an object that only a later version makes a constant. A caller sends that, which every version reads rightly.</summary>
+    public string? EarlyHint(object value, VersionView view) =>
+        view.Version == VersionView.Any
+        && Find(value) is { } one
+        && view.Converters < StaticObjects.AttributeOf(one.Member)?.AddedIn
+            ? one.FullName
+            : null;
 
     /// <summary>The name to write in place of an object; null if its contents have to be written.</summary>
     /// <exception cref="UnsupportedValueException">A dictionary is given a constant that has changed.</exception>
@@ -193,7 +214,9 @@ internal sealed class Constants
         StoredMember
             .Of(type)
             .Any(member =>
-                !member.IsIgnored && (TypeTraits.IsCode(member.Type) || TypeTraits.IsLibraryInternal(member))
+                !member.IsIgnored
+                && member.Versions is not { AddedIn: > 1 }
+                && (TypeTraits.IsCode(member.Type) || TypeTraits.IsLibraryInternal(member))
             );
 
     private static Memento InitialOf(object value) => Initial.GetValue(value, one => new([one]));
@@ -218,7 +241,13 @@ internal sealed class Constants
 
     // The copies keep the contents on which the members agreed at the upgrade, even if a later build changes the constant.
     private ILookup<string?, Candidate> ByContents(StaticTable table) =>
-        byContents.GetValue(table, _ => Instances.ToLookup(one => DigestOf(agreed(one.FullName, table) ?? one.Value!)));
+        byContents.GetValue(
+            table,
+            _ =>
+                Instances
+                    .Where(one => !shapes.View.IsBefore(one.Member.Versions))
+                    .ToLookup(one => DigestOf(agreed(one.FullName, table) ?? one.Value!))
+        );
 
     private string? DigestOf(object value)
     {

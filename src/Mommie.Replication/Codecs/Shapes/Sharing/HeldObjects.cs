@@ -132,7 +132,7 @@ internal sealed class HeldObjects
                     .GroupBy(one =>
                         shared
                         ?? DigestOf(
-                            ValueWriter.Survey(shapes, shapes.OfInstance(one.GetType()), one).Bytes,
+                            (byte[]?)ValueOf(() => ContentsOf(shapes.First, one)) ?? ContentsOf(shapes, one),
                             one.GetType()
                         )
                     )
@@ -227,6 +227,9 @@ internal sealed class HeldObjects
     /// <summary>Null if this build has no such field, or starts it with other contents, which stored ones must not replace.</summary>
     public object? Find(string name, string digest) =>
         Named(name) is { } held && held.Digest == digest ? held.Value : null;
+
+    private static byte[] ContentsOf(ShapeSet shapes, object value) =>
+        ValueWriter.Survey(shapes, shapes.OfInstance(value.GetType()), value).Bytes;
 
     private static string DigestOf(byte[] contents, Type? type = null) =>
         Convert.ToHexStringLower(

@@ -28,6 +28,7 @@ internal sealed class PortableStatics<T>
 
     private readonly ShapeSet shapes;
     private readonly Shape<T> shape;
+    private readonly PortableStatics<T> first;
     private readonly bool takesHints;
     private readonly bool mayBeEnumeration;
     private readonly WeakPool copies = new();
@@ -39,13 +40,17 @@ internal sealed class PortableStatics<T>
         var declared = shapes.OfInstance(typeof(T));
         (this.shapes, shape) = (shapes, (Shape<T>)(declared.Unconverted ?? declared));
         IsFrozenClass = IsFrozen(shape, []);
-        Constants = new(shapes, shape, IsFrozenClass, (name, table) => Agreed(name, table, null));
+        first = shapes == shapes.First ? this : In(shapes.First);
+        Constants = new(shapes, shape, (first.shape, first.IsFrozenClass), (name, table) => Agreed(name, table, null));
         takesHints = IsFrozenClass && shape.HasIdentity;
         mayBeEnumeration =
-            !shape.IsMutable
-            && shape.HasIdentity
-            && ApplicationTypes.IsOwned(typeof(T))
-            && !TypeTraits.HasPublicConstructor(typeof(T));
+            first.takesHints
+            || (
+                !shape.IsMutable
+                && shape.HasIdentity
+                && ApplicationTypes.IsOwned(typeof(T))
+                && !TypeTraits.HasPublicConstructor(typeof(T))
+            );
     }
 
     public Constants Constants { get; }
@@ -71,6 +76,11 @@ internal sealed class PortableStatics<T>
 
     public StaticMark MarkOf(object value, ValueWriter writer)
     {
+        if (Constants.EarlyHint(value, writer.Coding.Shapes.View) is { } early)
+        {
+            return writer.Coding.IgnoresStatics ? default : new(early, IsHint: true);
+        }
+
         if (Constants.NameOf(value, writer) is { } name)
         {
             return new(name);
@@ -100,7 +110,9 @@ internal sealed class PortableStatics<T>
         }
 
         // Keys are found by their bytes, so an equal object must have the same ones.
-        return writer.Coding.IgnoresStatics || writer.Usage == Usage.Key ? default : new(HintOf(value), IsHint: true);
+        return writer.Coding.IgnoresStatics || writer.Usage == Usage.Key
+            ? default
+            : new(HintOf(value) ?? (writer.IsForAnyVersion ? first.HintOf(value) : null), IsHint: true);
     }
 
     /// <summary>The one object that a hint and the contents of a copy stand for.</summary>
@@ -182,6 +194,41 @@ internal sealed class PortableStatics<T>
         }
 
         return EntryPrefix + Encoding.UTF8.GetString(ValueWriter.Write(shape, value, coding).Bytes);
+    }
+
+    /// <inheritdoc cref="IMemberwiseShape.InspectVersion"/>
+    public void InspectVersion(Inspector inspector, bool isKey)
+    {
+        var next = In(shapes.In(inspector.Version));
+        var isChanged = shape.Reaches(part =>
+            part is IMemberwiseShape
+            && StoredMember.Of(part.Type).Any(member => member.Versions?.AddedIn == inspector.Version)
+        );
+        foreach (
+            var (name, value) in isChanged
+                ? shapes.Statics.ValuesOf(typeof(T)).Where(one => !Constants.Contains(one.Value))
+                : []
+        )
+        {
+            if (HintOf(value) is not null && !next.HasName(value))
+            {
+                inspector.Notes.Add(Cautions.Copied(name));
+            }
+
+            if (
+                isKey
+                && HeldObjects.ValueOf(() =>
+                    ValueReader.Read(shape, ValueWriter.Survey(shapes, shape, value).Bytes, new(shapes, Usage.Key))
+                )
+                    is { } stored
+                && !HeldObjects.HaveEqualContents(next.shapes, value, stored)
+            )
+            {
+                inspector.Obstacles.Add(
+                    $"{name} would no longer find its entry in a PagedDictionary, whose stored key gets another value for a new member: make it [StoredByName] one version before that member"
+                );
+            }
+        }
     }
 
     /// <summary>Null unless an object is an immutable static one, or the copy of another process's.</summary>

@@ -23,6 +23,7 @@ internal sealed class Repeats(ArrayBufferWriter<byte> buffer, Utf8JsonWriter jso
     private readonly Dictionary<Instance, long> byInstance = [];
     private readonly Dictionary<Contents, long> byContents = [];
     private readonly List<Part> parts = [];
+    private readonly List<long> hiddenBounds = [];
     private int open;
 
     public long Position => buffer.WrittenCount + json.BytesPending;
@@ -32,7 +33,9 @@ internal sealed class Repeats(ArrayBufferWriter<byte> buffer, Utf8JsonWriter jso
 
     /// <summary>The offset of a large value that has been written for a variable of the same type; null if there is none.</summary>
     public long? Find(Shape variable, object value) =>
-        byInstance.Count > 0 && byInstance.TryGetValue(new(variable, value), out var offset) ? offset : null;
+        byInstance.Count > 0 && byInstance.TryGetValue(new(variable, value), out var offset) && !IsHidden(offset)
+            ? offset
+            : null;
 
     /// <summary>Notes that what was written since the mark stands for the object or large value at an offset.</summary>
     public void EndPart(Mark mark, long offset)
@@ -43,6 +46,17 @@ internal sealed class Repeats(ArrayBufferWriter<byte> buffer, Utf8JsonWriter jso
             parts.Add(new(mark.Start, Position, offset));
         }
     }
+
+    /// <summary>Keeps later references out of what was written since an offset, because a reader may skip it.</summary>
+    public void Hide(long start)
+    {
+        ForgetHiddenFrom(start);
+        hiddenBounds.AddRange(start, Position);
+    }
+
+    // The bounds are ascending, and each range includes its start but not its end.
+    public bool IsHidden(long offset) =>
+        hiddenBounds.Count > 0 && hiddenBounds.BinarySearch(offset) is var at && (at >= 0 ? at + 1 : ~at) % 2 == 1;
 
     public Mark BeginValue()
     {
@@ -59,7 +73,10 @@ internal sealed class Repeats(ArrayBufferWriter<byte> buffer, Utf8JsonWriter jso
         if (value is not null && ContentsSince(mark) is { } bytes)
         {
             var key = new Contents(variable, bytes);
-            var first = byContents.TryAdd(key, mark.Start) ? mark.Start : byContents[key];
+            var first =
+                byContents.TryGetValue(key, out var earlier) && !IsHidden(earlier)
+                    ? earlier
+                    : byContents[key] = mark.Start;
             byInstance[new(variable, value)] = first;
 
             // In a cycle, the equal value may lie inside this one.
@@ -85,6 +102,7 @@ internal sealed class Repeats(ArrayBufferWriter<byte> buffer, Utf8JsonWriter jso
         byInstance.Clear();
         byContents.Clear();
         parts.Clear();
+        hiddenBounds.Clear();
         open = 0;
     }
 
@@ -129,12 +147,21 @@ internal sealed class Repeats(ArrayBufferWriter<byte> buffer, Utf8JsonWriter jso
         return contents;
     }
 
+    private void ForgetHiddenFrom(long start)
+    {
+        while (hiddenBounds is [.., var last, _] && last >= start)
+        {
+            hiddenBounds.RemoveRange(hiddenBounds.Count - 2, 2);
+        }
+    }
+
     private int AfterComma(long start) => (int)start + (buffer.WrittenSpan[(int)start] == ',' ? 1 : 0);
 
     // The JSON writer has been flushed, and goes on as after any other value.
     private void Replace(long start, long offset)
     {
         var kept = AfterComma(start);
+        ForgetHiddenFrom(start);
         buffer.ResetWrittenCount();
         buffer.Advance(kept);
         Encoding.ASCII.GetBytes(FormattableString.Invariant($"{{\"$ref\":{offset}}}"), buffer);

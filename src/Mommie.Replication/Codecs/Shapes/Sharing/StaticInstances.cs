@@ -174,7 +174,9 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
             ?? throw new UnsupportedValueException(
                 $"{Cautions.Quote(fullName)} is not a constant of {TypeNames.Short(typeof(T))}"
                     + (
-                        shapes.IsPortable ? ": restore its old name, and give any new [StoredByName(false)] an AddedIn"
+                        shapes.IsPortable && reader.Usage == Usage.Command ? " in this build or application version"
+                        : shapes.IsPortable
+                            ? ": restore its old name, and give any new [StoredByName(false)] an AddedIn"
                         : reader.Usage == Usage.Command
                             ? ", and the members have not agreed on its contents: upgrade the caller"
                         : ", and the members do not agree on its contents: give it the same contents on all, or remove it from the state"

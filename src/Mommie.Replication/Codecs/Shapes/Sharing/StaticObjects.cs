@@ -31,16 +31,21 @@ internal sealed class StaticObjects(ShapeSet shapes)
     public static string NameOf(StoredMember member) =>
         member.Name.Contains('.') ? member.Name : $"{TypeNames.Stored(member.Field!.DeclaringType!)}.{member.Name}";
 
+    public static StoredByNameAttribute? AttributeOf(StoredMember member) =>
+        member.Attribute<StoredByNameAttribute>()
+        ?? member.Field!.DeclaringType!.GetCustomAttribute<StoredByNameAttribute>();
+
+    /// <summary>The instances of a type that static fields hold directly, by name.</summary>
+    public IEnumerable<(string Name, object Value)> ValuesOf(Type type) =>
+        from field in FieldsNear([type])
+        where field.FieldType == type
+        let value = HeldObjects.ValueOf(() => field.GetValue(null))
+        where value?.GetType() == type
+        select (NameOf(field), value);
+
     /// <summary>Whether the application has made a static field a constant; null if it has not decided.</summary>
     public bool? ChoiceFor(StoredMember member) =>
-        (
-            member.Attribute<StoredByNameAttribute>()
-            ?? member.Field!.DeclaringType!.GetCustomAttribute<StoredByNameAttribute>()
-        )
-            is { } choice
-        && choice.AddedIn <= shapes.View.Version
-            ? choice.IsConstant
-            : null;
+        AttributeOf(member) is { } choice && choice.AddedIn <= shapes.View.Version ? choice.IsConstant : null;
 
     /// <summary>The shapes of the application's classes that its static fields declare.</summary>
     public IEnumerable<Shape> OwnedShapes(Type root) =>

@@ -25,8 +25,7 @@ internal sealed class VersionedEnumShape<T>(VersionView view, Shape<T> declared)
     public override void Write(ValueWriter writer, T value)
     {
         var versions = VersionedEnums.Of(value);
-        var isCaller = view.Version == VersionView.Any && CodecContext.Current is { IsForCall: true };
-        if (isCaller && versions.Exists(one => one.AddedIn > 1))
+        if (writer.IsForAnyVersion && versions.Exists(one => one.AddedIn > 1))
         {
             writer.Json.WriteStartObject();
             writer.Json.WritePropertyName("$added"u8);

@@ -1,0 +1,183 @@
+using System.Collections.Immutable;
+using Mommie.Replication;
+using Mommie.Replication.Codecs;
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>Changes of a type that also change its identity, its equality or its constants.</summary>
+public sealed class VersionSwitchTests
+{
+    // Far from the versions of other tests, since an attribute makes every switch to its version re-encode the state.
+    private const int Next = 70;
+
+    [Theory]
+    [InlineData(Next - 1)]
+    [InlineData(Next)]
+    public void A_new_caller_names_static_objects_as_every_version_does(int version)
+    {
+        Assert.Same(Card.Visa, Send(Card.Visa, version));
+        Assert.Same(Tariffs.Free, Send(Tariffs.Free, version));
+        Assert.Same(Tariffs.All[0], Send(Tariffs.All[0], version));
+    }
+
+    [Theory]
+    [InlineData(Next - 1)]
+    [InlineData(Next)]
+    public void A_member_may_share_an_object_with_one_that_the_version_lacks(int version)
+    {
+        List<int> shared = [1];
+        Assert.Equal(shared, Send(new Shipment(shared, null, shared), version).Kept);
+        Assert.Equal(shared, Send(new Shipment(null, shared, shared), version).Kept);
+    }
+
+    [Fact]
+    public void Equal_values_that_become_mutable_stay_apart()
+    {
+        List<int> venue = [];
+        ImmutableList<(Seat, List<int>)> Seats() =>
+            [.. Enumerable.Range(0, 80).Select(number => (new Seat(number), venue))];
+        var (monday, tuesday) = Switch((Seats(), Seats()));
+        Assert.NotSame(monday[0].Item1.Tags, tuesday[0].Item1.Tags);
+        Assert.Same(monday[0].Item2, tuesday[0].Item2);
+    }
+
+    [Fact]
+    public void A_switch_that_would_damage_a_value_is_refused()
+    {
+        Assert.Contains(
+            "become equal",
+            Assert
+                .ThrowsAny<NotSupportedException>(() => Switch(new HashSet<Slot> { new("a", 1), new("a", 2) }))
+                .Message
+        );
+        Assert.Contains("Account.Limit", Assert.ThrowsAny<NotSupportedException>(() => Switch(new Account(5))).Message);
+    }
+
+    [Fact]
+    public void A_static_key_that_would_lose_its_entry_is_an_obstacle()
+    {
+        var context = Replica(Next - 1);
+        using var scope = context.Enter();
+        _ = new PagedDictionary<Tariff, int>();
+        Assert.Contains(
+            "Tariffs.Free",
+            Assert.Single(new Inspector(context, ServiceFormat.Of(context.Format), Next).Run().Obstacles)
+        );
+    }
+
+    [Fact]
+    public void The_attribute_on_a_computed_property_is_refused() =>
+        Assert.Contains(
+            "the field cap",
+            Assert.ThrowsAny<NotSupportedException>(() => Codec.Json<Quota>().Encode(new())).Message
+        );
+
+    [Fact]
+    public void A_missing_member_is_not_filled_with_a_random_value()
+    {
+        var codec = new JsonCodec<Stamped>(Usage.Command);
+        Assert.Equal(3, codec.Decode("""{"Id":"00000000-0000-0000-0000-000000000001"}"""u8).Retries);
+        Assert.Contains("lacks its Id", Assert.ThrowsAny<NotSupportedException>(() => codec.Decode("{}"u8)).Message);
+        Assert.Contains("lacks its Id", Assert.ThrowsAny<NotSupportedException>(() => Switch(new Stamped())).Message);
+    }
+
+    private static CodecContext Replica(int version) =>
+        new(ServiceFormat.Portable)
+        {
+            Version = version,
+            Table = StaticTable.Empty,
+            Observer = new(_ => { }, _ => { }),
+        };
+
+    private static T Send<T>(T value, int version)
+    {
+        var codec = new JsonCodec<T>(Usage.Command);
+        using var caller = CodecContext.Latest.ForCall(ServiceFormat.Portable, isInput: false).Enter();
+        var bytes = codec.Encode(value);
+        using var replica = Replica(version).ForCall(ServiceFormat.Portable, isInput: true).Enter();
+        return codec.Decode(bytes);
+    }
+
+    private static T Switch<T>(T value)
+    {
+        var old = Replica(Next - 1);
+        using var before = old.Enter();
+        var entries = new PagedDictionary<int, T> { [0] = value };
+        using var switching = Replica(Next).MigratingFrom(old).Enter();
+        entries.Restore(entries.Snapshot());
+        return entries[0];
+    }
+
+    private sealed record Stamped
+    {
+        [Versioned(AddedIn = Next)]
+        public Guid Id { get; init; } = Guid.NewGuid();
+
+        public int Retries { get; init; } = 3;
+    }
+
+    private sealed class Card
+    {
+        public static readonly Card Visa = new();
+
+        [Versioned(AddedIn = Next)]
+        public List<string> Tags { get; } = [];
+    }
+
+    private sealed class Tariff(string name, int quota = 0)
+    {
+        public string Name { get; } = name;
+
+        [Versioned(AddedIn = Next)]
+        public int Quota { get; } = quota;
+    }
+
+    private static class Tariffs
+    {
+        [StoredByName(AddedIn = Next)]
+        public static readonly Tariff Free = new("free", 1);
+
+        public static readonly Tariff[] All = [new("gold", 9)];
+    }
+
+    private sealed record Shipment(
+        [property: Versioned(AddedIn = Next)] List<int>? Added,
+        [property: Versioned(RemovedIn = Next)] List<int>? Removed,
+        List<int> Kept
+    );
+
+    private sealed record Seat(int Number)
+    {
+        [Versioned(AddedIn = Next)]
+        public List<string> Tags { get; } = [];
+    }
+
+    private sealed record Slot(string Name, [property: Versioned(RemovedIn = Next)] int Rank);
+
+    private sealed class Account
+    {
+        public Account(int opening)
+        {
+            ArgumentOutOfRangeException.ThrowIfZero(opening);
+            (Balance, Limit) = (opening, 500);
+        }
+
+        public int Balance { get; }
+
+        [Versioned(AddedIn = Next)]
+        public int Limit { get; }
+    }
+
+    private sealed class Quota
+    {
+        private int cap;
+
+        [Versioned(AddedIn = Next)]
+        public int Limit
+        {
+            get => cap;
+            set => cap = Math.Max(0, value);
+        }
+    }
+}
