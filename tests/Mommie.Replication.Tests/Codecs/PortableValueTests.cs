@@ -196,6 +196,30 @@ public sealed class PortableValueTests
         Assert.Same(Defaults.Standard, Codec.Json<Terms>().Decode(bytes));
     }
 
+    [Fact]
+    public void A_time_zone_is_refused_since_the_process_changes_its_cache() =>
+        Assert.Contains(
+            "store its Id",
+            Assert
+                .ThrowsAny<NotSupportedException>(() =>
+                    Codec.Json<NodaTime.DateTimeZone>().Encode(NodaTime.DateTimeZoneProviders.Tzdb["Europe/London"])
+                )
+                .Message
+        );
+
+    [Fact]
+    public void Nested_hints_in_a_command_cost_little()
+    {
+        var codec = new JsonCodec<Link>(Usage.Command);
+        var command = Encoding.UTF8.GetBytes(
+            string.Concat(Enumerable.Repeat("""{"$like":"x","Next":""", 120)) + "null" + new string('}', 120)
+        );
+        codec.Decode("""{"$like":"x","Next":null}"""u8);
+        var before = GC.GetAllocatedBytesForCurrentThread();
+        codec.Decode(command);
+        Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 32 << 20);
+    }
+
     private static string Text(IReadOnlyList<Page> pages) => Encoding.UTF8.GetString(Pages.Concatenate(pages).Span);
 
     private static byte[] Edit(byte[] bytes, string old, string replacement) =>
@@ -242,6 +266,11 @@ public sealed class PortableValueTests
     }
 
     private sealed record Terms(int Percent, ImmutableArray<int> DueDays);
+
+    private sealed class Link(Link? next)
+    {
+        public Link? Next { get; } = next;
+    }
 
     private sealed record Step(Func<int, int> Run);
 

@@ -55,15 +55,19 @@ public sealed class VersionSwitchTests
     }
 
     [Fact]
-    public void A_static_key_that_would_lose_its_entry_is_an_obstacle()
+    public void A_stored_copy_stays_equal_to_a_static_that_gains_a_member()
     {
+        Assert.Equal(Currency.Yen, Send(Currency.Yen, Next - 1));
+        Assert.Equal(
+            [Currency.Yen, new("USD"), new("local")],
+            Switch<Currency[]>([Currency.Yen, new("USD"), Currency.Local])
+        );
+
         var context = Replica(Next - 1);
         using var scope = context.Enter();
-        _ = new PagedDictionary<Tariff, int>();
-        Assert.Contains(
-            "Tariffs.Free",
-            Assert.Single(new Inspector(context, ServiceFormat.Of(context.Format), Next).Run().Obstacles)
-        );
+        _ = new PagedDictionary<Currency, int>();
+        var inspection = new Inspector(context, ServiceFormat.Of(context.Format), Next).Run();
+        Assert.EndsWith("Currency.Yen", Assert.Single(inspection.Statics.Keys));
     }
 
     [Fact]
@@ -80,6 +84,15 @@ public sealed class VersionSwitchTests
         Assert.Equal(3, codec.Decode("""{"Id":"00000000-0000-0000-0000-000000000001"}"""u8).Retries);
         Assert.Contains("lacks its Id", Assert.ThrowsAny<NotSupportedException>(() => codec.Decode("{}"u8)).Message);
         Assert.Contains("lacks its Id", Assert.ThrowsAny<NotSupportedException>(() => Switch(new Stamped())).Message);
+    }
+
+    [Fact]
+    public void Keys_that_differ_only_in_a_later_member_are_refused()
+    {
+        using var scope = Replica(Next - 1).Enter();
+        Assert.ThrowsAny<NotSupportedException>(() =>
+            new PagedDictionary<int, HashSet<Currency>> { [0] = [new("USD", 1), new("USD", 2)] }
+        );
     }
 
     private static CodecContext Replica(int version) =>
@@ -115,6 +128,14 @@ public sealed class VersionSwitchTests
         public Guid Id { get; init; } = Guid.NewGuid();
 
         public int Retries { get; init; } = 3;
+    }
+
+    private sealed record Currency(string Code, [property: Versioned(AddedIn = Next)] int Digits = 2)
+    {
+        public static readonly Currency Yen = new("JPY", 0);
+
+        [StoredByName(false)]
+        public static readonly Currency Local = new("local", 3);
     }
 
     private sealed class Card

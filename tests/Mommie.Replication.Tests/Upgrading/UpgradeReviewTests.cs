@@ -24,6 +24,14 @@ public sealed class UpgradeReviewTests
     }
 
     [Fact]
+    public void A_version_is_refused_if_a_static_that_gains_a_member_differs()
+    {
+        var review = new UpgradeReview(UpgradeStep.ToVersion(2), [new("r1", Honest), new("r2", Holding("9%"))], 2, 0);
+        var refusal = Assert.Throws<ChangeRefusedException>(() => review.Approve(isForced: false, _ => { }));
+        Assert.Contains("Defaults.Terms gains a member", Assert.Single(refusal.Causes));
+    }
+
+    [Fact]
     public void A_per_process_static_is_only_a_note_which_hides_its_contents() =>
         Assert.DoesNotContain(
             "%",

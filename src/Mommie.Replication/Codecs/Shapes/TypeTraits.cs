@@ -30,6 +30,13 @@ internal static class TypeTraits
         || type == typeof(Regex)
         || type == typeof(TimeZoneInfo);
 
+    /// <summary>Whether its fields change when any code of the process uses it. A copy agrees with it, so verification cannot notice.</summary>
+    public static bool IsProcessCache(Type type) =>
+        type.FullName
+            is "NodaTime.TimeZones.CachedDateTimeZone"
+                or "NodaTime.TimeZones.BclDateTimeZone"
+                or "NodaTime.CalendarSystem";
+
     public static bool HasFinalizer(Type type) =>
         ApplicationTypes
             .Bases(type)

@@ -9,6 +9,11 @@ internal sealed class ValueReader
     // References let a short command describe an exponentially large tree, which Apply might then traverse.
     private const long MaxExpandedCommandBytes = 64 << 20;
 
+    // Resolving a hint writes and reads its object again, with every hint inside it. These are part of format 5.
+    private const int MaxCommandHintBytes = 256 << 10;
+    private const int MaxCommandHintDepth = 6;
+    private const int BytesPerHint = 128;
+
     private readonly Dictionary<long, (object Value, long? Bytes, int Height)>? objects;
     private readonly int maxDepth;
     private Dictionary<long, object>? pinned;
@@ -16,6 +21,8 @@ internal sealed class ValueReader
     private long expandedBytes;
 
     private int deepest;
+    private int hintDepth;
+    private long hintBytes;
     private byte[]? document;
 
     private ValueReader(Coding coding, int maxDepth, bool hasReferences) =>
@@ -34,10 +41,7 @@ internal sealed class ValueReader
     public bool HasMarks { get; private init; }
 
     /// <summary>Whether the contents of an object with a hint are being read.</summary>
-    public bool IsHinted { get; private set; }
-
-    /// <summary>How many bytes have been written to identify objects with hints.</summary>
-    public long HintedBytes { get; set; }
+    public bool IsHinted => hintDepth > 0;
 
     public int Depth { get; set; }
 
@@ -174,20 +178,39 @@ internal sealed class ValueReader
     }
 
     /// <summary>Begins the contents of an object with a hint. They are compared at their end, so nothing in them may be postponed.</summary>
-    public (List<Action>? Postponed, bool IsHinted) BeginHinted()
+    public List<Action>? BeginHinted()
     {
-        var outer = (postponed, IsHinted);
-        (postponed, IsHinted) = (null, true);
+        var outer = postponed;
+        postponed = null;
+        hintDepth++;
         return outer;
     }
 
     /// <summary>Returns whether the contents are complete, as they are unless they are part of a cycle.</summary>
-    public bool EndHinted((List<Action>? Postponed, bool IsHinted) outer)
+    public bool EndHinted(List<Action>? outer)
     {
         var inner = postponed;
-        outer.Postponed?.AddRange(inner ?? []);
-        (postponed, IsHinted) = (outer.Postponed ?? inner, outer.IsHinted);
+        outer?.AddRange(inner ?? []);
+        postponed = outer ?? inner;
+        hintDepth--;
         return inner is null;
+    }
+
+    /// <summary>Charges a command for work on a hint. The verdict depends on its bytes alone, so replicas ignore the same hints.</summary>
+    public bool AffordsHint(int bytes)
+    {
+        if (
+            Usage != Usage.Command
+            || (hintDepth < MaxCommandHintDepth && (hintBytes += BytesPerHint + bytes) <= MaxCommandHintBytes)
+        )
+        {
+            return true;
+        }
+
+        CodecContext.Caution(
+            "a command has too many static objects, so some arrive as copies: mark the constants among them [StoredByName]"
+        );
+        return false;
     }
 
     /// <summary>Runs application code, such as hashing, once the objects that it may reach are complete.</summary>

@@ -56,7 +56,8 @@ internal sealed class ValueWriter
 
     public bool HasReferences { get; set; }
 
-    public int AuditCount => audited?.Count ?? 0;
+    /// <summary>It affects the bytes, so it leaves out the audits that a build without a versioned member lacks.</summary>
+    public int AuditCount { get; private set; }
 
     /// <summary>Whether it only tries if a member can be written.</summary>
     public bool IsProbe { get; private init; }
@@ -138,6 +139,7 @@ internal sealed class ValueWriter
         if (audit?.AppliesTo(Usage) == true)
         {
             (audited ??= []).Add(new(value, audit, Member ?? "the value"));
+            AuditCount += ReferenceEquals(audit, Audits.PartialKeys) ? 0 : 1;
             return true;
         }
 
@@ -365,7 +367,7 @@ internal sealed class ValueWriter
         buffer.ResetWrittenCount();
         offsets.Clear();
         Repeats.Clear();
-        (audited, labelled) = (null, null);
+        (audited, labelled, AuditCount) = (null, null, 0);
     }
 
     private readonly record struct SortKey(byte[] Text, long FirstOffset, int Index) : IComparable<SortKey>

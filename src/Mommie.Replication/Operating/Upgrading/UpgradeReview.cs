@@ -34,7 +34,7 @@ internal sealed class UpgradeReview(
     {
         RequireAnswers(isForced);
         var disputes = Disputes().ToLookup(dispute => dispute.IsSuspect, dispute => dispute.Message);
-        List<string> obstacles = [.. Merged(result => result.Obstacles), .. disputes[true]];
+        List<string> obstacles = [.. Merged(result => result.Obstacles), .. disputes[true], .. VersionDisputes()];
         List<string> notes =
         [
             .. Absences,
@@ -84,6 +84,15 @@ internal sealed class UpgradeReview(
         from message in messages(member.Result!).Distinct()
         group member by message into sources
         select sources.Count() == answered.Count ? sources.Key : $"according to {NamesOf(sources)} only: {sources.Key}";
+
+    // Stored copies of these objects take their new members from each replica's own, so a difference would make the states diverge.
+    private IEnumerable<string> VersionDisputes() =>
+        from name in answered
+            .SelectMany(member => member.Result!.Statics.Keys)
+            .Except(Table.Entries.Keys)
+            .Order(StringComparer.Ordinal)
+        where !step.IsFormat
+        select $"{name} gains a member, and differs between the replicas: mark it [StoredByName(false)]";
 
     // A Byzantine member cannot add to the table, but it could empty it, and so cut off old callers for good. So the operator has
     // to decide if at most t members dissent. The contents may be secret, and are never shown.

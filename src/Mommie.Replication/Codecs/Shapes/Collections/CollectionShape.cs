@@ -20,9 +20,24 @@ internal sealed record ComparerSlot<TCollection>(
     Func<TCollection, object> Get
 )
 {
+    private bool? hasPartialKeys;
+
     public byte[] Utf8Name { get; } = Encoding.UTF8.GetBytes(Name);
 
     public Shape Shape { get; } = Shapes.OfVariable(Type);
+
+    /// <summary>Whether two keys may differ only in a member that is not stored, and so be duplicates when they are read.</summary>
+    public bool HasPartialKeys =>
+        hasPartialKeys ??=
+            Shapes.IsVerifying
+            && Shapes.Versions.Count > 1
+            && Shapes
+                .OfVariable(Type.GenericTypeArguments[0])
+                .Reachable()
+                .Any(part =>
+                    part is IMemberwiseShape
+                    && StoredMember.Of(part.Type).Any(member => !Shapes.View.Has(member.Versions))
+                );
 
     public Variants Classes => field ??= new(Shapes, Type);
 
@@ -96,6 +111,11 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
         if (Audit is { } needed)
         {
             writer.Verify(value!, needed);
+        }
+
+        if (Comparers is [{ HasPartialKeys: true }, ..])
+        {
+            writer.Verify(value!, Audits.PartialKeys);
         }
 
         var hasTies = Comparers.Length > 0 && KeepsTies(writer, value, all);

@@ -12,6 +12,8 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     private static readonly bool HasFinalizer = TypeTraits.HasFinalizer(typeof(T));
 
+    private static readonly bool IsProcessCache = TypeTraits.IsProcessCache(typeof(T));
+
     private StrongBox<Audit?>? audit;
     private bool? hasIdentity;
     private CodecObserver? warned;
@@ -55,6 +57,8 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     // One for all formats, so that a static object has one identity whichever caller mentions it.
     private PortableStatics<T> Portable => field ??= PortableStatics<T>.In(shapes.Portable);
 
+    private GrowingStatics<T> Growing => field ??= new(shapes.Portable);
+
     private InputConstructor<T> Input => field ??= new(shapes, Layout);
 
     public override void Write(ValueWriter writer, T value)
@@ -88,7 +92,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     void IMemberwiseShape.InspectStatics(Inspector inspector, bool isDeclared) =>
         Statics.Inspect(inspector, isDeclared);
 
-    void IMemberwiseShape.InspectVersion(Inspector inspector, bool isKey) => Portable.InspectVersion(inspector, isKey);
+    void IMemberwiseShape.InspectVersion(Inspector inspector, bool isKey) => Growing.Inspect(inspector, isKey);
 
     void IMemberwiseShape.InspectInput(Inspector inspector, string member) =>
         Input.Inspect(inspector, member, hasConstants: inspector.To.IsPortable && !Portable.Constants.IsEmpty);
@@ -122,6 +126,11 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     {
         if (Audit is { } needed)
         {
+            if (IsProcessCache)
+            {
+                RefuseProcessCache(writer);
+            }
+
             writer.Verify(value!, needed);
         }
 
@@ -145,6 +154,23 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
         writer.Leave();
         writer.Member = outer;
+    }
+
+    private static void RefuseProcessCache(ValueWriter writer)
+    {
+        var refusal = writer.Refuse(
+            "holds a time zone or calendar whose cache the whole process shares",
+            "store its Id, or give the member a [JsonConverter]"
+        );
+        if (writer.Coding.IsPortable)
+        {
+            throw refusal;
+        }
+
+        if (!writer.Coding.IgnoresStatics)
+        {
+            CodecContext.Caution(refusal.Message);
+        }
     }
 
     // A new service starts in version 1 too, however many its build has.
@@ -208,8 +234,11 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             : Portable.ResolveAgreed(hint, copy, reader);
     }
 
-    private T Accepted(T value, ValueReader reader) =>
-        reader.Coding.IsGuarded ? Input.Accept(value, reader.Coding.IsPortable) : value;
+    private T Accepted(T value, ValueReader reader)
+    {
+        var accepted = reader.Coding.IsGuarded ? Input.Accept(value, reader.Coding.IsPortable) : value;
+        return shapes.HasLaterVersions && !reader.Coding.IgnoresStatics ? Growing.Match(accepted, reader) : accepted;
+    }
 
     private T ReadFields(ref Utf8JsonReader json, ValueReader reader)
     {

@@ -17,8 +17,6 @@ internal readonly record struct StaticMark(string? Name, bool IsHint = false);
 /// </remarks>
 internal sealed class PortableStatics<T>
 {
-    // Resolving a hint writes its object again, so nested hints take quadratic time. Beyond this, a command's objects stay copies.
-    private const int MaxCommandBytes = 1 << 20;
     private const int MaxShapes = 2_000;
 
     private static readonly ConditionalWeakTable<ShapeSet, PortableStatics<T>> BySet = [];
@@ -54,6 +52,9 @@ internal sealed class PortableStatics<T>
     }
 
     public Constants Constants { get; }
+
+    /// <summary>The class, field by field.</summary>
+    public Shape<T> Shape => shape;
 
     /// <summary>Whether the declaration of the class lets nothing in it change.</summary>
     public bool IsFrozenClass { get; }
@@ -118,15 +119,23 @@ internal sealed class PortableStatics<T>
     /// <summary>The one object that a hint and the contents of a copy stand for.</summary>
     public T Resolve(string hint, T copy, ValueReader reader)
     {
-        if (!takesHints || (reader.Usage == Usage.Command && reader.HintedBytes > MaxCommandBytes))
+        if (
+            !takesHints
+            || !reader.AffordsHint(0)
+            || (ContentsOf(copy) is var contents && !reader.AffordsHint(contents.Length))
+        )
         {
             return copy;
         }
 
-        var contents = ContentsOf(copy);
-        reader.HintedBytes += contents.Length;
+        // A switch would store this process's values for the new members of an object that is declared to differ between processes.
+        var isLocal =
+            CodecContext.Current?.NextVersion is { } next
+            && Statics.Named(hint)?.Field is { } holder
+            && shapes.In(next).Statics.ChoiceFor(StoredMember.OfStatic(holder)) == false;
         if (
-            Statics.Named(hint)?.Value is T own
+            !isLocal
+            && Statics.Named(hint)?.Value is T own
             && own.GetType() == typeof(T)
             && HintOf(own) == hint
             && (
@@ -194,41 +203,6 @@ internal sealed class PortableStatics<T>
         }
 
         return EntryPrefix + Encoding.UTF8.GetString(ValueWriter.Write(shape, value, coding).Bytes);
-    }
-
-    /// <inheritdoc cref="IMemberwiseShape.InspectVersion"/>
-    public void InspectVersion(Inspector inspector, bool isKey)
-    {
-        var next = In(shapes.In(inspector.Version));
-        var isChanged = shape.Reaches(part =>
-            part is IMemberwiseShape
-            && StoredMember.Of(part.Type).Any(member => member.Versions?.AddedIn == inspector.Version)
-        );
-        foreach (
-            var (name, value) in isChanged
-                ? shapes.Statics.ValuesOf(typeof(T)).Where(one => !Constants.Contains(one.Value))
-                : []
-        )
-        {
-            if (HintOf(value) is not null && !next.HasName(value))
-            {
-                inspector.Notes.Add(Cautions.Copied(name));
-            }
-
-            if (
-                isKey
-                && HeldObjects.ValueOf(() =>
-                    ValueReader.Read(shape, ValueWriter.Survey(shapes, shape, value).Bytes, new(shapes, Usage.Key))
-                )
-                    is { } stored
-                && !HeldObjects.HaveEqualContents(next.shapes, value, stored)
-            )
-            {
-                inspector.Obstacles.Add(
-                    $"{name} would no longer find its entry in a PagedDictionary, whose stored key gets another value for a new member: make it [StoredByName] one version before that member"
-                );
-            }
-        }
     }
 
     /// <summary>Null unless an object is an immutable static one, or the copy of another process's.</summary>

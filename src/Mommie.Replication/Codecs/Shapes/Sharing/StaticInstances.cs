@@ -130,7 +130,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
 
             return Portable.IsFrozenClass || !inspector.From.IsVerifying
                 ? null
-                : $"{name} becomes a constant, as in service format 3, so commands must not change it: mark it [StoredByName(false)] if it is a template";
+                : $"{name} becomes a constant, as in service format 3, so commands must not change it, and stored copies stay copies: mark it [StoredByName(false)] if it is a template";
         }
 
         try
@@ -179,7 +179,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
                             ? ": restore its old name, and give any new [StoredByName(false)] an AddedIn"
                         : reader.Usage == Usage.Command
                             ? ", and the members have not agreed on its contents: upgrade the caller"
-                        : ", and the members do not agree on its contents: give it the same contents on all, or remove it from the state"
+                        : ", and the members differ in its contents or cannot store them: make them equal, mark it [StoredByName], or remove it from the state"
                     )
             );
 

@@ -35,10 +35,15 @@ internal sealed class StaticObjects(ShapeSet shapes)
         member.Attribute<StoredByNameAttribute>()
         ?? member.Field!.DeclaringType!.GetCustomAttribute<StoredByNameAttribute>();
 
-    /// <summary>The instances of a type that static fields hold directly, by name.</summary>
+    /// <summary>The instances of a type that static fields hold directly, without those that are declared to differ between processes.</summary>
     public IEnumerable<(string Name, object Value)> ValuesOf(Type type) =>
         from field in FieldsNear([type])
-        where field.FieldType == type
+        where
+            field.IsInitOnly
+            && field.FieldType == type
+            && StoredMember.OfStatic(field) is var member
+            && AttributeOf(member)?.IsConstant != false
+            && !shapes.View.IsBefore(member.Versions)
         let value = HeldObjects.ValueOf(() => field.GetValue(null))
         where value?.GetType() == type
         select (NameOf(field), value);

@@ -28,6 +28,12 @@ internal static class Audits
             "break ties by another member, such as a sequence number"
         );
 
+    public static Audit PartialKeys { get; } =
+        new(
+            "has keys with a member that this application version does not store",
+            "let no two keys differ in that member alone"
+        );
+
     public static Audit Overlaid { get; } = new("has an explicit layout", "give each field a place of its own");
 
     public static Audit MutableBox { get; } =
