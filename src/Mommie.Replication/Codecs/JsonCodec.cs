@@ -180,7 +180,12 @@ internal sealed class JsonCodec<T> : ICodec<T>
         }
     }
 
-    private static Coding ExactCoding(Usage usage) => new(Exact.Shapes, usage) { Table = CodecContext.Current?.Table };
+    private static Coding ExactCoding(Usage usage) =>
+        new(Exact.Shapes, usage)
+        {
+            Table = CodecContext.Current?.Table,
+            IsForCall = CodecContext.CurrentOrLatest.IsForCall,
+        };
 
     private static string? Cost(Usage usage) =>
         Costs.GetOrAdd(usage, static use => Verification.CostOf(VerifyingJson<T>.Shape, use));

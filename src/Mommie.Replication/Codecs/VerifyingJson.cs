@@ -95,6 +95,7 @@ internal static class VerifyingJson<T>
             Held = held,
             IsGuarded = usage == Usage.Command,
             Table = context.Table,
+            IsForCall = context.IsForCall,
         };
 
     private static IEnumerable<int> LaterVersions(CodecContext context) =>

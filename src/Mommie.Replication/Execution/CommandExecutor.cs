@@ -45,8 +45,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         var (status, step) = (AnswerStatus.Rejected, "the replicas cannot decode the command");
         try
         {
-            var command = Decode(call);
             Constants.BeginCommand();
+            var command = Decode(call);
             (status, step) = (AnswerStatus.Failed, null);
             var result = isQuery ? machine.Query(command) : machine.Apply(command);
             step = "the command was executed, but its result cannot be serialised";

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Xunit;
@@ -46,7 +47,7 @@ public sealed class VersionSwitchTests
     public void A_switch_that_would_damage_a_value_is_refused()
     {
         Assert.Contains(
-            "become equal",
+            "no two keys differ",
             Assert
                 .ThrowsAny<NotSupportedException>(() => Switch(new HashSet<Slot> { new("a", 1), new("a", 2) }))
                 .Message
@@ -55,19 +56,14 @@ public sealed class VersionSwitchTests
     }
 
     [Fact]
-    public void A_stored_copy_stays_equal_to_a_static_that_gains_a_member()
+    public void A_static_whose_copies_would_differ_from_it_is_an_obstacle()
     {
-        Assert.Equal(Currency.Yen, Send(Currency.Yen, Next - 1));
-        Assert.Equal(
-            [Currency.Yen, new("USD"), new("local")],
-            Switch<Currency[]>([Currency.Yen, new("USD"), Currency.Local])
-        );
-
+        Assert.Equal(new("JPY"), Switch(new Currency("JPY")));
         var context = Replica(Next - 1);
         using var scope = context.Enter();
         _ = new PagedDictionary<Currency, int>();
         var inspection = new Inspector(context, ServiceFormat.Of(context.Format), Next).Run();
-        Assert.EndsWith("Currency.Yen", Assert.Single(inspection.Statics.Keys));
+        Assert.Contains("Currency.Asian gives", Assert.Single(inspection.Obstacles));
     }
 
     [Fact]
@@ -82,8 +78,14 @@ public sealed class VersionSwitchTests
     {
         var codec = new JsonCodec<Stamped>(Usage.Command);
         Assert.Equal(3, codec.Decode("""{"Id":"00000000-0000-0000-0000-000000000001"}"""u8).Retries);
-        Assert.Contains("lacks its Id", Assert.ThrowsAny<NotSupportedException>(() => codec.Decode("{}"u8)).Message);
-        Assert.Contains("lacks its Id", Assert.ThrowsAny<NotSupportedException>(() => Switch(new Stamped())).Message);
+        Assert.Contains(
+            "Stamped.Id is missing",
+            Assert.ThrowsAny<NotSupportedException>(() => codec.Decode("{}"u8)).Message
+        );
+        Assert.Contains(
+            "Stamped.Id is missing",
+            Assert.ThrowsAny<NotSupportedException>(() => Switch(new Stamped())).Message
+        );
     }
 
     [Fact]
@@ -94,6 +96,21 @@ public sealed class VersionSwitchTests
             new PagedDictionary<int, HashSet<Currency>> { [0] = [new("USD", 1), new("USD", 2)] }
         );
     }
+
+    [Fact]
+    public void An_added_member_gets_its_declared_value_or_is_refused()
+    {
+        Assert.Equal(DayOfWeek.Friday, Switch(new Payday("ann")).Day);
+        Assert.Contains("Entity.Tags", Assert.ThrowsAny<NotSupportedException>(() => Switch(new Entity("a"))).Message);
+        Assert.Contains(
+            "Retyped.Amount",
+            Assert.ThrowsAny<NotSupportedException>(() => Send(new Retyped(12, 12.75m), Next)).Message
+        );
+    }
+
+    [Fact]
+    public void A_renamed_static_property_keeps_its_bytes() =>
+        Assert.Equal("""{"$static":"<Old>k__BackingField"}"""u8, Codec.Json<Card>().Encode(Card.Renamed));
 
     private static CodecContext Replica(int version) =>
         new(ServiceFormat.Portable)
@@ -132,15 +149,35 @@ public sealed class VersionSwitchTests
 
     private sealed record Currency(string Code, [property: Versioned(AddedIn = Next)] int Digits = 2)
     {
-        public static readonly Currency Yen = new("JPY", 0);
+        public static readonly ImmutableArray<Currency> Asian = [new("JPY", 0)];
 
         [StoredByName(false)]
         public static readonly Currency Local = new("local", 3);
     }
 
+    private sealed record Payday(string Name, [property: Versioned(AddedIn = Next)] DayOfWeek? Day = DayOfWeek.Friday);
+
+    private sealed record Retyped(
+        [property: Versioned(RemovedIn = Next), JsonPropertyName("Amount")] int OldAmount,
+        [property: Versioned(AddedIn = Next)] decimal Amount
+    );
+
+    private sealed class Entity
+    {
+        public Entity(string tag) => Tags = [tag];
+
+        private Entity() { }
+
+        [Versioned(AddedIn = Next)]
+        public List<string>? Tags { get; }
+    }
+
     private sealed class Card
     {
         public static readonly Card Visa = new();
+
+        [JsonPropertyName("Old")]
+        public static Card Renamed { get; } = new();
 
         [Versioned(AddedIn = Next)]
         public List<string> Tags { get; } = [];

@@ -20,6 +20,9 @@ internal readonly record struct Coding(ShapeSet Shapes, Usage Usage)
     /// <summary>Whether the whole document is written like the contents of an object with a hint.</summary>
     public bool IsHinted { get; init; }
 
+    /// <summary>Whether the document is a command or a result, which another build may read.</summary>
+    public bool IsForCall { get; init; }
+
     /// <inheritdoc cref="CodecContext.Table"/>
     public StaticTable? Table { get; init; }
 

@@ -36,8 +36,6 @@ internal sealed class ShapeSet
     /// <summary>Version 1, and each later one that changes an encoding.</summary>
     public IReadOnlyList<int> Versions => family.Versions;
 
-    public bool HasLaterVersions => View.Version < family.Versions[^1];
-
     /// <summary>The set in which format 5 stores this version. It identifies static objects for all the others.</summary>
     public ShapeSet Portable => field ??= family.Get(ServiceFormat.Portable, new(View.Version, View.Version));
 

@@ -49,8 +49,7 @@ internal sealed class ValueWriter
     public Usage Usage => Coding.Usage;
 
     /// <summary>Whether a caller writes, who does not know the service's application version.</summary>
-    public bool IsForAnyVersion =>
-        Coding.Shapes.View.Version == VersionView.Any && CodecContext.Current is { IsForCall: true };
+    public bool IsForAnyVersion => Coding.Shapes.View.Version == VersionView.Any && Coding.IsForCall;
 
     public bool IsAtRoot => depth == 0;
 

@@ -297,7 +297,13 @@ internal sealed class InputConstructor<T>
                 return null;
             }
 
-            sources[i] = (member, member is null ? parameter.DefaultValue : null, TypeOf(parameter));
+            sources[i] = (
+                member,
+                member is not null ? null
+                : isLibrary ? parameter.DefaultValue
+                : ObjectLayout<T>.DefaultOf(parameter),
+                TypeOf(parameter)
+            );
         }
 
         var fixedMembers = sources

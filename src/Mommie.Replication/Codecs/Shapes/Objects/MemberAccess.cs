@@ -72,7 +72,7 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
                     writer.Json.WritePropertyName(JsonName);
                     var start = writer.Repeats.Position;
                     TypedShape.Write(writer, value);
-                    if (isAdded && writer.IsForAnyVersion)
+                    if (isAdded && writer.Coding.IsForCall)
                     {
                         writer.Repeats.Hide(start);
                     }

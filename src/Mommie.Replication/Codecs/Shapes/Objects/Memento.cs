@@ -36,6 +36,8 @@ internal sealed class Memento
         }
     }
 
+    public IEnumerable<object> Objects => entries.Select(entry => entry.Target);
+
     public bool IsIntact => entries.TrueForAll(entry => entry.IsIntact);
 
     /// <summary>Whether every path from an object ends within so many steps, so that it has no cycle.</summary>
@@ -110,6 +112,8 @@ internal sealed class Memento
     private sealed class Entry(object target, FieldInfo[] fields, Array? items)
     {
         private readonly object?[] values = Array.ConvertAll(fields, one => one.GetValue(target));
+
+        public object Target => target;
 
         public IEnumerable<object> Parts =>
             values

@@ -21,7 +21,7 @@ internal static class MethodBodies
         var pending = new Queue<MethodBase>(root is null ? [] : [root]);
         for (var count = 0; count < MaxMethods && pending.TryDequeue(out var method); count++)
         {
-            foreach (var member in DirectlyUsedBy(method).Where(used.Add))
+            foreach (var member in DirectlyUsedBy(method).Select(use => use.Member).Where(used.Add))
             {
                 if (member is MethodBase { DeclaringType: { } owner } called && ApplicationTypes.IsOwned(owner))
                 {
@@ -34,11 +34,14 @@ internal static class MethodBodies
     }
 
     /// <summary>Those that its own code uses, in order.</summary>
-    public static IEnumerable<MemberInfo> DirectlyUsedBy(MethodBase method) =>
-        Tokens(method).Select(token => Resolve(method, token)).OfType<MemberInfo>();
+    public static IEnumerable<(MemberInfo Member, bool IsAssigned)> DirectlyUsedBy(MethodBase method) =>
+        from use in Tokens(method)
+        let member = Resolve(method, use.Token)
+        where member is not null
+        select (member, use.Code == OpCodes.Stfld || use.Code == OpCodes.Stsfld);
 
     // ECMA-335, III.1.2 and VI.C.2.
-    private static IEnumerable<int> Tokens(MethodBase method)
+    private static IEnumerable<(OpCode Code, int Token)> Tokens(MethodBase method)
     {
         var body = method.GetMethodBody()?.GetILAsByteArray() ?? [];
         for (var at = 0; at < body.Length; )
@@ -47,7 +50,7 @@ internal static class MethodBodies
             at += code.Size;
             if (code.OperandType is OperandType.InlineField or OperandType.InlineMethod)
             {
-                yield return BitConverter.ToInt32(body, at);
+                yield return (code, BitConverter.ToInt32(body, at));
             }
 
             at += code.OperandType switch

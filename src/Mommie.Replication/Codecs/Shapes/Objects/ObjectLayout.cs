@@ -14,8 +14,7 @@ internal sealed class ObjectLayout<T>
 
     private readonly (int Member, object? Default)[] parameters;
     private readonly FieldInfo[] unstored;
-    private HashSet<string>? assigned;
-    private HashSet<string>? varying;
+    private readonly VersionedMembers versioned;
 
     public ObjectLayout(ShapeSet shapes)
     {
@@ -30,10 +29,12 @@ internal sealed class ObjectLayout<T>
             .Where(member => !shapes.View.IsBefore(member.Versions))
             .DistinctBy(member => member.Name)
             .ToDictionary(member => member.Name, member => MemberAccess<T>.Of(shapes, member, member.Name));
-        RequireVersionedFields(fields, computed);
+
         var root = TypeTraits.FrameworkBase(typeof(T));
         BaseCollection = root == typeof(T) ? null : shapes.Collections.Find(root);
         Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
+        versioned = new(typeof(T), Constructor ?? typeof(T).GetConstructor(Any, []));
+        versioned.RequireDistinctFields(fields, computed);
         var bound = Constructor?.GetParameters() ?? [];
         fields.RemoveAll(Absent.Contains);
         computed.RemoveAll(Absent.Contains);
@@ -51,7 +52,14 @@ internal sealed class ObjectLayout<T>
         Settable = [.. settable.Select(member => member.Name)];
         parameters =
         [
-            .. bound.Select(p => (stored.FindIndex(m => Binds(p, m)), p.HasDefaultValue ? p.DefaultValue : null)),
+            .. bound.Select(p =>
+                (
+                    stored.FindIndex(m => Binds(p, m)),
+                    !p.HasDefaultValue ? null
+                    : shapes.IsPortable || shapes.Versions.Count > 1 ? DefaultOf(p)
+                    : p.DefaultValue
+                )
+            ),
         ];
         Validates =
             Constructor is { IsPublic: true }
@@ -96,6 +104,13 @@ internal sealed class ObjectLayout<T>
     /// <summary>In format 2, the static instances of a class with readonly fields that is compared by reference, as an enum's members are.</summary>
     public FieldInfo[] Singletons { get; }
 
+    /// <summary>The default of an optional parameter. Reflection gives that of a nullable enum as a number.</summary>
+    public static object? DefaultOf(ParameterInfo parameter) =>
+        Nullable.GetUnderlyingType(parameter.ParameterType) is { IsEnum: true } type
+        && parameter.DefaultValue is { } number
+            ? Enum.ToObject(type, number)
+            : parameter.DefaultValue;
+
     /// <summary>Whether a parameter belongs to an absent member, and can be left at its default.</summary>
     public bool IsAbsent(ParameterInfo parameter) =>
         parameter.HasDefaultValue && Absent.Exists(member => Binds(parameter, member));
@@ -116,36 +131,13 @@ internal sealed class ObjectLayout<T>
             ? Audits.ConstructedCache((original, copy) => !LacksCache(original, copy) || Constructs(copy))
         : null;
 
-    /// <summary>Refuses to initialise a member that each replica would give another value.</summary>
-    /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
-    public void RequireDeterministic(bool[]? isMissing)
-    {
-        varying ??= VaryingMembers.Of(typeof(T), Constructor);
-        var lacking = Members
-            .Where((one, i) => isMissing?[i] == true && !one.Member.IsOptional)
-            .Select(one => one.Member)
-            .Concat(Absent.Where(one => one.Versions!.AddedIn == CodecContext.Current?.NextVersion));
-        if (
-            varying.Count > 0
-            && lacking.FirstOrDefault(one =>
-                one.Field is { } field && varying.Contains(field.Name) && !TypeTraits.IsForeign(one.Type)
-            )
-                is { } member
-        )
-        {
-            throw new UnsupportedValueException(
-                $"a {TypeNames.Short(typeof(T))} lacks its {member.SourceName}, whose initialiser would give each replica another value: remove the initialiser, and let the caller set it"
-            );
-        }
-    }
-
     /// <summary>Runs the constructor on an object that has been read, so that it initialises the fields that were not.</summary>
     /// <param name="instance">The object, or the boxed struct.</param>
     /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
     /// <param name="properties">By member, the values that were read for properties.</param>
     /// <param name="mustAccept">Whether the constructor's exceptions reject the input.</param>
-    /// <param name="isPortable">Whether the rules of format 5 apply.</param>
-    public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept, bool isPortable)
+    /// <param name="coding">That of its document.</param>
+    public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept, Coding coding)
     {
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
@@ -163,7 +155,7 @@ internal sealed class ObjectLayout<T>
             isMissing is not null || (Absent.Count > 0 && !mustAccept)
                 ? new Memento(arguments, MaxGuardedObjects, instance)
                 : null;
-        var isConstructed = Constructor is not null || BaseCollection is not null;
+        var hasThrown = false;
         try
         {
             Constructor?.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, arguments, null);
@@ -171,15 +163,15 @@ internal sealed class ObjectLayout<T>
         catch (Exception e) when (!mustAccept && LegacyJson.IsRefusal(e))
         {
             // A stored object may have moved beyond what its constructor allows.
-            isConstructed = false;
+            hasThrown = true;
         }
 
-        if (!isConstructed && CodecContext.Current?.NextVersion is { } next)
+        if (coding.Usage != Usage.General && given is not null)
         {
-            RequireInitialised(instance, next);
+            versioned.RequireInitialised(instance, Lacking(coding.IsPortable ? isMissing : null), hasThrown);
         }
 
-        if (isPortable || Absent.Count > 0)
+        if (coding.IsPortable || Absent.Count > 0)
         {
             given?.Revert();
         }
@@ -197,7 +189,7 @@ internal sealed class ObjectLayout<T>
         {
             if (Members[i].Member is { Field: { } field } && IsRead(i))
             {
-                RedirectViews(instance, Members[i], values[i], made, isPortable || Absent.Count > 0);
+                RedirectViews(instance, Members[i], values[i], made, coding.IsPortable || Absent.Count > 0);
                 field.SetValue(instance, values[i]);
             }
             else if (Members[i].Member.Property is { CanWrite: true } property && IsRead(i))
@@ -224,52 +216,12 @@ internal sealed class ObjectLayout<T>
     private static bool LacksCache(object original, object copy) =>
         Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
 
-    // Which field belongs to a property is known only by its name, and a wrong guess would drop a stored one.
-    private static void RequireVersionedFields(List<StoredMember> fields, List<StoredMember> computed)
-    {
-        foreach (var member in computed.Where(one => one.Versions is not null))
-        {
-            var used = MethodBodies.UsedBy(member.Property!.GetMethod);
-            if (
-                fields.Find(one =>
-                    one is { Property: null, IsIgnored: false, Versions: null } && used.Contains(one.Field!)
-                ) is
-                { } field
-            )
-            {
-                throw new UnsupportedValueException(
-                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} is computed, so [Versioned] has no effect on it: move the attribute to the field {field.SourceName}, or remove it"
-                );
-            }
-        }
-    }
-
-    // The switch stores a new member for good, so it must not get a zero in place of what the constructor would give it.
-    private void RequireInitialised(object instance, int version)
-    {
-        assigned ??=
-        [
-            .. typeof(T)
-                .GetConstructors(Any)
-                .Where(one => !one.IsDefined(typeof(CompilerGeneratedAttribute)))
-                .SelectMany(MethodBodies.UsedBy)
-                .OfType<FieldInfo>()
-                .Select(field => field.Name),
-        ];
-        foreach (
-            var member in Absent.Where(one =>
-                one.Versions!.AddedIn == version && one.Field is { } field && assigned.Contains(field.Name)
-            )
-        )
-        {
-            if (Equals(member.Field!.GetValue(instance), Array.CreateInstance(member.Type, 1).GetValue(0)))
-            {
-                throw new UnsupportedValueException(
-                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} would not be initialised, because no constructor accepts a stored object: add one without parameters, which may be private"
-                );
-            }
-        }
-    }
+    // The members whose initial values become state: those that a document lacks, and those that the present switch adds.
+    private IEnumerable<StoredMember> Lacking(bool[]? isMissing) =>
+        Members
+            .Where((one, i) => isMissing?[i] == true && !one.Member.IsOptional)
+            .Select(one => one.Member)
+            .Concat(Absent.Where(one => one.Versions!.AddedIn == CodecContext.Current?.NextVersion));
 
     // Makes the members that the constructor has just made show the stored object, instead of the one that it replaces.
     private void RedirectViews(

@@ -16,7 +16,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     private StrongBox<Audit?>? audit;
     private bool? hasIdentity;
-    private CodecObserver? warned;
+    private ConditionalWeakTable<CodecObserver, object?>? warned;
 
     public override IEnumerable<Shape> Parts =>
         Layout
@@ -57,8 +57,6 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     // One for all formats, so that a static object has one identity whichever caller mentions it.
     private PortableStatics<T> Portable => field ??= PortableStatics<T>.In(shapes.Portable);
 
-    private GrowingStatics<T> Growing => field ??= new(shapes.Portable);
-
     private InputConstructor<T> Input => field ??= new(shapes, Layout);
 
     public override void Write(ValueWriter writer, T value)
@@ -92,7 +90,8 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     void IMemberwiseShape.InspectStatics(Inspector inspector, bool isDeclared) =>
         Statics.Inspect(inspector, isDeclared);
 
-    void IMemberwiseShape.InspectVersion(Inspector inspector, bool isKey) => Growing.Inspect(inspector, isKey);
+    void IMemberwiseShape.InspectVersion(Inspector inspector, bool isKey) =>
+        PartialStatics<T>.Inspect(shapes.Portable, inspector, isKey);
 
     void IMemberwiseShape.InspectInput(Inspector inspector, string member) =>
         Input.Inspect(inspector, member, hasConstants: inspector.To.IsPortable && !Portable.Constants.IsEmpty);
@@ -134,9 +133,9 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             writer.Verify(value!, needed);
         }
 
-        if (Layout.Absent.Count > 0)
+        if (Layout.Absent.Count > 0 && !writer.Coding.IgnoresStatics)
         {
-            WarnOfLaterMembers();
+            WarnOfAbsentMembers();
         }
 
         var outer = writer.Member;
@@ -174,11 +173,14 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     }
 
     // A new service starts in version 1 too, however many its build has.
-    private void WarnOfLaterMembers()
+    private void WarnOfAbsentMembers()
     {
-        if (CodecContext.Current is { Observer: { } observer, Version: var version } && observer != warned)
+        if (
+            CodecContext.Current is { Observer: { } observer, Version: var version }
+            && (warned ??= []).TryAdd(observer, null)
+        )
         {
-            warned = observer;
+            PartialStatics<T>.Warnings(shapes.Portable).ToList().ForEach(observer.Caution);
             foreach (var member in Layout.Absent.Where(member => version < member.Versions!.AddedIn))
             {
                 observer.Caution(
@@ -187,7 +189,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
                 if (
                     ComparesParts
                     && !TypeTraits.HasOwnEquals(typeof(T))
-                    && shapes.OfVariable(member.Type).Reaches(part => part.HasIdentity)
+                    && shapes.OfVariable(member.Type).Parts.Any(part => part.HasIdentity && part.IsMutable)
                 )
                 {
                     observer.Caution(
@@ -229,16 +231,13 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         var outer = reader.BeginHinted();
         var copy = Accepted(ReadFields(ref json, reader), reader);
         return !reader.EndHinted(outer) ? copy
-            : Portable.Constants.Named(hint, reader) is T constant ? constant
+            : Portable.Constants.Named(hint, reader, isHint: true) is T constant ? constant
             : shapes.IsPortable ? Portable.Resolve(hint, copy, reader)
             : Portable.ResolveAgreed(hint, copy, reader);
     }
 
-    private T Accepted(T value, ValueReader reader)
-    {
-        var accepted = reader.Coding.IsGuarded ? Input.Accept(value, reader.Coding.IsPortable) : value;
-        return shapes.HasLaterVersions && !reader.Coding.IgnoresStatics ? Growing.Match(accepted, reader) : accepted;
-    }
+    private T Accepted(T value, ValueReader reader) =>
+        reader.Coding.IsGuarded ? Input.Accept(value, reader.Coding.IsPortable) : value;
 
     private T ReadFields(ref Utf8JsonReader json, ValueReader reader)
     {
@@ -276,14 +275,6 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         if (shapes.IsVerifying && isMissing is not null && !Layout.HasIgnored && Layout.LacksOnlyDefaults(isMissing))
         {
             isMissing = null;
-        }
-
-        if (
-            reader.Usage != Usage.General
-            && ((isMissing is not null && reader.Coding.IsPortable) || Layout.Absent.Count > 0)
-        )
-        {
-            Layout.RequireDeterministic(reader.Coding.IsPortable ? isMissing : null);
         }
 
         var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
@@ -332,7 +323,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     {
         void Initialise(object target)
         {
-            Layout.Initialise(target, isMissing, properties, mustAccept, reader.Coding.IsPortable);
+            Layout.Initialise(target, isMissing, properties, mustAccept, reader.Coding);
             (target as IJsonOnDeserialized)?.OnDeserialized();
         }
 

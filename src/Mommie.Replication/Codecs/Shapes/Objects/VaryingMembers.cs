@@ -20,7 +20,7 @@ internal static class VaryingMembers
         return [.. varying.Select(field => field.Name)];
     }
 
-    // A varying value goes to the next member that the code mentions, and through a local variable perhaps to others of its type.
+    // A varying value goes to the next member that the code assigns, and through a local variable perhaps to others of its type.
     private static void Collect(
         Type type,
         MethodBase method,
@@ -29,13 +29,20 @@ internal static class VaryingMembers
         bool isPending
     )
     {
-        foreach (var used in seen.Add(method) ? MethodBodies.DirectlyUsedBy(method) : [])
+        foreach (var (used, isAssigned) in seen.Add(method) ? MethodBodies.DirectlyUsedBy(method) : [])
         {
             var isOwn =
                 used.DeclaringType?.IsAssignableFrom(type) == true && ApplicationTypes.IsOwned(used.DeclaringType);
             switch (used)
             {
-                case FieldInfo { IsStatic: false } field when isOwn:
+                case FieldInfo { DeclaringType: { } holder } field when !isAssigned:
+                    isPending |=
+                        field.IsStatic
+                        && !method.IsStatic
+                        && ApplicationTypes.IsOwned(holder)
+                        && Of(holder, holder.TypeInitializer).Contains(field.Name);
+                    break;
+                case FieldInfo field when isOwn:
                     var isRepeated =
                         varying.Exists(other => other.FieldType == field.FieldType)
                         && method
@@ -48,6 +55,7 @@ internal static class VaryingMembers
                     break;
                 case MethodBase { IsStatic: false } inner
                     when isOwn
+                        && !method.IsStatic
                         && (inner as MethodInfo)?.ReturnType is var result
                         && (result is null || result == typeof(void)):
                     Collect(type, inner, seen, varying, isPending);
@@ -65,6 +73,7 @@ internal static class VaryingMembers
         (member.DeclaringType?.FullName, member.Name) switch
         {
             ("System.Guid", "NewGuid" or "CreateVersion7") => true,
+            ("System.Object" or "System.String", nameof(GetHashCode)) or ("System.HashCode", _) => true,
             ("System.DateTime" or "System.DateTimeOffset", "get_Now" or "get_UtcNow" or "get_Today") => true,
             ("System.Random", var name) => name == "get_Shared"
                 || (member is ConstructorInfo seedless && seedless.GetParameters().Length == 0),

@@ -10,9 +10,9 @@ internal sealed class Constants
     // Shared by all formats and versions, because it must be taken before the first command.
     private static readonly ConditionalWeakTable<object, Memento> Initial = [];
 
-    // The constants with mutable parts that the present command has read from a dictionary.
+    // The constants with mutable parts that the present command holds, or has read from a dictionary.
     [ThreadStatic]
-    private static HashSet<Candidate>? lent;
+    private static HashSet<(Candidate Constant, bool IsStored)>? lent;
 
     [ThreadStatic]
     private static bool isExecuting;
@@ -62,7 +62,7 @@ internal sealed class Constants
             )
             let member = StoredMember.OfStatic(field)
             let choice = shapes.Statics.ChoiceFor(member)
-            let brief = member.Name == member.SourceName ? field.Name : member.Name
+            let brief = member.Property is null ? member.Name : $"<{member.Name}>k__BackingField"
             let full = StaticObjects.NameOf(member)
             select new Candidate(
                 member,
@@ -111,9 +111,14 @@ internal sealed class Constants
         }
 
         lent = null;
-        foreach (var one in constants.Where(one => !InitialOf(one.Value!).IsIntact))
+        foreach (var (one, isStored) in constants.Where(one => !InitialOf(one.Constant.Value!).IsIntact))
         {
-            InitialOf(one.Value!).Revert();
+            // One that came in the command may be part of a small state by now, which stores its changes.
+            if (isStored)
+            {
+                InitialOf(one.Value!).Revert();
+            }
+
             CodecContext.Caution(Changed(one));
         }
     }
@@ -174,19 +179,20 @@ internal sealed class Constants
     }
 
     /// <summary>The constant that a name of any format stands for; null if there is none.</summary>
-    public object? Named(string name, ValueReader reader)
+    public object? Named(string name, ValueReader reader, bool isHint = false)
     {
         if (
             Array.Find(constants, one => one.Has(name)) is not { Value: not null } found
+            || (isHint && shapes.View.IsBefore(found.Member.Versions))
             || (reader.Usage == Usage.Command && !shapes.View.Has(found.Member.Versions))
         )
         {
             return null;
         }
 
-        if (mayChange && isExecuting && reader.Usage is Usage.Key or Usage.Value && IsIntact(found))
+        if (mayChange && isExecuting && reader.Usage is Usage.Key or Usage.Value or Usage.Command && IsIntact(found))
         {
-            (lent ??= []).Add(found);
+            (lent ??= []).Add((found, reader.Usage != Usage.Command));
         }
 
         return found.Value;

@@ -10,6 +10,7 @@ internal sealed class StaticObjects(ShapeSet shapes)
 
     // A generic type can refer to ever larger instances of itself.
     private const int MaxReached = 500;
+    private const int MaxSearched = 100_000;
 
     private readonly ConcurrentDictionary<Assembly, FieldInfo[]> fieldsByAssembly = new();
     private readonly ConcurrentDictionary<Type, Type[]> reachedByType = new();
@@ -35,17 +36,17 @@ internal sealed class StaticObjects(ShapeSet shapes)
         member.Attribute<StoredByNameAttribute>()
         ?? member.Field!.DeclaringType!.GetCustomAttribute<StoredByNameAttribute>();
 
-    /// <summary>The instances of a type that static fields hold directly, without those that are declared to differ between processes.</summary>
+    /// <summary>The instances of a type that static fields reach, without those that are declared to differ between processes.</summary>
     public IEnumerable<(string Name, object Value)> ValuesOf(Type type) =>
         from field in FieldsNear([type])
         where
-            field.IsInitOnly
-            && field.FieldType == type
+            MayReach(field.FieldType, [type])
             && StoredMember.OfStatic(field) is var member
             && AttributeOf(member)?.IsConstant != false
             && !shapes.View.IsBefore(member.Versions)
-        let value = HeldObjects.ValueOf(() => field.GetValue(null))
-        where value?.GetType() == type
+        from value in (HeldObjects.ValueOf(() => new Memento([ContentsOf(field)], MaxSearched)) as Memento)?.Objects
+            ?? []
+        where value.GetType() == type
         select (NameOf(field), value);
 
     /// <summary>Whether the application has made a static field a constant; null if it has not decided.</summary>
@@ -133,6 +134,13 @@ internal sealed class StaticObjects(ShapeSet shapes)
     private static bool HasInitialiser(FieldInfo field) =>
         !field.IsDefined(typeof(ThreadStaticAttribute))
         && MethodBodies.UsedBy(field.DeclaringType!.TypeInitializer).Contains(field);
+
+    private static object? ContentsOf(FieldInfo field) =>
+        field.GetValue(null) is var value
+        && TypeNames.DefinitionOf(field.FieldType) == typeof(Lazy<>)
+        && field.FieldType.GetProperty(nameof(Lazy<>.IsValueCreated))!.GetValue(value) is true
+            ? field.FieldType.GetProperty(nameof(Lazy<>.Value))!.GetValue(value)
+            : value;
 
     private static bool CanGrow(Type type) =>
         CollectionShapes.CanBeBase(type) || type.Name is "IList`1" or "IDictionary`2" or "ISet`1" or "ICollection`1";
