@@ -112,6 +112,21 @@ public sealed class VersionSwitchTests
     public void A_renamed_static_property_keeps_its_bytes() =>
         Assert.Equal("""{"$static":"<Old>k__BackingField"}"""u8, Codec.Json<Card>().Encode(Card.Renamed));
 
+    [Fact]
+    public void A_successor_is_computed_from_the_removed_member_or_refused()
+    {
+        Assert.Contains(
+            "Savings.Total",
+            Assert.ThrowsAny<NotSupportedException>(() => Switch(new Savings(100))).Message
+        );
+        using var scope = Replica(Next).ForCall(ServiceFormat.Portable, isInput: true).Enter();
+        Assert.Equal(new() { Amount = 2.5m }, new JsonCodec<Deposit>(Usage.Command).Decode("""{"Cents":250}"""u8));
+    }
+
+    [Fact]
+    public void A_private_constructor_for_the_codec_does_not_end_the_checks_on_commands() =>
+        Assert.Throws<ArgumentException>(() => new JsonCodec<Login>(Usage.Command).Decode("""{"Name":""}"""u8));
+
     private static CodecContext Replica(int version) =>
         new(ServiceFormat.Portable)
         {
@@ -170,6 +185,34 @@ public sealed class VersionSwitchTests
 
         [Versioned(AddedIn = Next)]
         public List<string>? Tags { get; }
+    }
+
+    private sealed record Deposit([property: Versioned(RemovedIn = Next)] int Cents = 0)
+    {
+        [Versioned(AddedIn = Next)]
+        public decimal Amount { get; init; } = Cents / 100m;
+    }
+
+    private sealed class Savings(int opening)
+    {
+        [Versioned(RemovedIn = Next)]
+        public int Cents { get; } = opening;
+
+        [Versioned(AddedIn = Next)]
+        public long Total { get; } = opening;
+    }
+
+    private sealed class Login
+    {
+        public Login(string name)
+        {
+            ArgumentException.ThrowIfNullOrEmpty(name);
+            Name = name;
+        }
+
+        private Login() { }
+
+        public string? Name { get; }
     }
 
     private sealed class Card

@@ -5,7 +5,11 @@ internal static class Cautions
 {
     public const string RaiseFormat = "run `mommie upgrade --service-format 5`";
 
-    public const string Decide = "mark it [StoredByName] if it is a constant, or else [StoredByName(false)]";
+    public const string Decide =
+        "mark it [StoredByName] if it is a constant, or else [StoredByName(false)]" + WithVersion;
+
+    public const string WithVersion =
+        ". In service format 5, that needs AddedIn = N and a switch to application version N";
 
     private const int MaxQuoted = 80;
 

@@ -57,7 +57,11 @@ internal sealed class InputConstructor<T>
             bindings is [var only]
             && typeof(T)
                 .GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-                .All(one => one == only.Constructor || one.IsDefined(typeof(CompilerGeneratedAttribute)))
+                .All(one =>
+                    one == only.Constructor
+                    || one.IsDefined(typeof(CompilerGeneratedAttribute))
+                    || IsOnlyForReading(one)
+                )
             && only.Sources.Zip(only.Constructor.GetParameters())
                 .All(pair =>
                     pair.First.Member is not { } member
@@ -148,6 +152,18 @@ internal sealed class InputConstructor<T>
             );
         }
     }
+
+    // A build may add such a constructor for a new member, and must then check commands as the old build does.
+    private static bool IsOnlyForReading(ConstructorInfo constructor) =>
+        constructor.IsPrivate
+        && constructor.GetParameters().Length == 0
+        && !typeof(T)
+            .GetNestedTypes(BindingFlags.Public | BindingFlags.NonPublic)
+            .Append(typeof(T))
+            .SelectMany(type => type.GetTypeInfo().DeclaredMembers)
+            .OfType<MethodBase>()
+            .SelectMany(MethodBodies.DirectlyUsedBy)
+            .Any(use => use.Member is ConstructorInfo used && used.HasSameMetadataDefinitionAs(constructor));
 
     private static bool MayThrow(ConstructorInfo constructor) =>
         MethodBodies.UsedBy(constructor).Any(used => used.DeclaringType?.IsAssignableTo(typeof(Exception)) == true);

@@ -14,6 +14,8 @@ internal sealed class ObjectLayout<T>
 
     private readonly (int Member, object? Default)[] parameters;
     private readonly FieldInfo[] unstored;
+    private readonly (int Parameter, FieldInfo Field)[] removedFields;
+    private readonly bool inventsArguments;
     private readonly VersionedMembers versioned;
 
     public ObjectLayout(ShapeSet shapes)
@@ -61,6 +63,14 @@ internal sealed class ObjectLayout<T>
                 )
             ),
         ];
+        removedFields =
+        [
+            .. Removed
+                .Values.Select(one => one.Member)
+                .Where(one => one.Field is not null)
+                .Select(one => (Array.FindIndex(bound, p => Binds(p, one)), one.Field!)),
+        ];
+        inventsArguments = bound.Any(p => !p.HasDefaultValue && !stored.Concat(Absent).Any(member => Binds(p, member)));
         Validates =
             Constructor is { IsPublic: true }
             && bound.Length > 0
@@ -150,6 +160,8 @@ internal sealed class ObjectLayout<T>
             p => p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
         );
 
+        TakeRemoved(instance, isMissing is null ? null : arguments);
+
         // The constructor gets the stored objects, since a new member may keep one. They already show what it did to them the first time.
         var given =
             isMissing is not null || (Absent.Count > 0 && !mustAccept)
@@ -166,9 +178,18 @@ internal sealed class ObjectLayout<T>
             hasThrown = true;
         }
 
+        foreach (var (parameter, field) in removedFields.Where(one => one.Parameter >= 0 && isMissing is not null))
+        {
+            field.SetValue(instance, parameters[parameter].Default);
+        }
+
         if (coding.Usage != Usage.General && given is not null)
         {
-            versioned.RequireInitialised(instance, Lacking(coding.IsPortable ? isMissing : null), hasThrown);
+            versioned.RequireInitialised(
+                instance,
+                Lacking(coding.IsPortable ? isMissing : null),
+                hasThrown || inventsArguments
+            );
         }
 
         if (coding.IsPortable || Absent.Count > 0)
@@ -215,6 +236,20 @@ internal sealed class ObjectLayout<T>
 
     private static bool LacksCache(object original, object copy) =>
         Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
+
+    // An older caller sends a removed member instead of its successor. The constructor converts it, as it did for the stored values.
+    private void TakeRemoved(object instance, object?[]? arguments)
+    {
+        foreach (var (parameter, field) in BaseCollection is null ? removedFields : [])
+        {
+            if (parameter >= 0)
+            {
+                arguments?[parameter] = field.GetValue(instance);
+            }
+
+            field.SetValue(instance, null);
+        }
+    }
 
     // The members whose initial values become state: those that a document lacks, and those that the present switch adds.
     private IEnumerable<StoredMember> Lacking(bool[]? isMissing) =>

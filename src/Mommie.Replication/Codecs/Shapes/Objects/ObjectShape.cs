@@ -250,7 +250,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             var index = next < members.Length && json.ValueTextEquals(members[next].Utf8Name) ? next : IndexOf(in json);
             if (index < 0)
             {
-                SkipUnknown(ref json, reader);
+                SkipUnknown(ref json, reader, ref value);
                 continue;
             }
 
@@ -352,17 +352,17 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         return index;
     }
 
-    private void SkipUnknown(ref Utf8JsonReader json, ValueReader reader)
+    private void SkipUnknown(ref Utf8JsonReader json, ValueReader reader, ref T value)
     {
         var name = json.GetString()!;
 
         // A build that lacks the static instance still has its contents.
         var removed = Layout.Removed.GetValueOrDefault(name);
-        if (removed is not null && reader.HasReferences)
+        if (removed?.Member.Field is not null)
         {
-            // A later member may refer to an object in it.
+            // A later member may refer to an object in it, and an added one may be computed from it.
             json.Read();
-            removed.Shape.ReadObject(ref json, reader);
+            removed.Read(ref json, reader, ref value);
             return;
         }
 

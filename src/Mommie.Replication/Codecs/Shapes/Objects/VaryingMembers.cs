@@ -42,6 +42,10 @@ internal static class VaryingMembers
                         && ApplicationTypes.IsOwned(holder)
                         && Of(holder, holder.TypeInitializer).Contains(field.Name);
                     break;
+                case FieldInfo { IsStatic: true, DeclaringType: { } holder } when !method.IsStatic:
+                    // A counter, unless the compiler caches a delegate there.
+                    isPending |= !TypeNames.IsGenerated(holder);
+                    break;
                 case FieldInfo field when isOwn:
                     var isRepeated =
                         varying.Exists(other => other.FieldType == field.FieldType)

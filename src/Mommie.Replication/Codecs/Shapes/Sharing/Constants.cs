@@ -168,7 +168,7 @@ internal sealed class Constants
         if (writer.Usage is not (Usage.Key or Usage.Value) || writer.Coding.IgnoresStatics)
         {
             CodecContext.Caution(
-                $"a command has changed the constant {one.FullName}, and with it every value that holds it: change a copy, or mark it [StoredByName(false)]"
+                $"a command has changed the constant {one.FullName}, and with it every value that holds it: change a copy, or mark it [StoredByName(false)]{Cautions.WithVersion}"
             );
             return null;
         }
@@ -213,7 +213,7 @@ internal sealed class Constants
         select KeyValuePair.Create(one.FullName, digest);
 
     private static string Changed(Candidate one) =>
-        $"{one.FullName} is stored by name, so a change to it would be lost: change a copy, or mark it [StoredByName(false)]";
+        $"{one.FullName} is stored by name, so a change to it would be lost: change a copy, or mark it [StoredByName(false)]{Cautions.WithVersion}";
 
     // Its contents could not be stored, or not be sent in a command.
     private static bool NeedsName(Type type) =>

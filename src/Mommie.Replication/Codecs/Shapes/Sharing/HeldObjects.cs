@@ -197,11 +197,16 @@ internal sealed class HeldObjects
         }
         else
         {
-            // The copy's delegates refer to the copy.
+            // The copy's delegates refer to the copy, and it knows nothing of another version's members.
+            var absent = StoredMember
+                .Of(type)
+                .Where(member => !shapes.View.Has(member.Versions))
+                .Select(member => member.Field)
+                .ToList();
             foreach (
                 var field in StoredMember
                     .AllFieldsOf(type)
-                    .Where(field => !field.FieldType.IsAssignableTo(typeof(Delegate)))
+                    .Where(field => !field.FieldType.IsAssignableTo(typeof(Delegate)) && !absent.Contains(field))
             )
             {
                 field.SetValue(held, field.GetValue(stored));

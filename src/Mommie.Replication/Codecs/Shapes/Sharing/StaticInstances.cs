@@ -130,7 +130,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
 
             return Portable.IsFrozenClass || !inspector.From.IsVerifying
                 ? null
-                : $"{name} becomes a constant, as in service format 3, so commands must not change it, and stored copies stay copies: mark it [StoredByName(false)] if it is a template";
+                : $"{name} becomes a constant, as in service format 3, so commands must not change it, and stored copies stay copies: mark it [StoredByName(false)] if it is a template{Cautions.WithVersion}";
         }
 
         try
@@ -149,7 +149,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
 
         return Portable.HintOf(value) is null
             ? Cautions.Copied(name)
-            : $"{name} travels with its contents, so stored values keep them if a build changes it: mark it [StoredByName] if it is a constant";
+            : $"{name} travels with its contents, so stored values keep them if a build changes it: mark it [StoredByName] if it is a constant{Cautions.WithVersion}";
     }
 
     private FieldInfo? SingletonOf(object value) =>

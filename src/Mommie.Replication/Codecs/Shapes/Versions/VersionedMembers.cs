@@ -54,8 +54,8 @@ internal sealed class VersionedMembers(Type type, ConstructorInfo? constructor)
     /// <summary>Makes sure that the members which a document lacked have got the application's value, the same at every replica.</summary>
     /// <param name="instance">The object, after its constructor has run.</param>
     /// <param name="lacking">The members.</param>
-    /// <param name="hasThrown">Whether the constructor refused the stored members.</param>
-    public void RequireInitialised(object instance, IEnumerable<StoredMember> lacking, bool hasThrown)
+    /// <param name="isIncomplete">Whether the constructor refused the stored members, or needed an argument that is not stored.</param>
+    public void RequireInitialised(object instance, IEnumerable<StoredMember> lacking, bool isIncomplete)
     {
         foreach (var member in lacking.Where(one => one.Field is not null && !TypeTraits.IsForeign(one.Type)))
         {
@@ -70,14 +70,14 @@ internal sealed class VersionedMembers(Type type, ConstructorInfo? constructor)
 
             if (
                 member.Versions?.AddedIn > 1
-                && (hasThrown || !Initialised.Contains(name))
+                && (isIncomplete || !Initialised.Contains(name))
                 && InitialisedByAny.Contains(name)
                 && Equals(member.Field.GetValue(instance), Array.CreateInstance(member.Type, 1).GetValue(0))
             )
             {
                 throw Refusal(
                     member,
-                    "would not be initialised in an existing object: assign it in a constructor without parameters, which may be private"
+                    "would not be initialised in an existing object: name each parameter of the constructor after its member, or assign it in a private constructor without parameters"
                 );
             }
         }
