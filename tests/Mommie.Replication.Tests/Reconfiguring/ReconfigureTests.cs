@@ -12,6 +12,7 @@ using Xunit;
 namespace KeyValueStore.Tests.Reconfiguring;
 
 /// <summary><c>mommie reconfigure</c> and <c>mommie card</c> at a service in this process.</summary>
+[Collection(nameof(RunsAlone))]
 public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
 {
     private readonly Scratch scratch = new();

@@ -1,0 +1,7 @@
+using Xunit;
+
+namespace KeyValueStore.Tests;
+
+/// <summary>For tests whose real clusters would miss their timeouts beside one that compiles applications.</summary>
+[CollectionDefinition(nameof(RunsAlone), DisableParallelization = true)]
+public sealed class RunsAlone;
