@@ -41,11 +41,19 @@ let private withConstant (name: string) (value: Expr) (p: Program) : Program =
 let private onQuorums (change: Expr * Expr option -> Expr * Expr option) (p: Program) : Program =
     let quorum (q: Pattern) : Pattern =
         match q.Issuer with
-        | AtLeast(binder, issuers, size, weights) ->
-            let changed, by = change (size, weights)
+        | AtLeast(binder, issuers, threshold) ->
+            let before =
+                match threshold with
+                | Threshold.Members count -> count, None
+                | Threshold.Weight(total, weights) -> total, Some weights
+
+            let changed =
+                match change before with
+                | count, None -> Threshold.Members count
+                | total, Some weights -> Threshold.Weight(total, weights)
 
             { q with
-                Issuer = AtLeast(binder, issuers, changed, by)
+                Issuer = AtLeast(binder, issuers, changed)
             }
         | _ -> q
 
@@ -141,7 +149,7 @@ let scaleWeights (p: Program) : Program =
 let weightForBy (p: Program) : Program =
     let unweigh (index: int) (q: Pattern) : Pattern * Expr option =
         match q.Issuer with
-        | AtLeast(binder, issuers, ({ Node = IntLiteral _ } as size), Some weights) ->
+        | AtLeast(binder, issuers, Threshold.Weight({ Node = IntLiteral _ } as size, weights)) ->
             let named: Binder =
                 binder
                 |> Option.defaultValue
@@ -155,7 +163,7 @@ let weightForBy (p: Program) : Program =
                 make TInt (BuiltinCall(Builtin.Weight, [ make named.Type (Local named.Name); weights ]))
 
             { q with
-                Issuer = AtLeast(Some named, issuers, number 1L, None)
+                Issuer = AtLeast(Some named, issuers, Threshold.Members(number 1L))
             },
             Some(make TBool (Binary(BinaryOp.GreaterEqual, weight, size)))
         | _ -> q, None

@@ -171,7 +171,7 @@ let private vouched (started: Started) (searched: Value list) : Set<string> =
 
     let isVouched (p: Pattern) =
         (match p.Issuer with
-         | AtLeast(_, issuers, count, _)
+         | AtLeast(_, issuers, (Threshold.Members count | Threshold.Weight(count, _)))
          | ExactlyMany(_, issuers, count) -> bigint (number count) > liars issuers (Weights.ofPattern p)
          | AnyIssuer
          | ThePrincipal _

@@ -95,15 +95,22 @@ and Qualifier =
     | FromKnown of Pattern
     | FromPublished of Pattern
 
+/// What the issuers of a quorum must reach.
+and [<RequireQualifiedAccess>] Threshold =
+    /// `>= e`: a number of issuers
+    | Members of count: Expr
+    /// `>= e BY w`: a total weight, which says nothing about the number of issuers. `weights` is a `Constant` (see `Weights`). The
+    /// patterns of CITING and RETIRE have none.
+    | Weight of total: Expr * weights: Expr
+
 /// The issuer slot. Set expressions have type SET of principals.
 and IssuerSlot =
     | AnyIssuer
     | ThePrincipal of Expr
     /// `c C == 1`: one issuer out of the set, bound
     | OneOf of Binder * Expr
-    /// `R >= e`, `q R >= e`. With `BY w`, `count` is a total weight and says nothing about the number of issuers; `w` is a
-    /// `Constant` (see `Weights`). The patterns of CITING and RETIRE have no weights.
-    | AtLeast of Binder option * set: Expr * count: Expr * weights: Expr option
+    /// `R >= e`, `q R >= e`, `R >= e BY w`
+    | AtLeast of Binder option * set: Expr * threshold: Threshold
     /// `q R == e`
     | ExactlyMany of Binder * set: Expr * count: Expr
     /// `ALL q`: each member (CITING only)
@@ -162,11 +169,11 @@ let patternBinders (p: Pattern) : Binder list =
     let issuer =
         match p.Issuer with
         | OneOf(b, _)
-        | AtLeast(Some b, _, _, _)
+        | AtLeast(Some b, _, _)
         | ExactlyMany(b, _, _) -> [ b ]
         | AnyIssuer
         | ThePrincipal _
-        | AtLeast(None, _, _, _)
+        | AtLeast(None, _, _)
         | AllOf _ -> []
 
     let maps =

@@ -10,7 +10,8 @@ let issuerExprs (slot: IssuerSlot) =
     | ThePrincipal e
     | OneOf(_, e)
     | AllOf e -> [ e ]
-    | AtLeast(_, set, count, weights) -> set :: count :: Option.toList weights
+    | AtLeast(_, set, Threshold.Weight(total, weights)) -> [ set; total; weights ]
+    | AtLeast(_, set, Threshold.Members count)
     | ExactlyMany(_, set, count) -> [ set; count ]
 
 /// The expressions of the auditor slot.

@@ -87,7 +87,7 @@ let private applies (subject: Subject) (reduction: Reduction) : bool =
 let private blamesQuorum (program: Program) (space: Space) : bool =
     let isBlamed (failure: Firing.Failure) (p: Pattern) : bool =
         match p.Issuer with
-        | AtLeast(None, _, _, _) -> failure.Message.Contains $"has retired: {p.Record}("
+        | AtLeast(None, _, _) -> failure.Message.Contains $"has retired: {p.Record}("
         | _ -> false
 
     match space.Ending with

@@ -33,9 +33,9 @@ let private simplerPatterns (p: Pattern) : Pattern list =
         { p with Issuer = AnyIssuer }
         { p with Auditor = NoAuditor }
         match p.Issuer with
-        | AtLeast(binder, issuers, size, Some _) ->
+        | AtLeast(binder, issuers, Threshold.Weight(size, _)) ->
             { p with
-                Issuer = AtLeast(binder, issuers, size, None)
+                Issuer = AtLeast(binder, issuers, Threshold.Members size)
             }
         | _ -> ()
         for i in 0 .. p.Fields.Length - 1 do

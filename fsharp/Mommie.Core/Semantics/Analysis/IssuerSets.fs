@@ -12,7 +12,7 @@ open Mommie.Core.Model.Tree
 
 let private issuerSet (p: Pattern) : Binder option =
     match p.Issuer with
-    | AtLeast(binder, _, _, _) -> binder
+    | AtLeast(binder, _, _) -> binder
     | ExactlyMany(binder, _, _) -> Some binder
     | AnyIssuer
     | ThePrincipal _

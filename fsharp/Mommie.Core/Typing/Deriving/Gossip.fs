@@ -52,8 +52,8 @@ let private issuerOf (used: Use) : IssuerSlot =
 
     match used.Matched.Issuer with
     | OneOf(binder, _) when used.IsBound -> ThePrincipal(made span binder.Type (Local binder.Name))
-    | AtLeast(_, set, _, _)
-    | ExactlyMany(_, set, _) -> AtLeast(None, set, made span TInt (IntLiteral 1L), None)
+    | AtLeast(_, set, _)
+    | ExactlyMany(_, set, _) -> AtLeast(None, set, Threshold.Members(made span TInt (IntLiteral 1L)))
     | slot -> slot
 
 /// The constraint on each field, by name. If the body can name the record, the fields on which its issuers agree equal that.

@@ -109,7 +109,11 @@ let private issuerSlot (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : 
             M.ThePrincipal who, errorType
     | S.AtLeast(name, set, n, by) ->
         let set, t = principalSet ctx infer inner set
-        M.AtLeast(Option.map binder name, set, size n, by |> Option.map (weights ctx infer scope t)), t
+        let named, least = Option.map binder name, size n
+
+        match by with
+        | None -> M.AtLeast(named, set, M.Threshold.Members least), t
+        | Some w -> M.AtLeast(named, set, M.Threshold.Weight(least, weights ctx infer scope t w)), t
     | S.ExactlyMany(name, set, n) ->
         let set, t = principalSet ctx infer inner set
 
@@ -289,10 +293,10 @@ let selector (ctx: Context) (place: string) (p: M.Pattern) : M.Pattern =
     Declaring.refuseUnion ctx place p
 
     match p.Issuer with
-    | M.AtLeast(binder, set, size, Some _) ->
+    | M.AtLeast(binder, set, M.Threshold.Weight(size, _)) ->
         // Assertions would take the weight for a number of issuers.
         { p with
-            Issuer = M.AtLeast(binder, set, { size with Node = M.IntLiteral 1L }, None)
+            Issuer = M.AtLeast(binder, set, M.Threshold.Members { size with Node = M.IntLiteral 1L })
         }
     | _ -> p
 

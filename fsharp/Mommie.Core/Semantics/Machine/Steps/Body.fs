@@ -48,7 +48,7 @@ let private otherOrders (most: int) (items: Value[]) : Value[] list =
 /// A RETIRE's pattern as a test of single statements: running nodes ignore the size of a quorum.
 let private singly (p: Pattern) : Pattern =
     match p.Issuer with
-    | AtLeast(_, issuers, _, _)
+    | AtLeast(_, issuers, _)
     | ExactlyMany(_, issuers, _) -> { p with Issuer = AllOf issuers }
     | _ -> p
 

@@ -33,7 +33,7 @@ let private shown (request: Request) (conditions: Conditions) =
         -1L
     else
         match p.Issuer with
-        | AtLeast(_, set, count, _)
+        | AtLeast(_, set, (Threshold.Members count | Threshold.Weight(count, _)))
         | ExactlyMany(_, set, count) ->
             if conditions.DependsOnCandidate set || conditions.DependsOnCandidate count then
                 -1L

@@ -36,7 +36,7 @@ let compile
     | AnyIssuer -> SingleIssuer.compile request None false
     | ThePrincipal e -> SingleIssuer.compile request (Some e) false
     | OneOf(_, e) -> SingleIssuer.compile request (Some e) true
-    | AtLeast(_, s, n, _) -> Quorum.compile request s n false
+    | AtLeast(_, s, (Threshold.Members n | Threshold.Weight(n, _))) -> Quorum.compile request s n false
     | ExactlyMany(_, s, n) -> Quorum.compile request s n true
     // Only in CITING, which does not change the state: each member is a single issuer.
     | AllOf e -> SingleIssuer.compile request (Some e) true

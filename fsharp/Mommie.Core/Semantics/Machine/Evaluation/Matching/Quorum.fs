@@ -94,7 +94,7 @@ let private slotsOf (request: Request) : Slots =
         Binder = request.SlotOf p.Binder
         Issuers =
             match p.Issuer with
-            | AtLeast(Some b, _, _, _)
+            | AtLeast(Some b, _, _)
             | ExactlyMany(b, _, _) -> request.Scope.Slot b.Name
             | _ -> -1
         Hidden =
