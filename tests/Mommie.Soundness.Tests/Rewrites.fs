@@ -600,7 +600,7 @@ let all: Rewrite list =
                 }))
         rewrite 1 "no START" Effect.Wider (onModel (fun m -> { m with Opening = None }))
         rewrite 2 "no restarts" Effect.Narrower (fun p -> { p with Restarts = [] })
-        rewrite 2 "no duplicates" Effect.Narrower (onModel (fun m -> { m with MostDuplicates = None }))
+        rewrite 2 "no duplicates" Effect.Narrower (onModel (Budgets.without RunBudget.Duplicates))
         rewrite 1 "EXTERNs defined as TRUE" Effect.Narrower (defineExterns true)
         rewrite 1 "EXTERNs defined as FALSE" Effect.Narrower (defineExterns false)
         rewrite 2 "weights of 1" Effect.Same unitWeights

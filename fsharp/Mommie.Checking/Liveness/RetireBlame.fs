@@ -42,7 +42,7 @@ let private cause
     (condition: State -> bool)
     : string option =
     let sources = lasso.Start :: (lasso.Way |> List.map _.To)
-    let restarts = world.Counters.Restarts
+    let restarts = (world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Restarts).At
 
     Seq.zip sources lasso.Way
     |> Seq.tryFindBack (fun (source, hop) -> not (condition graph.States[source]) && condition graph.States[hop.To])

@@ -110,7 +110,7 @@ let find (started: Start.Started) (sample: State seq) : Diagnostic list =
         try
             if
                 world.Program.Models
-                |> List.exists (fun m -> m.MostDuplicates.IsSome || m.MostLosses.IsSome)
+                |> List.exists (fun m -> m.Budgets.Keys |> Seq.exists (fun b -> b.IsDuplicates || b.IsLosses))
             then
                 []
             else

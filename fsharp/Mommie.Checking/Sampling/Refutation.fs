@@ -82,7 +82,7 @@ let refutes (program: Program) (model: Model) (result: ModelResult) : Goal optio
     match result.Violation with
     | Some v when v.Kind = ViolationKind.Temporal -> None
     // A proof assumes that there are none. A failing step does not show whether it is one.
-    | Some _ when Restarts.allowsDuplicates model -> None
+    | Some _ when not (Budgets.isZero model Mommie.Core.Syntax.Tree.RunBudget.Duplicates) -> None
     | Some v when v.Kind = ViolationKind.Evaluation && isArtefact model v.Span v.Cause -> None
     | Some v when v.Trace.Steps |> List.exists _.Fails -> goalAt program v.Span v.Cause
     | Some v -> Some(Goal.Invariant v.Property)

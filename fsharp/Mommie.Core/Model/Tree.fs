@@ -572,12 +572,8 @@ type Model =
         Longest: Expr option
         /// how many records of one type stand inside another of that type at most, in what liars, inputs and EXTERNs say
         Deepest: Expr option
-        /// the restarts of one run; default 1
-        MostRestarts: Expr option
-        /// how often, in one run, an instance with a WHEN may fire again; default 0
-        MostDuplicates: Expr option
-        /// how many promises a run may lose; default 0
-        MostLosses: Expr option
+        /// the per-run budgets that the MODEL states
+        Budgets: Map<RunBudget, Expr>
         /// by node role: conditions that read its variables bare (at each honest node)
         Bounds: (string * Expr) list
         /// conditions of BOUND that read no bare variable

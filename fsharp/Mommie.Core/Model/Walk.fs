@@ -386,17 +386,8 @@ let openingExprs (m: Model) : Expr list =
 /// Visits everything in a MODEL.
 let model (v: Visitor) (m: Model) : unit =
     List.map snd m.Constants
-    @ List.choose
-        id
-        [
-            m.Faulty
-            Some m.Ints
-            m.Longest
-            m.Deepest
-            m.MostRestarts
-            m.MostDuplicates
-            m.MostLosses
-        ]
+    @ List.choose id [ m.Faulty; Some m.Ints; m.Longest; m.Deepest ]
+    @ List.ofSeq m.Budgets.Values
     @ (m.Inputs |> List.map (fun (_, _, most) -> most))
     @ (m.InputsOf |> List.collect (fun (_, only, most) -> [ only; most ]))
     @ List.map snd m.Bounds

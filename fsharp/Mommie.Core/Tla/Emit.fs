@@ -43,10 +43,13 @@ type Emitted =
         Remarks: Diagnostic list
     }
 
-/// RESTARTS, DUPLICATES and LOSSES, which a module has as literals.
-let private counts (plan: Plan.Plan) : int64 * int64 * int64 =
-    let settings = Result.defaultValue Settings.blank plan.Settings
-    settings.MostRestarts, settings.MostDuplicates, (if Plan.hasLosses plan then settings.MostLosses else 0L)
+/// The limits of the per-run budgets, which a module has as literals. A budget for PROPERTYs does not distinguish other modules.
+let private limits (plan: Plan.Plan) : int64 list =
+    [
+        for budget in Mommie.Core.Syntax.RunBudgets.all do
+            if plan.Live.IsSome || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties then
+                Plan.limitOf plan budget
+    ]
 
 /// What decides whether two MODELs can share a module: their states have the same components, and the same things are constants.
 let private shape (plan: Plan.Plan) =
@@ -65,8 +68,7 @@ let private shape (plan: Plan.Plan) =
     (plan.LeftOut, Outputs.recorded plan.Program),
     plan.Crashes,
     (plan.Model.Opening |> Option.map (fun _ -> plan.Model.Name)),
-    plan.Program.Restarts.IsEmpty,
-    (Restarts.allowsDuplicates plan.Model, Plan.hasLosses plan),
+    Plan.countedBudgets plan,
     (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),
     (plan.Live |> Option.map _.Retire),
     plan.Externs,
@@ -74,7 +76,7 @@ let private shape (plan: Plan.Plan) =
     kinds,
     (plan.Model.Carriers |> List.map fst |> List.sort),
     (plan.Sizes.Longest.Most, plan.Sizes.Deepest.Most),
-    counts plan
+    limits plan
 
 /// READS whose answer is chosen, in expressions: TLA+ has no expression with several values.
 let private problems (plan: Plan.Plan) =
@@ -149,7 +151,6 @@ type private Emitter(program: Program, sourceFile: string) =
     let emission (plan: Plan.Plan) (name: string) : Emission =
         let names = Names()
         names.Global("module", name) |> ignore
-        let restarts, duplicates, losses = counts plan
 
         {
             Plan = plan
@@ -159,9 +160,6 @@ type private Emitter(program: Program, sourceFile: string) =
             FaultyChosen = program.Models |> List.exists _.Faulty.IsSome
             Longest = plan.Sizes.Longest.Most
             Deepest = plan.Sizes.Deepest.Most
-            MostRestarts = restarts
-            MostDuplicates = duplicates
-            MostLosses = losses
             Demands = HashSet<string>()
             Candidates = List<Mommie.Core.Tla.Tree.Definition>()
             Changing = HashSet<string>()

@@ -44,7 +44,7 @@ let needsOf (problem: Problem) (claim: Claim) (used: Premise list) : Premise lis
                 Span = None
             }
 
-        if List.exists Mommie.Core.Model.Restarts.allowsDuplicates program.Models then
+        if program.Models |> List.exists (fun m -> Mommie.Core.Model.Budgets.applies program m Mommie.Core.Syntax.Tree.RunBudget.Duplicates) then
             { Text = "no duplicates"; Span = None }
     ]
 

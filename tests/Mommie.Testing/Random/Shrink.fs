@@ -109,9 +109,8 @@ let private simplerModels (m: Model) : Model list =
         { m with Lies = [] }
         { m with Timely = None }
         { m with Opening = None }
-        { m with MostRestarts = None }
-        { m with MostDuplicates = None }
-        { m with MostLosses = None }
+        for budget in Mommie.Core.Syntax.RunBudgets.all do
+            Budgets.without budget m
         { m with Faulty = None }
         { m with Inputs = [] }
         for externs in omissions m.Externs do

@@ -149,9 +149,7 @@ let private model (program: Program) (m: Model) : string =
         for input, only, e in m.InputsOf -> $"INPUT {input} AT MOST {show e} FOR {show only};"
         for e in Option.toList m.Longest -> $"SEQ AT MOST {show e};"
         for o in Option.toList m.Opening -> $"START {o.Scenario.Title};"
-        for e in Option.toList m.MostRestarts -> $"RESTARTS AT MOST {show e};"
-        for e in Option.toList m.MostDuplicates -> $"DUPLICATES AT MOST {show e};"
-        for e in Option.toList m.MostLosses -> $"LOSSES AT MOST {show e};"
+        for KeyValue(budget, e) in m.Budgets -> Mommie.Core.Syntax.RunBudgets.item budget (show e)
         for e in Option.toList m.Deepest -> $"DEPTH {show e};"
         for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds -> $"BOUND {show e};"
         for l in m.Lies do

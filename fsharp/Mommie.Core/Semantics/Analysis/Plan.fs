@@ -216,20 +216,30 @@ let junkArguments (plan: Plan) (e: Extern) : Type list =
     else
         []
 
+/// The budgets that have a counter in the state, in its order.
+let countedBudgets (plan: Plan) : RunBudget list =
+    Mommie.Core.Syntax.RunBudgets.all
+    |> List.filter (fun budget ->
+        Budgets.applies plan.Program plan.Model budget
+        && (plan.Live.IsSome || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties))
+
+/// The limit of a budget.
+let limitOf (plan: Plan) (budget: RunBudget) : int64 =
+    (Result.defaultValue Settings.blank plan.Settings).Budgets[budget]
+
 /// Whether DUPLICATES lets an instance of the transition fire again. Without `fired`, that is impossible or changes nothing.
 let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
-    Restarts.allowsDuplicates plan.Model
+    List.contains RunBudget.Duplicates (countedBudgets plan)
     && t.Memory.IsKept
     && not t.Transition.When.IsEmpty
 
-/// Whether the machine has loss steps. To an invariant, a loss is just a delay.
-let hasLosses (plan: Plan) : bool =
-    plan.Live.IsSome && Restarts.allowsLosses plan.Model
+/// Whether the machine has loss steps.
+let hasLosses (plan: Plan) : bool = List.contains RunBudget.Losses (countedBudgets plan)
 
 /// Whether the state has counters that several nodes change. The reductions that need independent nodes are then off.
 let sharesCounters (plan: Plan) : bool =
     not plan.Program.Restarts.IsEmpty
-    || Restarts.allowsDuplicates plan.Model
+    || List.contains RunBudget.Duplicates (countedBudgets plan)
     || plan.Model.Opening.IsSome
 
 let private calls (n: Node) =

@@ -137,7 +137,7 @@ let private negativeBounds (started: Started) : Diagnostic list =
 
     (world.Program.Faults @ world.Program.Restarts |> List.choose _.AtMost)
     @ (world.Program.Faults |> List.choose _.ByWeight |> List.map _.Most)
-    @ List.choose id [ world.Model.MostRestarts; world.Model.MostDuplicates; world.Model.MostLosses ]
+    @ List.ofSeq world.Model.Budgets.Values
     @ (world.Model.Inputs |> List.map (fun (_, _, most) -> most))
     @ (world.Model.InputsOf |> List.map (fun (_, _, most) -> most))
     |> List.distinctBy (fun e -> e.Span.File, e.Span.StartLine, e.Span.StartColumn)
@@ -168,9 +168,8 @@ let private limits (started: Started) : Settings.Settings =
         Ints = (valueOf started model.Ints).Items
         StatedDeepest = Option.map (size "DEPTH") model.Deepest
         StatedLongest = Option.map (size "SEQ AT MOST") model.Longest
-        MostRestarts = model.MostRestarts |> Option.fold (fun _ -> atMost started) 1L
-        MostDuplicates = model.MostDuplicates |> Option.fold (fun _ -> atMost started) 0L
-        MostLosses = model.MostLosses |> Option.fold (fun _ -> atMost started) 0L
+        Budgets =
+            Map [ for budget in Mommie.Core.Syntax.RunBudgets.all -> budget, atMost started (Budgets.most model budget) ]
         Placements = lazy (lock started.World (fun () -> placements started false))
         CrashPlacements = lazy (lock started.World (fun () -> placements started true))
     }

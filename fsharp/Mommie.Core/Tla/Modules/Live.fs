@@ -219,7 +219,7 @@ let private loss (e: Emission) (all: string list) (node: Plan.NodePlan) (record:
     let action =
         [
             yield! alive e node self true
-            Infix("<", Name(stateName e Losses.CounterKey), Int e.MostLosses)
+            Counters.allows e Mommie.Core.Syntax.Tree.RunBudget.Losses
             Exists([ bound stm (Infix("\\", Sure.sure e role record self, held)) ], conj effects)
         ]
 

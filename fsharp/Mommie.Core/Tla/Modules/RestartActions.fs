@@ -109,10 +109,10 @@ let private counters (e: Emission) (kind: FaultKind) (self: Expr) : (Expr * (str
             ],
         (stateName e key, after)
 
-    let restarts = stateName e "restarts"
+    let restarts = stateName e (Counters.key RunBudget.Restarts)
 
     [
-        Infix("<", Name restarts, Int e.MostRestarts), (restarts, Infix("+", Name restarts, Int 1L))
+        Counters.allows e RunBudget.Restarts, (restarts, Infix("+", Name restarts, Int 1L))
         if Restarts.isBounded e.Program FaultKind.Restart then
             tally FaultKind.Restart "restarted"
         if kind.IsAmnesia && Restarts.isBounded e.Program kind then

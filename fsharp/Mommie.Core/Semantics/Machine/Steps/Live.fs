@@ -172,7 +172,7 @@ type LiveMachine(started: Started) =
         && u.Mine
         && not (retirable.Contains u.Record)
         && (Value.Same(u.Issuer, instance.Principal)
-            || world.Counters.Losses < 0
+            || not (Losing.counter world).IsPresent
                && not (live.Until.Contains u.Record)
                && not (live.Cite.Remembered.Contains(instance.Plan.Node.Role, u.Record))
                && not (contains state[Place.mayCrash] u.Issuer))

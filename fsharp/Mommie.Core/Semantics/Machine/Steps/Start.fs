@@ -66,13 +66,7 @@ let private blank (world: World) : State =
     s[Place.adversarial] <- no
     s[Place.oracle] <- emptyMap
 
-    for place in
-        [
-            world.EarlyAt
-            world.Counters.Restarts
-            world.Counters.Duplicates
-            world.Counters.Losses
-        ] do
+    for place in world.EarlyAt :: [ for counter in world.Counters.Budgets.Values -> counter.At ] do
         if place >= 0 then
             s[place] <- ofInt 0L
 
