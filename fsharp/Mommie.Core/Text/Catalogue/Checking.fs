@@ -242,6 +242,13 @@ let entries: CatalogueEntry list =
             "mommie verify --no-reduce symmetry --no-reduce lazy Program.mommie"
             "model-checking.md, Reading a counterexample"
         entry
+            "MOM4040"
+            "unsupported feature"
+            "The program uses a feature that this check or generator cannot handle, so it gives no result instead of a \
+             wrong one. The message names the feature and the reason."
+            "GHOST Int sent;  // of a proof file, in a program that is emitted as TLA+"
+            "internals/features.md"
+        entry
             "MOM4101"
             "malformed trace"
             "A trace is JSON Lines: a header, then one line per step. This line is not JSON, or has a missing or \
