@@ -66,7 +66,11 @@ let tests: Test =
                 Expect.isGreaterThan sample.Value.Length 90 "well-typed programs"
 
                 for program in sample.Value do
-                    Expect.isTrue (program.Clock.States.IsSome || program.Models.Head.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses) "has some"
+                    Expect.isTrue
+                        (program.Clock.States.IsSome
+                         || program.Models.Head.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses)
+                        "has some"
+
                     Expect.equal (timing (retyped (Source.print program))) (timing program) (Source.print program)
             }
             test "PASSED stands in guards, bodies, patterns, functions, claims and bounds" {

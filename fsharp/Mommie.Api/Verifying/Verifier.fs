@@ -165,8 +165,8 @@ type Verifier =
                 Source = source
                 Written = written
                 // The samples that guide inference must have the variables that the prover has.
-                Typed = Model.Outputs.recordAll program
-                Alone = Model.Outputs.recordAll alone
+                Typed = Semantics.Lowering.observingAll program
+                Alone = Semantics.Lowering.observingAll alone
                 Options = options
                 Progress = progress
                 Cancel = cancel

@@ -16,7 +16,8 @@ let most (model: Model) (budget: RunBudget) : Expr =
         }
 
 /// Whether the limit is the literal 0. A constant that is 0 still leaves a counter, which never moves.
-let isZero (model: Model) (budget: RunBudget) : bool = (most model budget).Node = IntLiteral 0L
+let isZero (model: Model) (budget: RunBudget) : bool =
+    (most model budget).Node = IntLiteral 0L
 
 /// Whether there is a step for the budget to limit. The program's clauses allow restarts; the others come with the MODEL's item.
 let applies (program: Program) (model: Model) (budget: RunBudget) : bool =

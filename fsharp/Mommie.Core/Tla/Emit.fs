@@ -78,6 +78,10 @@ let private shape (plan: Plan.Plan) =
     (plan.Sizes.Longest.Most, plan.Sizes.Deepest.Most),
     limits plan
 
+/// Why the plan has no module at all.
+let private refusals (plan: Plan.Plan) : Diagnostic list =
+    plan.Problems @ Stances.refusals BackEnds.tla plan.Features.Contains plan.Model.Span
+
 /// READS whose answer is chosen, in expressions: TLA+ has no expression with several values.
 let private problems (plan: Plan.Plan) =
     let chosen f =
@@ -105,7 +109,7 @@ let private problems (plan: Plan.Plan) =
             | _ -> None)
         |> List.ofSeq
 
-    plan.Problems @ List.collect inNode plan.Program.Nodes
+    refusals plan @ List.collect inNode plan.Program.Nodes
 
 /// One machine of a MODEL, with the plan that its module is built from.
 type private Machine =
@@ -240,7 +244,7 @@ let private ofProperty
             ]
 
         try
-            match group.Head.Layout.Problems with
+            match refusals group.Head.Layout with
             | [] -> emitter.Group([ p.Name ], (index = 0), group, isWanted), []
             | problem :: _ -> refused (problem.Span, problem.Message, "Change that")
         with Formula.Unsayable(span, why) ->

@@ -64,7 +64,7 @@ let private compareError (solver: Solver.ISolver) (program: Program) (failure: F
 let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcome =
     match subject.Space.Ending with
     // A proof assumes that there are none.
-    | _ when not (Budgets.isZero subject.Model Mommie.Core.Syntax.Tree.RunBudget.Duplicates) -> Subject.Outcome.Skipped
+    | _ when not (Mommie.Checking.Refutation.isCoveredByProofs subject.Program subject.Model) -> Subject.Outcome.Skipped
     | Exploration.Ending.Failed failure when isInStep subject.Program failure ->
         compareError solver subject.Program failure
     | _ ->

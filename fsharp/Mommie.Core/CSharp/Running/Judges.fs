@@ -15,17 +15,6 @@ open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Expressions
 open Mommie.Core.CSharp.Records
 
-/// The program with its ghost variables as variables: properties speak of them.
-let withGhosts (p: Program) : Program =
-    { p with
-        Nodes =
-            p.Nodes
-            |> List.map (fun n ->
-                { n with
-                    Variables = n.Variables |> List.map (fun v -> { v with Ghost = false })
-                })
-    }
-
 /// What the truth of a formula depends on: variables as `Replica.log`, and the record types of statements.
 let private readsOf (e: Expr) =
     let variables = SortedSet<string>()

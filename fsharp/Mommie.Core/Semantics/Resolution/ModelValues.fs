@@ -29,14 +29,13 @@ let internal evaluator (program: Program) (model: Model) : Started =
             Opening = None
         }
 
-    let given: Plan.Given =
+    let given: LayOut.Given =
         {
             Strings = []
             Settings = Ok Settings.blank
-            Records = false
         }
 
-    again (Plan.layOut given None Set.empty declarations items)
+    again (LayOut.plan given Set.empty (Lowering.forMachine false None declarations items))
 
 /// Sets the constants, in an order in which each finds those that it needs. Returns an error for each that has no value.
 let rec private setConstants (started: Started) (waiting: (string * Expr) list) : Diagnostic list =
@@ -169,7 +168,11 @@ let private limits (started: Started) : Settings.Settings =
         StatedDeepest = Option.map (size "DEPTH") model.Deepest
         StatedLongest = Option.map (size "SEQ AT MOST") model.Longest
         Budgets =
-            Map [ for budget in Mommie.Core.Syntax.RunBudgets.all -> budget, atMost started (Budgets.most model budget) ]
+            Map
+                [
+                    for budget in Mommie.Core.Syntax.RunBudgets.all ->
+                        budget, atMost started (Budgets.most model budget)
+                ]
         Placements = lazy (lock started.World (fun () -> placements started false))
         CrashPlacements = lazy (lock started.World (fun () -> placements started true))
     }

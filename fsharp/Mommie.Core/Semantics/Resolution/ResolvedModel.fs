@@ -77,21 +77,21 @@ type ResolvedModel(program: Program, model: Model) =
     let literals: string list = strings program
 
     let layOutFor (model: Model) (check: Check) (reductions: Set<Reduction>) : Plan =
-        let given: Given =
+        let given: LayOut.Given =
             {
                 Strings = literals
                 Settings = settings
-                Records = not check.IsRuns
             }
+
+        let layOut (reductions: Set<Reduction>) (property: Property option) (program: Program) (model: Model) : Plan =
+            LayOut.plan given reductions (Lowering.forMachine (not check.IsRuns) property program model)
 
         match check with
         | Check.Invariants
-        | Check.Runs -> Plan.layOut given None reductions program model
-        | Check.Scenario scenario -> Plan.layOut given None reductions program (searching model scenario)
-        // Crashes are steps, nothing is left out, and lies are available.
-        | Check.Property property ->
-            let kept = Set.intersect reductions (set [ Deliver; Refraction ])
-            Plan.layOut given (Some property) (kept.Add Lies) program model
+        | Check.Runs -> layOut reductions None program model
+        | Check.Scenario scenario -> layOut reductions None program (searching model scenario)
+        // This machine has no steps that publish lies.
+        | Check.Property property -> layOut (reductions.Add Lies) (Some property) program model
         | Check.Reachable goal ->
             let negated =
                 { program with
@@ -104,7 +104,7 @@ type ResolvedModel(program: Program, model: Model) =
                     Reaches = []
                 }
 
-            { Plan.layOut given None reductions negated checking with
+            { layOut reductions None negated checking with
                 Goal = Some goal
             }
 

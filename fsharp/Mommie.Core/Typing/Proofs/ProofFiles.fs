@@ -423,30 +423,29 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
 
     annotator.ReportUnknownSites()
 
-    let combined =
-        { program with
-            Nodes = nodes
-            Properties = program.Properties @ propertiesOf ctx program proof
-            Proof = Some parts
-        }
-        |> Deadlines.ordered
+    let complete (combined: M.Program) : M.Program =
+        Check.refuseUnordered ctx combined
+        Timing.checkOutlasts ctx combined (fun v -> Walk.program v combined)
+        Expansion.checkClaims ctx program (fun v -> Walk.program v combined)
 
-    Check.refuseUnordered ctx combined
-    Timing.checkOutlasts ctx combined (fun v -> Walk.program v combined)
-    Expansion.checkClaims ctx program (fun v -> Walk.program v combined)
+        let extended =
+            if usesHistories combined then
+                withHistoryVariables combined parts
+            else
+                combined
 
-    let extended =
-        if usesHistories combined then
-            withHistoryVariables combined parts
-        else
-            combined
+        List.fold withStartedVariable extended extended.Nodes
 
-    // Ghost code may read OUTPUTs, and runs in every check.
-    List.fold withStartedVariable extended extended.Nodes
-    |> Outputs.record (
+    let ghostReads =
         Walk.visited (fun v -> List.iter (Walk.node v) nodes)
         |> List.filter _.Node.IsNodeVariable
-    )
+
+    { program with
+        Nodes = nodes
+        Properties = program.Properties @ propertiesOf ctx program proof
+        Proof = Some parts
+    }
+    |> Mommie.Core.Semantics.Lowering.withProof complete ghostReads
 
 /// The combined program, which is there exactly if no diagnostic is an error. `program` is `written`, typed.
 let check (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program option * Diagnostic list =

@@ -297,12 +297,13 @@ let private digestOf (scope: Scope) (program: Mommie.Core.Model.Tree.Program) (e
 
 /// The deployment resolved against its program. With an error among the diagnostics there is no deployment.
 let resolve
-    (program: Mommie.Core.Model.Tree.Program)
+    (lowered: Mommie.Core.Semantics.Lowering.Lowered<Mommie.Core.Semantics.Lowering.ForDeployment>)
     (file: string)
     (tree: DeploymentTree.Deployment)
     (builtIn: DeploymentTree.Mechanism list)
     =
-    let problems = List<Diagnostic>()
+    let program = lowered.Program
+    let problems = List<Diagnostic>(lowered.Refusals)
     let scope = Scope(program, problems)
 
     let entriesOf kind =
