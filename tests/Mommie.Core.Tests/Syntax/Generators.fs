@@ -576,13 +576,19 @@ let private declaration: Gen<Declaration> =
     let overriding (d: Declaration) : Declaration = if d.IsNode then d else Override(d, at)
     Gen.frequency [ 9, plainDeclaration; 3, Gen.map overriding plainDeclaration; 1, import ]
 
+let private overrides (d: Declaration) : bool =
+    match d with
+    | Node node -> node.Members |> List.exists _.IsOverrideMember
+    | _ -> d.IsOverride
+
 /// A program or MODULE of up to 12 declarations.
 let program: Gen<Program> =
     Gen.map3
         (fun n isModule ds ->
             {
                 Name = n
-                IsModule = isModule
+                // In a PROGRAM that imports nothing, OVERRIDE after a pattern is its binder.
+                IsModule = isModule || List.exists overrides ds && not (ds |> List.exists _.IsImport)
                 Declarations = ds
             })
         name
