@@ -274,6 +274,7 @@ let private onMachine (isExhaustive: bool) (plan: Plan.Plan) (recording: Recordi
          Error plan.Problems)
     |> Result.bind (fun started ->
         started.Compiler.OneLieForAll <- not isExhaustive
+        started.Compiler.Narrowed <- recordedResults started.World recording
 
         match placements started, recording.Trace.Cycle with
         | Error d, _ -> Error [ d ]

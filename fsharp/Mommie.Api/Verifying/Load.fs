@@ -50,12 +50,19 @@ let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic lis
         whole, syntax @ imports
     | failed -> failed
 
+/// One of the program's files with what it imports itself.
+let private part (source: SourceText) (path: string) : Syntax.Tree.Program option =
+    source.Files
+    |> Seq.tryFind (fun file -> file.Path = path)
+    |> Option.bind (parse >> fst)
+    |> Option.map (Syntax.Importing.Imports.combine (resolver source) path >> _.Whole)
+
 let private read (source: SourceText) : Loaded =
     let written, syntax = flattened source
 
     match written with
     | Some tree when not (List.exists Diagnostic.isError syntax) ->
-        let typed, types = Typing.Typing.check tree
+        let typed, types = Typing.Typing.checkCombined (part source) tree
         let all = syntax @ types
 
         {

@@ -113,7 +113,7 @@ let private inText (program: Program) : Result.Spent list =
                 if
                     isOneShot t
                     && not (latchesByStatement t)
-                    && not (Refraction.memory (fun _ -> false) program node t).IsFalsifiesItself
+                    && not (Refraction.falsifiesItself program node t)
                 then
                     for found in Option.toList (cause program node t (explore node t)) do
                         let spent: Result.Spent =

@@ -357,6 +357,7 @@ type Synthesiser(program: Program) =
                     Lies = []
                     Externs = []
                     ExternFree = false
+                    SampledTables = None
                     Timely = None
                     Opening = None
                     Check = invariantNames program

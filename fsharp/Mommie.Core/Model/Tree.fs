@@ -583,6 +583,8 @@ type Model =
         ExternFree: bool
         Timely: TimelyDurations option
         Opening: Opening option
+        /// Not an item: a search may first try only so many tables of the PURE EXTERNs' results. It can then only refute.
+        SampledTables: int option
         /// the names to check, in the order of their declarations; default: all
         Check: string list
         /// the same of the REACHABLEs

@@ -528,6 +528,7 @@ let generate (seed: int) : string =
     |> Disruptions.add seed schema
     |> (if schema.Has Feature.Unions then withoutLateRetires else id)
     |> Scenarios.extend scope
+    |> Lapses.add seed
 
 /// The typed program of a text, or its first error.
 let typed (text: string) : Result<Tree.Program, string> =

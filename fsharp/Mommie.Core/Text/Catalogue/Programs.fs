@@ -121,6 +121,13 @@ let private bodies =
              the same shared fields, such a pattern need not see either. With the RETIRE first, it must see the new one. In a loop, a RETIRE also follows \
              the PUBLISH of the previous iteration.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nRECORD Y { }\nNODE Node IN N {\n  TRANSITION T WHEN [N >= 1, ME, _] (X | Y) @@{ PUBLISH [ME, N, N] X(1); RETIRE [ME, _, _] X; @@}\n}"
+            "MOM2909",
+            "another file changes the meaning of an imported name",
+            "A name in a slot of `FORALL [...]` or `EXISTS [...]`, or after `*` in a pattern, is a binder only if it is \
+             undeclared. A name such as SUM likewise means the built-in function. Here an importing file, or another \
+             import, has added or removed a declaration of that name, so the imported text means something else than \
+             it does by itself. With `--strict`, the program is undecided.",
+            "mommie verify Variant.mommie"
         ]
 
 let private properties =

@@ -387,7 +387,7 @@ let plan (ctx: Context) (infer: Infer) (place: Place) (scope: Scope ref) (p: S.P
 
     for field, t in made.Fields do
         match Map.tryFind field rights with
-        | Some(S.MultivalentAny(Some m, _)) when (declared ctx scope.Value m.Text).IsNone ->
+        | Some(S.MultivalentAny(Some m, _)) when binds ctx scope.Value m "a map from issuer to value" ->
             let find () =
                 TMap(issuerType ctx infer (ownSlot own scope.Value) p.Issuer, t)
 

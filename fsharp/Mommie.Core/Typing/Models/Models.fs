@@ -422,6 +422,7 @@ let model
         Lies = List.map snd restrictions
         Externs = List.map snd definitions
         ExternFree = free.IsSome
+        SampledTables = None
         Timely =
             items
             |> List.choose (fun i ->

@@ -93,6 +93,7 @@ let private model (given: Given) : Model =
         Lies = []
         Externs = []
         ExternFree = true
+        SampledTables = None
         Timely = None
         Opening = None
         Check = []
