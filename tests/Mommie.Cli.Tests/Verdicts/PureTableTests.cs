@@ -42,8 +42,8 @@ public sealed class PureTableTests : IDisposable
     [Fact]
     public void A_witness_is_found_under_a_sample()
     {
-        var program = Write("Op", 2, "REACHABLE Differs : EXISTS p IN P : p.last != p.first");
-        Assert.Contains("Differs is reached", Tool.Run("verify", program, "--max-states", Limit).Output);
+        var program = Write("Bool", 2, "REACHABLE Differs : EXISTS p IN P : p.last != p.first");
+        Assert.Matches("Differs +reached", Tool.Run("verify", program, "--max-states", "1000").Output);
     }
 
     [Fact]
