@@ -301,6 +301,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
 
 let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cycles.Lasso) : Violation =
     let property = started.World.Plan.Live.Value.Property
+    let run = told started graph lasso
 
     {
         Kind = ViolationKind.Temporal
@@ -308,20 +309,14 @@ let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cyc
         Property = property.Name
         Conjunct = Show.expr started.World.Program property.Formula
         Span = property.Span
-        Message =
-            property.Name
-            + " is false of a fair run"
-            + (if lasso.Cycle.IsEmpty then
-                   " after which nothing has to happen"
-               else
-                   "")
+        Message = $"{property.Name} {Mommie.Checking.Runs.Mending.falseOf run}"
         // A coarse run is only a candidate, and is never shown.
         Values =
             if started.World.Plan.Live.Value.Coarse then
                 []
             else
                 case.Names @ undone started graph lasso
-        Trace = told started graph lasso
+        Trace = run
     }
 
 /// An answer with nothing but a verdict, a violation, a state count and bounds.
