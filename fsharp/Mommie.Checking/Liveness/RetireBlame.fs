@@ -11,7 +11,7 @@ open Mommie.Core.Semantics.Context
 open Mommie.Checking.Liveness.Graph
 
 /// Where a step's RETIREs of the record type are: its transition or INIT, and their lines.
-let private location (world: World) (record: string) (step: Live.Duty) : string =
+let private location (world: World) (record: string) (step: Moves.Duty) : string =
     let node = world.Instances[step.Instance].Plan.Node
 
     let name, body =

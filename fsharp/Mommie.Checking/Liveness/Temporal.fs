@@ -13,6 +13,7 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Core.Semantics.Trace
 open Mommie.Checking

@@ -140,7 +140,7 @@ let private fairStates (graph: Graph.Graph) : int[] =
 /// Without these two conditions, runs would be unfair by construction, and properties would hold vacuously. Both concern the
 /// states after the START, whose script removes steps. So does TIMELY, but only of its timeouts.
 let private fairnessIsFeasible (world: World.World) (graph: Graph.Graph) : Outcome =
-    let isTimeout (duty: Live.Duty) : bool =
+    let isTimeout (duty: Moves.Duty) : bool =
         duty.Kind.IsTransition
         && Timeouts.isTimely world.Plan world.Instances[duty.Instance].Plan.Transitions[duty.Transition].Transition
 
