@@ -22,8 +22,7 @@ let checker: Respondent =
         | Feature.DeadlineOrder
         | Feature.GhostCode -> Supported "ghosts are components of the state, and ghost code runs with the bodies"
         | Feature.Weights
-        | Feature.Periodic
-        | Feature.Honesty -> Supported "the reference machine evaluates it"
+        | Feature.Periodic -> Supported "the reference machine evaluates it"
         | Feature.Retirement -> Supported "the RETIRE check examines every trigger"
         | Feature.ChosenResults -> Supported "every result within the MODEL's values is tried"
         | Feature.Start
@@ -49,9 +48,8 @@ let tla: Respondent =
         | Feature.Deadlines -> Supported "the type checker derives ordinary records, variables and transitions"
         | Feature.DeadlineOrder -> Supported "the shared ghosts are variables"
         | Feature.Weights
-        | Feature.Periodic
-        | Feature.Honesty -> Supported "it is translated with the transition"
-        | Feature.Retirement -> Supported "the RETIRE check is a condition of the actions"
+        | Feature.Periodic -> Supported "it is translated with the transition"
+        | Feature.Retirement -> Supported "the module has the RETIRE check too"
         | Feature.ChosenResults ->
             Supported "an action chooses the result; a READS in an expression is refused with MOM5002"
         | Feature.Start -> Supported "a variable holds the position in the script"
@@ -74,8 +72,7 @@ let prover: Respondent =
         | Feature.PerRun RunBudget.Duplicates -> Off "a proof may use that an instance fires only once"
         | Feature.NegativeReads
         | Feature.Retirement
-        | Feature.Periodic
-        | Feature.Honesty -> Supported "the translation allows at least the program's steps"
+        | Feature.Periodic -> Supported "the translation allows at least the program's steps"
         | Feature.SeveralTypes
         | Feature.Relays
         | Feature.Deadlines -> Supported "the type checker derives ordinary records, variables and transitions"
@@ -99,15 +96,14 @@ let deployments: Respondent =
         | Feature.Weights -> Supported "the obligations range over every set of faulty principals that FAULTS allows"
         | Feature.RecordedLies -> Supported "an attacker may say anything for which it has the keys"
         | Feature.PerRun RunBudget.Restarts ->
-            Supported "a mechanism that needs memory is checked against the roles that may restart"
+            Supported "a party that may restart cannot attest (MOM3032)"
         | Feature.SeveralTypes
         | Feature.Relays ->
             Supported "derived records inherit the lines of their originals, and have obligations of their own"
         | Feature.NegativeReads
         | Feature.Retirement
         | Feature.Periodic
-        | Feature.ChosenResults
-        | Feature.Honesty -> Supported "the obligations concern each PUBLISH, whatever enables it"
+        | Feature.ChosenResults -> Supported "the obligations concern each PUBLISH, whatever enables it"
         | Feature.Deadlines
         | Feature.DeadlineOrder -> Supported "the obligation CLOCK shows that the clocks keep the order"
         | Feature.PerRun RunBudget.Duplicates
@@ -137,7 +133,6 @@ let nodes: Respondent =
         | Feature.Deadlines
         | Feature.DeadlineOrder -> Supported "a clock lets deadlines pass, in the order of real time"
         | Feature.ChosenResults -> Supported "the application implements each EXTERN"
-        | Feature.Honesty -> Supported "the judge of a simulation evaluates it; in node code it is refused with MOM5101"
         | Feature.RecordedLies
         | Feature.PerRun RunBudget.Duplicates
         | Feature.PerRun RunBudget.Losses
@@ -165,7 +160,6 @@ let assertions: Respondent =
         | Feature.Deadlines -> Supported "a deadline is a variable"
         | Feature.DeadlineOrder -> Off "one firing does not show when other nodes' deadlines pass"
         | Feature.ChosenResults -> Supported "the calls of a body are recorded and compared"
-        | Feature.Honesty -> Supported "a claim may read it; in a body it is refused with MOM5101"
         | Feature.RecordedLies
         | Feature.PerRun RunBudget.Duplicates
         | Feature.PerRun RunBudget.Losses

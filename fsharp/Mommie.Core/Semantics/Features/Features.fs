@@ -24,7 +24,6 @@ type Feature =
     | Deadlines
     | DeadlineOrder
     | ChosenResults
-    | Honesty
     | Start
     | GlobalBound
     | BoundOnStatements
@@ -58,7 +57,6 @@ let describe (feature: Feature) : string * string =
     | Feature.Deadlines -> "deadlines", "a NODE has a DEADLINE"
     | Feature.DeadlineOrder -> "ordered deadlines", "an ASSUME orders the durations of DEADLINEs"
     | Feature.ChosenResults -> "chosen results", "the MODEL leaves the result of an EXTERN open"
-    | Feature.Honesty -> "reads of honesty", "a NODE or a FUNCTION reads HONEST or CORRECT"
     | Feature.Start -> "scripted starts", "the MODEL has a START, or a SCENARIO is searched"
     | Feature.GlobalBound -> "global bounds", "a BOUND does not constrain nodes one by one"
     | Feature.BoundOnStatements -> "bounds on statements", "a node's BOUND has KNOWN, or calls a FUNCTION of the NODE"
@@ -102,23 +100,6 @@ let private hasNegativeRead (node: Node) : bool =
     ofInit @ List.collect snd ofTransitions
     |> List.exists (fun look -> not look.Sense.IsPositive)
 
-/// The ghost code that orders deadlines reads HONEST too, but that is the feature `DeadlineOrder`.
-let private readsHonesty (program: Program) : bool =
-    let withoutOrder: Editing.Edit =
-        { Editing.keep with
-            Statement = fun s -> if s.Node.IsAnnotation then [] else [ s ]
-            Transition = fun t -> if t.Passes.IsSome then [] else [ t ]
-        }
-
-    let isHonesty (e: Expr) : bool =
-        match e.Node with
-        | BuiltinCall((Builtin.Honest | Builtin.Correct), _) -> true
-        | _ -> false
-
-    (program.Nodes |> List.collect (Editing.node withoutOrder >> Walk.nodeExprs))
-    @ (program.Functions |> List.map _.Body)
-    |> List.exists (Walk.exists isHonesty)
-
 /// A NODE without members records nothing.
 let private recordsForLies (program: Program) (model: Model) : bool =
     program.Nodes
@@ -161,7 +142,6 @@ let uses (subject: Subject) (feature: Feature) : bool =
     | Feature.ChosenResults ->
         subject.State
         |> Option.fold (fun _ state -> state.HasOracle) (not program.Externs.IsEmpty)
-    | Feature.Honesty -> readsHonesty program
     | Feature.Start -> inModel _.Opening.IsSome
     | Feature.GlobalBound -> inModel (fun model -> not model.GlobalBounds.IsEmpty)
     | Feature.BoundOnStatements -> inModel boundsStatements

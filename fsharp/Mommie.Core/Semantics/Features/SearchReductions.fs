@@ -27,7 +27,6 @@ let placements: Respondent =
         | Feature.ChosenResults -> Supported "the steps that remain at honest nodes are the same"
         | Feature.DeadlineOrder ->
             Supported "a node that turns Byzantine has no deadline for others to wait for, which only allows more"
-        | Feature.Honesty -> Off "the same step could have another result in a larger placement"
         | Feature.GlobalBound
         | Feature.BoundOnStatements -> Off "a run within the BOUND could be outside it in a larger placement"
         | Feature.Temporal
@@ -57,8 +56,7 @@ let symmetry: Respondent =
         | Feature.Relays
         | Feature.Retirement
         | Feature.Periodic
-        | Feature.Deadlines
-        | Feature.Honesty -> Supported "it distinguishes principals and values only by comparing them"
+        | Feature.Deadlines -> Supported "it distinguishes principals and values only by comparing them"
         | Feature.Weights
         | Feature.GlobalBound
         | Feature.BoundOnStatements -> Supported "a principal or value that an expression names is not permuted"
@@ -87,8 +85,7 @@ let deferral: Respondent =
         | Feature.NegativeReads -> Off "the closures contain what deferred firings reach only if reads are positive"
         | Feature.SeveralTypes
         | Feature.Relays
-        | Feature.Weights
-        | Feature.Honesty -> Supported "reads stay positive, and a firing changes only its own node"
+        | Feature.Weights -> Supported "reads stay positive, and a firing changes only its own node"
         | Feature.Retirement ->
             Supported "a transition that retires, or whose citation the RETIRE check reads, is not deferred"
         | Feature.Periodic
@@ -116,8 +113,7 @@ let dead: Respondent =
         | Feature.Relays
         | Feature.Weights
         | Feature.Periodic
-        | Feature.ChosenResults
-        | Feature.Honesty ->
+        | Feature.ChosenResults ->
             Supported "a rule reads only the instance and its node's variables, and contradicts the trigger"
         | Feature.PerRun RunBudget.Restarts ->
             Supported "a restart can make a rule false again, but it also empties `fired`"
@@ -158,7 +154,6 @@ let coarse: Respondent =
         | Feature.Deadlines
         | Feature.DeadlineOrder
         | Feature.ChosenResults
-        | Feature.Honesty
         | Feature.Start
         | Feature.GlobalBound
         | Feature.BoundOnStatements ->

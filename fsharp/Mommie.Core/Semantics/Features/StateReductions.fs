@@ -25,7 +25,6 @@ let deliver: Respondent =
         | Feature.Deadlines
         | Feature.DeadlineOrder
         | Feature.ChosenResults
-        | Feature.Honesty
         | Feature.GhostCode -> Supported "it concerns no statement or call"
         | Feature.Start
         | Feature.GlobalBound
@@ -60,7 +59,6 @@ let lies: Respondent =
         | Feature.Deadlines
         | Feature.DeadlineOrder
         | Feature.ChosenResults
-        | Feature.Honesty
         | Feature.GhostCode -> Supported "it does not depend on when a lie was published"
         | Feature.Start
         | Feature.GlobalBound
@@ -77,8 +75,7 @@ let refraction: Respondent =
         | Feature.NegativeReads
         | Feature.SeveralTypes
         | Feature.Relays
-        | Feature.Weights
-        | Feature.Honesty -> Supported "the rules hold whichever statements and principals enable the trigger"
+        | Feature.Weights -> Supported "the rules hold whichever statements and principals enable the trigger"
         | Feature.RecordedLies
         | Feature.ChosenResults ->
             Supported "the rules are applied to the bodies as they run, with their calls and recording"
@@ -123,7 +120,6 @@ let crash: Respondent =
         | Feature.ChosenResults -> Supported "a node that takes no further step behaves like one that has crashed"
         | Feature.Deadlines
         | Feature.DeadlineOrder -> Supported "deadlines pass at a crashed node as they do at a slow one"
-        | Feature.Honesty
         | Feature.GlobalBound
         | Feature.BoundOnStatements
         | Feature.GhostCode -> Supported "crashes are steps if a checked invariant or a global BOUND reads CORRECT"
@@ -148,8 +144,7 @@ let sinks: Respondent =
         | Feature.PerRun RunBudget.Duplicates
         | Feature.PerRun RunBudget.Losses
         | Feature.Weights
-        | Feature.Periodic
-        | Feature.Honesty -> Supported "it adds no dependency between variables, publications and transitions"
+        | Feature.Periodic -> Supported "it adds no dependency between variables, publications and transitions"
         | Feature.NegativeReads
         | Feature.SeveralTypes ->
             Supported "the cone of influence follows every pattern, whatever its polarity and record"
