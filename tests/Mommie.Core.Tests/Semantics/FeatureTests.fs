@@ -90,9 +90,10 @@ let private notPermitted (plan: Plan.Plan) : string list =
                 name
     ]
 
-let private withGhost () : Program =
-    let written, program = typed (source "" "" "")
-    let proof, _ = Parser.parseProof "T.proof" "PROOF OF T\nGHOST VAR Int firings <- 0;\n"
+/// A program whose proof file assigns the condition to a ghost.
+let private withGhost (condition: string) : Program =
+    let written, program = typed (source "" "P CRASH AT MOST 1;" "")
+    let proof, _ = Parser.parseProof "T.proof" ("PROOF OF T GHOST VAR Bool last <- TRUE; NODE Peer { AFTER Hear @@{ last <- " + condition + "; @@} }")
 
     match Mommie.Core.Typing.ProofFiles.check written program (Expect.wantSome proof "the proof file parses") with
     | Some combined, _ -> combined
@@ -125,12 +126,17 @@ let tests: Test =
             yield! deciding
 
             test "leave three reductions to ghost code" {
-                let plan = planOf (withGhost ())
+                let plan = planOf (withGhost "FALSE")
                 Expect.equal plan.Reductions (set [ Plan.Deliver; Plan.Lies; Plan.Crash ]) "the reductions"
             }
 
+            test "make crashes steps if ghost code reads CORRECT" {
+                Expect.isTrue (planOf (withGhost "CORRECT(P) == P")).Crashes "the ghost depends on crashes"
+                Expect.isFalse (planOf (withGhost "HONEST(P) == P")).Crashes "it does not"
+            }
+
             test "that a back end refuses are errors" {
-                let program = withGhost ()
+                let program = withGhost "FALSE"
 
                 let codes (result: Result<'files, Diagnostic list>) : string list =
                     match result with

@@ -197,8 +197,8 @@ type Plan =
         Permuted: Type list
         /// the component `byz` is present: some BYZANTINE clause
         Byzantine: bool
-        /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant or BOUND reads CORRECT or
-        /// *crash* is switched off
+        /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant, BOUND or ghost code reads
+        /// CORRECT or *crash* is switched off
         Crashes: bool
         /// the component `externs` is present: some EXTERN that is called is answered `Interpreted`, and not EXTERN FREE
         Externs: bool

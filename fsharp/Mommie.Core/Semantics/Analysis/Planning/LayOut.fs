@@ -89,8 +89,17 @@ let private hasCrashSteps
         @ model.GlobalBounds
         @ Walk.openingExprs model
 
+    // Only ghost code can read CORRECT in a body. What it sees there reaches the lemmas through ghosts.
+    let isReadByGhosts () : bool =
+        Walk.visited (fun visitor -> List.iter (Walk.node visitor) program.Nodes)
+        |> List.exists (fun e ->
+            match e.Node with
+            | BuiltinCall(Builtin.Correct, _) -> true
+            | _ -> false)
+
     program.Faults |> List.exists _.Kind.IsCrash
     && (not (reductions.Contains Crash)
+        || program.Proof.IsSome && isReadByGhosts ()
         || Openings.crashes model
         || (Reads.inProgram program conditions).Contains Reads.Source.Correct)
 
