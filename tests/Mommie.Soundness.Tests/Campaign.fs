@@ -154,7 +154,8 @@ let private signs: (string * Text.RegularExpressions.Regex) list =
 
 /// Counting takes further plans of each program, and the quick tier's samples are too small for its result to mean anything.
 let private countsSupport: bool =
-    Mommie.Testing.Tier.isLong || not (String.IsNullOrEmpty(Environment.GetEnvironmentVariable "MOMMIE_SEEDS"))
+    Mommie.Testing.Tier.isLong
+    || not (String.IsNullOrEmpty(Environment.GetEnvironmentVariable "MOMMIE_SEEDS"))
 
 let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject: Subject) : unit =
     use overdue = new CancellationTokenSource(programTime)
@@ -359,7 +360,8 @@ let uncovered (legal: (Construct * Position)[]) (least: int) (report: Report) : 
 /// Prints the features that a reduction or back end supports, and with which these oracles never compared it.
 let printUnexercised (oracles: Oracle list) (report: Report) : unit =
     if countsSupport then
-        SupportedPairs.gaps oracles (fun pair -> report.Support[pair] > 0) |> List.iter (say "%s")
+        SupportedPairs.gaps oracles (fun pair -> report.Support[pair] > 0)
+        |> List.iter (say "%s")
 
 /// Prints the counts, and the pairs that were evaluated in fewer than `least` programs.
 let print (legal: (Construct * Position)[]) (least: int) (report: Report) : unit =

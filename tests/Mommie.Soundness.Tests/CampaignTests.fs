@@ -150,14 +150,17 @@ let tests: Test =
                         + "NODE Peer IN P { VAR Bool done <- FALSE; TRANSITION Finish WHERE !done @@{ done <- TRUE; @@} } "
                         + $"MODEL m {{ P = {members}; }}"
 
-                    let subject = Expect.wantOk (Random.Programs.typed text) "the program" |> Subject.ofProgram
+                    let subject =
+                        Expect.wantOk (Random.Programs.typed text) "the program" |> Subject.ofProgram
 
                     let oracle =
                         Subject.oracle 1 "any" (fun _ -> Subject.Outcome.Agrees)
                         |> Subject.testing [ Subject.Tested.Reduction Mommie.Core.Semantics.Plan.Symmetry ]
 
                     let pairs = SupportedPairs.exercised oracle (Expect.wantSome subject "the subject")
-                    SupportedPairs.gaps [ oracle ] (fun pair -> List.contains pair pairs) |> List.exactlyOne
+
+                    SupportedPairs.gaps [ oracle ] (fun pair -> List.contains pair pairs)
+                    |> List.exactlyOne
 
                 Expect.stringContains (gapsOf "{a}") "crashes, restarts, duplicates" "one peer has no symmetry"
                 Expect.stringContains (gapsOf "{a, b}") "crashes, duplicates" "two peers exercise it with restarts"

@@ -25,11 +25,16 @@ let private hasEffect (program: Program) (reduction: Reduction) : bool =
     && match reduction with
        | Reduction.Deliver -> not plan.Looked.IsEmpty
        | Reduction.Lies -> plan.Byzantine && not plan.Looked.IsEmpty
-       | Reduction.Refraction -> plan.Nodes |> List.collect _.Transitions |> List.exists (fun t -> t.Transition.On.IsNone && not (isPeriodic t.Transition || t.Memory.IsKept))
+       | Reduction.Refraction ->
+           plan.Nodes
+           |> List.collect _.Transitions
+           |> List.exists (fun t -> t.Transition.On.IsNone && not (isPeriodic t.Transition || t.Memory.IsKept))
        | Reduction.Crash -> not plan.Crashes && program.Faults |> List.exists _.Kind.IsCrash
        | Reduction.Sinks -> plan.LeftOut <> Sinks.nothing
        | Reduction.Placements ->
-           inMachine (fun started -> Start.placements started |> Result.exists (Placements.choose started >> Option.isSome))
+           inMachine (fun started ->
+               Start.placements started
+               |> Result.exists (Placements.choose started >> Option.isSome))
        | Reduction.Symmetry -> inMachine (fun started -> not (Symmetry.classes started.World).IsEmpty)
        | Reduction.Lazy -> inMachine (fun started -> not (Deferrable.choose started.World Set.empty).IsEmpty)
        | Reduction.Dead -> not (DeadInstances.rules plan).IsEmpty
@@ -55,7 +60,8 @@ let private featuresOf (subject: Subject) (tested: Tested) : Set<Feature> =
     | Tested.Temporal _ ->
         subject.Temporal
         |> Option.fold
-            (fun _ property -> (Mommie.Testing.Plans.live allReductions subject.Program subject.Model property).Features)
+            (fun _ property ->
+                (Mommie.Testing.Plans.live allReductions subject.Program subject.Model property).Features)
             Set.empty
 
 /// The pairs that the oracle has exercised by agreeing on the subject.
@@ -68,8 +74,15 @@ let exercised (oracle: Oracle) (subject: Subject) : (string * Feature) list =
 /// A line for each reduction or back end that the oracles test, with the features that it supports and was never exercised with.
 let gaps (oracles: Oracle list) (isExercised: string * Feature -> bool) : string list =
     [
-        for tested in oracles |> List.collect _.Tests |> List.map respondentOf |> List.distinctBy _.Name do
-            match all |> List.filter (fun f -> (tested.On f).IsSupported && not (isExercised (tested.Name, f))) with
+        for tested in
+            oracles
+            |> List.collect _.Tests
+            |> List.map respondentOf
+            |> List.distinctBy _.Name do
+            match
+                all
+                |> List.filter (fun f -> (tested.On f).IsSupported && not (isExercised (tested.Name, f)))
+            with
             | [] -> ()
             | missing -> $"""{tested.Name} was never exercised with: {String.concat ", " (List.map name missing)}"""
     ]

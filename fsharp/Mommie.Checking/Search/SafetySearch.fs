@@ -94,7 +94,11 @@ let private prepare
     {
         Started = started
         Placements = placements
-        Choice = if isOn Reduction.Placements then Placements.choose started placements else None
+        Choice =
+            if isOn Reduction.Placements then
+                Placements.choose started placements
+            else
+                None
         Dead = if isOn Reduction.Dead then DeadInstances.rules plan else []
         Walker = PropertyWalker(options, resolved, plan.Temporal)
     }
@@ -119,7 +123,12 @@ let private tryOnce (task: Task) (options: Options) (attempt: Request.Attempt) :
     | TooLarge _ when not dropped.IsEmpty -> Error { attempt with DropsDead = false }
 
 /// Makes attempts until the side conditions of the reductions, which are checked while searching, all hold.
-let rec private settle (task: Task) (options: Options) (attempt: Request.Attempt) (earlier: Violation option) : Settled =
+let rec private settle
+    (task: Task)
+    (options: Options)
+    (attempt: Request.Attempt)
+    (earlier: Violation option)
+    : Settled =
     let again = { options with Resume = None }
     let eager = { attempt with Deferred = Set.empty }
 
@@ -135,7 +144,12 @@ let rec private settle (task: Task) (options: Options) (attempt: Request.Attempt
     match tryOnce task options attempt with
     | Error less -> settle task again less earlier
     | Ok e when e.Uncovered -> settle task again { attempt with SkipsPlacements = false } (found e)
-    | Ok e when e.Blamed.IsEmpty || e.ByWalk -> { Result = e; Attempt = attempt; Earlier = earlier }
+    | Ok e when e.Blamed.IsEmpty || e.ByWalk ->
+        {
+            Result = e
+            Attempt = attempt
+            Earlier = earlier
+        }
     | Ok e when e.Fault.IsSome ->
         // A shorter run is worth as many states as it took to find this one, and no more.
         match found e with
@@ -155,7 +169,11 @@ let private probe (task: Task) (options: Options) : Settled option =
         plan.Model.Opening.IsSome
         && not plan.Temporal.IsEmpty
         && options.WalksBeside
-        && not (options.Manner.IsSimulation || options.ContinueAfterViolation || options.SafetyOnly)
+        && not (
+            options.Manner.IsSimulation
+            || options.ContinueAfterViolation
+            || options.SafetyOnly
+        )
 
     let limited =
         { options with
@@ -165,10 +183,13 @@ let private probe (task: Task) (options: Options) : Settled option =
         }
 
     let isViolated (short: Settled) : bool =
-        short.Result.Fault.IsNone && short.Result.Stopped.IsSome && (task.Walker.Turn 0 || task.Walker.Turn 1)
+        short.Result.Fault.IsNone
+        && short.Result.Stopped.IsSome
+        && (task.Walker.Turn 0 || task.Walker.Turn 1)
 
     if isWanted then
-        Some(settle task limited (firstAttempt limited task.Started) None) |> Option.filter isViolated
+        Some(settle task limited (firstAttempt limited task.Started) None)
+        |> Option.filter isViolated
     else
         None
 
@@ -197,7 +218,8 @@ let private conclude (task: Task) (options: Options) (settled: Settled) : Outcom
 
     match options.Manner with
     | Manner.Simulation walks when violation.IsNone && e.Stopped.IsNone ->
-        task.Walker.Take(walks.Seed, walks.Depth, walks.Count, System.Int64.MaxValue) |> ignore
+        task.Walker.Take(walks.Seed, walks.Depth, walks.Count, System.Int64.MaxValue)
+        |> ignore
     | _ -> ()
 
     {

@@ -113,7 +113,13 @@ let private obligation
     (claim: string)
     (parts: Part list)
     : Obligation =
-    ofUse ctx site (e.Line, e.Use, "through an auditor") code claim (auditorPart ctx site auditor :: ends ctx site :: parts)
+    ofUse
+        ctx
+        site
+        (e.Line, e.Use, "through an auditor")
+        code
+        claim
+        (auditorPart ctx site auditor :: ends ctx site :: parts)
 
 let private transferClaim (site: Site) : string =
     $"evidence of {site.Record} that an honest auditor has accepted convinces every other honest auditor to whom it is cited"

@@ -13,12 +13,16 @@ open Mommie.Core.Semantics.Stances
 open Mommie.Testing
 
 let private reductions: Respondent list =
-    List.map (fst >> Plan.respondent) Plan.reductionNames @ [ SearchReductions.coarse ]
+    List.map (fst >> Plan.respondent) Plan.reductionNames
+    @ [ SearchReductions.coarse ]
 
 let private row (cells: string list) : string = "| " + String.concat " | " cells + " |"
 
 let private table (headings: string list) (rows: string list list) : string list =
-    row headings :: "|" + String.replicate headings.Length "---|" :: List.map row rows @ [ "" ]
+    row headings
+    :: "|" + String.replicate headings.Length "---|"
+    :: List.map row rows
+    @ [ "" ]
 
 let private verdictAndReason (stance: Stance) : string * string =
     match stance with
@@ -32,7 +36,11 @@ let private heading (respondent: Respondent) : string =
 let private matrix (respondents: Respondent list) : string list =
     table
         ("Feature" :: List.map heading respondents)
-        [ for feature in all -> name feature :: [ for r in respondents -> fst (verdictAndReason (r.On feature)) ] ]
+        [
+            for feature in all ->
+                name feature
+                :: [ for r in respondents -> fst (verdictAndReason (r.On feature)) ]
+        ]
 
 let private reasons (respondent: Respondent) : string list =
     [ $"### {heading respondent}"; "" ]
@@ -93,7 +101,13 @@ let private notPermitted (plan: Plan.Plan) : string list =
 /// A program whose proof file assigns the condition to a ghost.
 let private withGhost (condition: string) : Program =
     let written, program = typed (source "" "P CRASH AT MOST 1;" "")
-    let proof, _ = Parser.parseProof "T.proof" ("PROOF OF T GHOST VAR Bool last <- TRUE; NODE Peer { AFTER Hear @@{ last <- " + condition + "; @@} }")
+
+    let proof, _ =
+        Parser.parseProof
+            "T.proof"
+            ("PROOF OF T GHOST VAR Bool last <- TRUE; NODE Peer { AFTER Hear @@{ last <- "
+             + condition
+             + "; @@} }")
 
     match Mommie.Core.Typing.ProofFiles.check written program (Expect.wantSome proof "the proof file parses") with
     | Some combined, _ -> combined
@@ -143,18 +157,26 @@ let tests: Test =
                     | Ok _ -> []
                     | Error errors -> List.map _.Code errors
 
-                let options: Mommie.Core.CSharp.Emit.Options = { Namespace = "T"; SourceFile = "T.mommie" }
+                let options: Mommie.Core.CSharp.Emit.Options =
+                    {
+                        Namespace = "T"
+                        SourceFile = "T.mommie"
+                    }
+
                 Expect.equal (codes (Mommie.Core.Tla.Emit.emit program [] "T.mommie")) [ "MOM4040" ] "TLA+"
                 Expect.equal (codes (Mommie.Core.CSharp.Emit.asserts options program)) [ "MOM4040" ] "assertions"
             }
 
             test "are answered without a wildcard" {
-                let folder = Path.Combine(Cases.root, "fsharp", "Mommie.Core", "Semantics", "Features")
+                let folder =
+                    Path.Combine(Cases.root, "fsharp", "Mommie.Core", "Semantics", "Features")
 
                 let cases =
                     [
                         for file in [ "StateReductions.fs"; "SearchReductions.fs"; "BackEnds.fs" ] do
-                            yield! File.ReadAllLines(Path.Combine(folder, file)) |> Seq.filter _.TrimStart().StartsWith('|')
+                            yield!
+                                File.ReadAllLines(Path.Combine(folder, file))
+                                |> Seq.filter _.TrimStart().StartsWith('|')
                     ]
 
                 let isExplicit (line: string) : bool =
@@ -168,7 +190,9 @@ let tests: Test =
                 let path = Path.Combine(Cases.root, "docs", "internals", "features.md")
                 let page = File.ReadAllText path
                 Expect.stringContains page marker "the start of the generated part"
-                let expected = page.Substring(0, page.IndexOf marker + marker.Length) + generatedPart ()
+
+                let expected =
+                    page.Substring(0, page.IndexOf marker + marker.Length) + generatedPart ()
 
                 if Tier.isUpdating then
                     File.WriteAllText(path, expected)

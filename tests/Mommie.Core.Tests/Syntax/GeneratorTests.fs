@@ -14,7 +14,8 @@ let private isOfTree (t: Type) : bool =
     | null -> false
     | owner -> owner.Namespace = "Mommie.Core.Syntax"
 
-let private nameOf (case: UnionCaseInfo) : string = $"{case.DeclaringType.Name}.{case.Name}"
+let private nameOf (case: UnionCaseInfo) : string =
+    $"{case.DeclaringType.Name}.{case.Name}"
 
 /// The union cases that a value of the type can contain.
 let private casesIn (root: Type) : Set<string> =
@@ -34,7 +35,9 @@ let private casesIn (root: Type) : Set<string> =
                         yield! visit field.PropertyType
             ]
         else
-            FSharpType.GetRecordFields t |> List.ofArray |> List.collect (_.PropertyType >> visit)
+            FSharpType.GetRecordFields t
+            |> List.ofArray
+            |> List.collect (_.PropertyType >> visit)
 
     Set.ofList (visit root)
 
@@ -51,7 +54,11 @@ type private Census(missing: HashSet<string>) =
             fun value -> fields value
         elif FSharpType.IsUnion t then
             let tagOf = FSharpValue.PreComputeUnionTagReader t
-            let cases = [| for case in FSharpType.GetUnionCases t -> nameOf case, lazy FSharpValue.PreComputeUnionReader case |]
+
+            let cases =
+                [|
+                    for case in FSharpType.GetUnionCases t -> nameOf case, lazy FSharpValue.PreComputeUnionReader case
+                |]
 
             fun value ->
                 let name, fields = cases[tagOf value]

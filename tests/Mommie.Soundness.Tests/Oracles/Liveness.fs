@@ -250,15 +250,20 @@ let oracles: Oracle list =
         oracle period ("liveness: " + name) compare
 
     let off (period: int) (name: string) (reduction: Reduction) : Oracle =
-        named period name (against (without [ reduction ])) |> testing [ Tested.Temporal(respondent reduction) ]
+        named period name (against (without [ reduction ]))
+        |> testing [ Tested.Temporal(respondent reduction) ]
 
     [
         yield off 2 "deliver off" Reduction.Deliver
         yield off 3 "refraction off" Reduction.Refraction
         yield named 3 "all off" (against (without (Set.toList allReductions)))
-        yield named 1 "the coarse machine" (against coarse) |> testing [ Tested.Temporal SearchReductions.coarse ]
+        yield
+            named 1 "the coarse machine" (against coarse)
+            |> testing [ Tested.Temporal SearchReductions.coarse ]
         yield named 3 "a limit" (against limited)
-        yield named 1 "due actions have steps" dueActionsHaveSteps |> testing [ Tested.Temporal BackEnds.checker ]
+        yield
+            named 1 "due actions have steps" dueActionsHaveSteps
+            |> testing [ Tested.Temporal BackEnds.checker ]
         yield named 2 "an invariant as ALWAYS" invariantAsProperty
         for rewrite in Rewrites.all do
             if keeps true rewrite || keeps false rewrite then

@@ -77,4 +77,5 @@ let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcom
         |> combine
 
 /// The oracle that asks this solver.
-let oracle (solver: Solver.ISolver) : Oracle = oracle 1 "prove" (compare solver) |> testing [ Tested.Safety BackEnds.prover ]
+let oracle (solver: Solver.ISolver) : Oracle =
+    oracle 1 "prove" (compare solver) |> testing [ Tested.Safety BackEnds.prover ]

@@ -286,12 +286,20 @@ let oracles: Oracle list =
         yield oracle 1 "engine: states, dead instances dropped" countsWithoutDead
         yield
             oracle 1 "engine: verdicts" (fun subject -> verdicts allReductions subject.Claims subject)
-            |> testing [ for reduction in allReductions - stateReductions -> Tested.Reduction reduction ]
+            |> testing
+                [
+                    for reduction in allReductions - stateReductions -> Tested.Reduction reduction
+                ]
         yield oracle 2 "engine: states, FUNCTIONs extracted" countsWithFunctions
         yield oracle 8 "a limit" limited
         for reduction, name in reductionNames ->
             oracle (period reduction) $"{name} off" (without (set [ reduction ]))
-            |> testing (if stateReductions.Contains reduction then [ Tested.Reduction reduction ] else [])
+            |> testing (
+                if stateReductions.Contains reduction then
+                    [ Tested.Reduction reduction ]
+                else
+                    []
+            )
         yield oracle 2 "all off" (without allReductions)
         for rewrite in Rewrites.all -> oracle rewrite.Period rewrite.Name (afterRewrite rewrite)
     ]

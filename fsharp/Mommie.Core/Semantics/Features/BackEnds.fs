@@ -95,8 +95,7 @@ let deployments: Respondent =
         | Feature.Crashes
         | Feature.Weights -> Supported "the obligations range over every set of faulty principals that FAULTS allows"
         | Feature.RecordedLies -> Supported "an attacker may say anything for which it has the keys"
-        | Feature.PerRun RunBudget.Restarts ->
-            Supported "a party that may restart cannot attest (MOM3032)"
+        | Feature.PerRun RunBudget.Restarts -> Supported "a party that may restart cannot attest (MOM3032)"
         | Feature.SeveralTypes
         | Feature.Relays ->
             Supported "derived records inherit the lines of their originals, and have obligations of their own"

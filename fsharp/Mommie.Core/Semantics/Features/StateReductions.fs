@@ -122,7 +122,8 @@ let crash: Respondent =
         | Feature.DeadlineOrder -> Supported "deadlines pass at a crashed node as they do at a slow one"
         | Feature.GlobalBound
         | Feature.BoundOnStatements
-        | Feature.GhostCode -> Supported "crashes are steps if a checked invariant, a global BOUND or ghost code reads CORRECT"
+        | Feature.GhostCode ->
+            Supported "crashes are steps if a checked invariant, a global BOUND or ghost code reads CORRECT"
         | Feature.Start -> Supported "crashes are steps if the START has one, or reads CORRECT"
         | Feature.Temporal -> Off "a slow node must act eventually, and a crashed one need not"
 

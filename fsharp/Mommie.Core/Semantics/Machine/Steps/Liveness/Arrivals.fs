@@ -60,7 +60,9 @@ type Arrivals(started: Started, firing: Firing, holdings: Holdings) =
                     ctx.Used.Add(usedOf record (isByzantine state (Pool.issuer h)) h)
 
                     visit.Invoke(
-                        ordinary (plainly Trace.StepKind.Deliver index) (ValueSome(duty Trace.StepKind.Deliver index k h)),
+                        ordinary
+                            (plainly Trace.StepKind.Deliver index)
+                            (ValueSome(duty Trace.StepKind.Deliver index k h)),
                         next,
                         None
                     )

@@ -14,7 +14,8 @@ open Mommie.Core.Semantics.Holdings
 
 /// Finds duties, for one thread.
 [<Sealed>]
-type Duties(world: World, firing: Firing, holdings: Holdings, firings: LiveFirings.Firings, fairCalls: FairCalls.FairCalls) =
+type Duties
+    (world: World, firing: Firing, holdings: Holdings, firings: LiveFirings.Firings, fairCalls: FairCalls.FairCalls) =
     let ctx: Context = firing.Context
     let plan: Plan = world.Plan
     let live: Liveness = plan.Live.Value
@@ -62,7 +63,9 @@ type Duties(world: World, firing: Firing, holdings: Holdings, firings: LiveFirin
     /// Visits what is due at a node that has started.
     let duties (index: int) (state: State) (visit: Duty -> unit) : unit =
         let instance = world.Instances[index]
-        let sures = Array.init instance.Known.Length (fun k -> holdings.Sure(instance, state, k))
+
+        let sures =
+            Array.init instance.Known.Length (fun k -> holdings.Sure(instance, state, k))
 
         let held =
             sures

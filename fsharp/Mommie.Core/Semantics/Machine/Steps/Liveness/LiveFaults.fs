@@ -21,8 +21,7 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
 
     /// Losses of the statements of others that are promised to the node, and that it does not hold.
     let losses (index: int) (instance: Instance) (state: State) (visit: MoveVisit) : unit =
-        let move: Move =
-            ordinary (plainly Trace.StepKind.Loss index) ValueNone
+        let move: Move = ordinary (plainly Trace.StepKind.Loss index) ValueNone
 
         for k, record in List.indexed instance.Plan.Tracked do
             for h in (minus (holdings.Sure(instance, state, k)) (holdings.Usable(instance, state, k))).Items do
@@ -38,11 +37,7 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
             for next in Option.toList (restarter.Take(id, Plain state)) do
                 firing.Clear()
 
-                visit.Invoke(
-                    ordinary id ValueNone,
-                    stateOf next,
-                    None
-                )
+                visit.Invoke(ordinary id ValueNone, stateOf next, None)
 
     member _.VisitLosses(index: int, state: State, visit: MoveVisit) : unit =
         if Losing.mayLose world state then
@@ -63,8 +58,4 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
 
             Citations.forget world (Plain next) (fun _ carrier -> Value.Same(Pool.issuer carrier, p))
 
-            visit.Invoke(
-                ordinary (plainly Trace.StepKind.Crash index) ValueNone,
-                next,
-                None
-            )
+            visit.Invoke(ordinary (plainly Trace.StepKind.Crash index) ValueNone, next, None)

@@ -74,7 +74,14 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
             []
 
     /// Visits the firings of a transition. `onTime`: only those that no promised statement would have prevented.
-    let transition (onTime: bool) (index: int) (instance: Instance) (state: State) (t: Trigger) (visit: MoveVisit) : unit =
+    let transition
+        (onTime: bool)
+        (index: int)
+        (instance: Instance)
+        (state: State)
+        (t: Trigger)
+        (visit: MoveVisit)
+        : unit =
         let view = Plain state
         let timely = isDelay live.Property.Timely t
 
@@ -183,7 +190,9 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
     member _.VisitInit(index: int, state: State, visit: MoveVisit) : unit =
         let instance = world.Instances[index]
         firing.EnterHolding(instance, Plain state)
-        let move = ordinary (plainly Trace.StepKind.Init index) (ValueSome(duty Trace.StepKind.Init index -1 nil))
+
+        let move =
+            ordinary (plainly Trace.StepKind.Init index) (ValueSome(duty Trace.StepKind.Init index -1 nil))
 
         firing.Initialise(
             instance,

@@ -61,7 +61,11 @@ let internal duty (kind: Trace.StepKind) (index: int) (transition: int) (key: Va
 
 /// A move that no timeout is part of.
 let internal ordinary (id: StepId) (does: Duty voption) : Move =
-    { Id = id; Does = does; Untimely = false }
+    {
+        Id = id
+        Does = does
+        Untimely = false
+    }
 
 /// The state of a successor; the empty array if there is none.
 let internal stateOf (next: View) : State =
@@ -71,7 +75,10 @@ let internal stateOf (next: View) : State =
 
 /// Whether the node is honest and has not crashed.
 let internal isRunning (state: State) (instance: Instance) : bool =
-    not (isByzantine state instance.Principal || contains state[Place.crashed] instance.Principal)
+    not (
+        isByzantine state instance.Principal
+        || contains state[Place.crashed] instance.Principal
+    )
 
 let internal awaitsInit (state: State) (instance: Instance) : bool =
     instance.Started >= 0 && not (isTrue state[instance.Started])

@@ -42,7 +42,8 @@ type PromiseEnds(started: Started, firing: Firing, holdings: Holdings) =
                         else
                             Source.Available, Use.None
 
-                    let matcher = Matching.compile started.Compiler scope source use' 0 [] everyLie until
+                    let matcher =
+                        Matching.compile started.Compiler scope source use' 0 [] everyLie until
 
                     scope, slots, Array.ofList variables, matcher, use' = Use.Keep)))
         |> Map.ofList
@@ -74,13 +75,12 @@ type PromiseEnds(started: Started, firing: Firing, holdings: Holdings) =
                         next[instance.Promises] <- minus state[instance.Promises] (sortedSet [| p |])
 
                         for places in world.CitedAt do
-                            Citations.remove (Plain next) (fun carrier -> not (holdings.IsPromised(next, places.Carrier, carrier))) places.Cited
+                            Citations.remove
+                                (Plain next)
+                                (fun carrier -> not (holdings.IsPromised(next, places.Carrier, carrier)))
+                                places.Cited
 
-                        visit.Invoke(
-                            ordinary (plainly Trace.StepKind.Deliver index) ValueNone,
-                            next,
-                            None
-                        )
+                        visit.Invoke(ordinary (plainly Trace.StepKind.Deliver index) ValueNone, next, None)
 
                         false)
                     |> ignore
