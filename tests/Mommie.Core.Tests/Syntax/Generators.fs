@@ -139,8 +139,13 @@ let private leaf: Gen<Expr> =
         ]
     |> Gen.map node
 
+/// By depth. Each level uses the one below in a dozen places, so building it anew would take exponential time.
+let private exprs = System.Collections.Concurrent.ConcurrentDictionary<int, Gen<Expr>>()
+
 /// An expression at most `depth` deep.
-let rec expr depth : Gen<Expr> =
+let rec expr (depth: int) : Gen<Expr> = exprs.GetOrAdd(depth, buildExpr)
+
+and private buildExpr (depth: int) : Gen<Expr> =
     if depth <= 0 then
         leaf
     else
