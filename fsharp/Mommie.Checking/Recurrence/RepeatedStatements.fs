@@ -127,7 +127,7 @@ let private transitionOf (world: World) (move: StepId) : Transition =
 let private consumes (world: World) (record: string) (move: StepId) : bool =
     move.Kind.IsTransition
     && world.Instances[move.Instance].Fired[move.Transition] >= 0
-    && (transitionOf world move).When |> List.exists (fun p -> p.Record = record)
+    && (transitionOf world move).When |> List.exists (Views.matches record)
 
 let private isOf (used: Used) (repeat: Repeat) : bool =
     Value.Same(used.Issuer, repeat.Issuer) && Value.Same(used.Value, repeat.Content)

@@ -168,7 +168,11 @@ let private vouched (started: Started) (searched: Value list) : Set<string> =
                | MultivalentBind _
                | MultivalentSame _ -> not (unboundOpaque world f.Type))
 
+    // In a quorum over several types, the honest member may have said something of another type.
+    let mixed = [ for _, original in Views.ofProgram world.Program -> original.Viewed ]
+
     world.Records.Keys
+    |> Seq.filter (fun r -> not (List.contains r mixed))
     |> Seq.filter (fun r -> patterns |> List.filter (fun p -> p.Record = r) |> List.forall isVouched)
     |> Set.ofSeq
 

@@ -145,13 +145,28 @@ and FieldConstraint =
     /// `*m` where m is bound already: issuer i said m[i]
     | MultivalentSame of Expr
 
+/// One of the types of `(A | B)`, and how the pattern's record is made from its records (see `Views`).
+and Original =
+    {
+        Viewed: string
+        /// how many fields it has
+        ViewedWidth: int
+        /// the position among them of each shared field, in the order of the pattern's record
+        ViewedAt: int list
+        /// the value of the last field of the pattern's record
+        ViewedKind: Expr
+    }
+
 /// A pattern over base statements.
 and Pattern =
     {
         Issuer: IssuerSlot
         Verifier: VerifierSlot
         Auditor: AuditorSlot
+        /// The type of the binder and of `Fields`. For the types of the statements that match, ask `Views.typesOf`.
         Record: string
+        /// the types of `(A | B)`, which only WHEN, ANDWHEN, UNTIL and PUBLISHED have; otherwise empty
+        Originals: Original list
         /// stands for the whole record, or for its univalent part (TPart) where some field is multivalent;
         /// inside `Where` it always stands for the one issuer's whole record
         Binder: Binder option
@@ -368,9 +383,11 @@ type Role =
 [<RequireQualifiedAccess>]
 type Origin =
     | Declared
-    /// `(A | B)`: published beside each statement of these types. It has their shared fields, and last an enum whose members
-    /// stand for the types, in this order.
+    /// What `(A | B)` sees of a statement of these types: their shared fields, and last an enum whose members stand for the
+    /// types, in this order. No statement has this type (docs/adr/0078-views.md).
     | Union of members: string list
+    /// the same record in the program that `Companions.add` makes, where it is published beside each statement of these types
+    | Companion of members: string list
     /// the carrier of a RELAY or GOSSIP, which no node reads. Its first fields are these of the relayed type.
     | Carrier of relayed: string * fields: string list
 

@@ -18,6 +18,8 @@ type private Observed =
 /// The passes that a back end needs. Each back end fills in every field, so a new pass has to be decided for all of them.
 type private Passes =
     {
+        /// whether patterns over several types match companions (docs/adr/0078-views.md)
+        AddsCompanions: bool
         OrdersDeadlines: bool
         DefersIssuerSets: bool
         /// the MODEL whose Byzantine nodes use what honest ones record
@@ -65,6 +67,7 @@ let private run (passes: Passes) (written: Program) : Program * Set<string * str
 
     let program =
         written
+        |> onlyIf passes.AddsCompanions Mommie.Core.Typing.Companions.add
         |> onlyIf passes.OrdersDeadlines Deadlines.ordered
         |> onlyIf passes.DefersIssuerSets IssuerSets.inProgram
         |> forModel passes.RecordsForLies (fun model program -> Returned.record program model |> SeenDigests.record)
@@ -151,6 +154,7 @@ let forMachine (recordsForLies: bool) (property: Property option) (written: Prog
 
     let passes: Passes =
         {
+            AddsCompanions = false
             OrdersDeadlines = true
             DefersIssuerSets = defers
             RecordsForLies = if recordsForLies then Some own else None
@@ -176,10 +180,12 @@ let forMachine (recordsForLies: bool) (property: Property option) (written: Prog
         WrittenRestarts = written.Restarts
     }
 
-/// For `prove`, which translates patterns that use their issuer set as they stand.
+/// For `prove`, which translates patterns that use their issuer set as they stand. Its statements only accumulate, and a Byzantine
+/// node has published anything, so the companions are exactly what the views see.
 let forProver (written: Program) : Lowered<ForProver> =
     let passes: Passes =
         {
+            AddsCompanions = true
             OrdersDeadlines = true
             DefersIssuerSets = false
             RecordsForLies = None
@@ -194,6 +200,7 @@ let forProver (written: Program) : Lowered<ForProver> =
 let forDeployment (written: Program) : Lowered<ForDeployment> =
     let passes: Passes =
         {
+            AddsCompanions = false
             OrdersDeadlines = false
             DefersIssuerSets = false
             RecordsForLies = None
@@ -209,6 +216,7 @@ let private inCSharp (simulates: bool) (written: Program) : Passes =
     let judged = written.Properties |> List.filter (fun p -> simulates && p.IsInvariant)
 
     {
+        AddsCompanions = false
         OrdersDeadlines = false
         DefersIssuerSets = true
         RecordsForLies = None
@@ -221,6 +229,15 @@ let private inCSharp (simulates: bool) (written: Program) : Passes =
 let forNodes (simulates: bool) (written: Program) : Lowered<ForCSharp> =
     lower BackEnds.nodes ofProgram (inCSharp simulates written) written
 
+/// For the text of generated nodes, which also has what they do under a plan with companions.
+let forNodeText (simulates: bool) (written: Program) : Lowered<ForCSharp> =
+    let passes: Passes =
+        { inCSharp simulates written with
+            AddsCompanions = true
+        }
+
+    lower BackEnds.nodes ofProgram passes written
+
 /// For the assertions and tests of hand-written bodies.
 let forAssertions (written: Program) : Lowered<ForCSharp> =
     lower BackEnds.assertions ofProgram (inCSharp false written) written
@@ -229,6 +246,7 @@ let forAssertions (written: Program) : Lowered<ForCSharp> =
 let private early (ordersDeadlines: bool) (observes: Observed) (written: Program) : Program =
     let passes: Passes =
         {
+            AddsCompanions = false
             OrdersDeadlines = ordersDeadlines
             DefersIssuerSets = false
             RecordsForLies = None

@@ -308,3 +308,4 @@ let internal statementWith
 /// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
 let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
     statementWith (statement env ghosts) env ghosts s
+    |> Derived.ifPlanned env.Context env.Scope s

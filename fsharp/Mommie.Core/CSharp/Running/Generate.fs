@@ -61,8 +61,8 @@ let unprunedQuorums (p: Program) : (Transition * Pattern) list =
 
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
-let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
-    let lowered = Lowering.forNodes options.Simulates p
+let files (options: Options) (written: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
+    let lowered = Lowering.forNodeText options.Simulates written
     let p = lowered.Program
 
     let cx =
@@ -89,7 +89,14 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
     cx.Errors.AddRange(List.collect EndlessLoops.errors p.Nodes)
 
     let isByHand = isWrittenByHand options.PlaysBodies options.ByHand
-    let analyses = analyse p isByHand
+    let viewing = (Lowering.forNodes options.Simulates written).Program
+    let analyses = analyse viewing isByHand
+
+    let accompanied (n: Node) : Stability.Firings option =
+        if Mommie.Core.Typing.Companions.hasViews written then
+            Some(Stability.Firings(Inlining.Inliner(p, n), isByHand n))
+        else
+            None
 
     let anyByHand =
         p.Nodes |> List.exists (fun n -> List.exists (isByHand n) n.Transitions)
@@ -106,14 +113,14 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
             Names.pascal n.Role,
             [ Nodes.interfaceDeclaration cx n; Nodes.stateDeclaration cx n ]
             @ Declarations.nodeFunctions cx n
-            @ Cores.declarations cx n (isByHand n) (Deadness.rules analysis))
+            @ Cores.declarations cx n (isByHand n) (Deadness.rules analysis (accompanied n)))
 
     let formats = Formats.declarations cx
     let standIn = StandIns.declarations cx
 
     let mayGrow =
         [
-            for f in Report.findings p analyses do
+            for f in Report.findings viewing analyses do
                 if f.Verdict.IsMayGrow then
                     f.Role + "." + f.Name
         ]

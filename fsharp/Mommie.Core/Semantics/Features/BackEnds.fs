@@ -16,9 +16,9 @@ let checker: Respondent =
         | Feature.PerRun RunBudget.Duplicates
         | Feature.PerRun RunBudget.Losses -> Supported "it is a kind of step"
         | Feature.NegativeReads -> Supported "nodes hold the statements of such types"
-        | Feature.SeveralTypes
         | Feature.Relays
         | Feature.Deadlines -> Supported "the type checker derives ordinary records, variables and transitions"
+        | Feature.SeveralTypes -> Supported "each type is read as a pattern over it alone would read it"
         | Feature.DeadlineOrder
         | Feature.GhostCode -> Supported "ghosts are components of the state, and ghost code runs with the bodies"
         | Feature.Weights
@@ -43,9 +43,9 @@ let tla: Respondent =
         | Feature.PerRun RunBudget.Duplicates
         | Feature.PerRun RunBudget.Losses -> Supported "it is an action, or a part of one"
         | Feature.NegativeReads -> Supported "`known` is a variable"
-        | Feature.SeveralTypes
         | Feature.Relays
         | Feature.Deadlines -> Supported "the type checker derives ordinary records, variables and transitions"
+        | Feature.SeveralTypes -> Supported "the pattern ranges over an image of the records of each type"
         | Feature.DeadlineOrder -> Supported "the shared ghosts are variables"
         | Feature.Weights
         | Feature.Periodic -> Supported "it is translated with the transition"
@@ -73,9 +73,9 @@ let prover: Respondent =
         | Feature.NegativeReads
         | Feature.Retirement
         | Feature.Periodic -> Supported "the translation allows at least the program's steps"
-        | Feature.SeveralTypes
         | Feature.Relays
         | Feature.Deadlines -> Supported "the type checker derives ordinary records, variables and transitions"
+        | Feature.SeveralTypes -> Supported "the view is a relation that each PUBLISH of an original extends"
         | Feature.Weights -> Supported "the axioms about quorums are stated for each measure"
         | Feature.DeadlineOrder
         | Feature.GhostCode -> Supported "ghosts are part of the transition system"
@@ -96,9 +96,10 @@ let deployments: Respondent =
         | Feature.Weights -> Supported "the obligations range over every set of faulty principals that FAULTS allows"
         | Feature.RecordedLies -> Supported "an attacker may say anything for which it has the keys"
         | Feature.PerRun RunBudget.Restarts -> Supported "a party that may restart cannot attest (MOM3032)"
-        | Feature.SeveralTypes
         | Feature.Relays ->
             Supported "derived records inherit the lines of their originals, and have obligations of their own"
+        | Feature.SeveralTypes ->
+            Supported "only the originals are sent, unless the plan has companions, which are proved too"
         | Feature.NegativeReads
         | Feature.Retirement
         | Feature.Periodic
@@ -124,8 +125,8 @@ let nodes: Respondent =
             Supported "a node accepts only what its deployment authenticates, and waits for nobody in particular"
         | Feature.PerRun RunBudget.Restarts -> Supported "a node logs its inputs, or its STABLE variables"
         | Feature.NegativeReads -> Supported "a node reads the statements that it holds"
-        | Feature.SeveralTypes
         | Feature.Relays -> Supported "the type checker derives ordinary records and statements"
+        | Feature.SeveralTypes -> Supported "a table of views follows the tables of the originals"
         | Feature.Weights
         | Feature.Retirement
         | Feature.Periodic -> Supported "the runtime implements it"
@@ -154,8 +155,8 @@ let assertions: Respondent =
         | Feature.NegativeReads
         | Feature.Weights
         | Feature.Retirement -> Supported "it is evaluated on the statements that the host reports"
-        | Feature.SeveralTypes
         | Feature.Relays -> Supported "the type checker derives ordinary records and statements"
+        | Feature.SeveralTypes -> Supported "a body sees only the binder, and publishes only originals"
         | Feature.Deadlines -> Supported "a deadline is a variable"
         | Feature.DeadlineOrder -> Off "one firing does not show when other nodes' deadlines pass"
         | Feature.ChosenResults -> Supported "the calls of a body are recorded and compared"

@@ -129,7 +129,9 @@ let uses (subject: Subject) (feature: Feature) : bool =
         (subject.IsTemporal || not (RunBudgets.row budget).IsForProperties)
         && inModel (fun model -> Budgets.applies program model budget)
     | Feature.NegativeReads -> List.exists hasNegativeRead program.Nodes
-    | Feature.SeveralTypes -> program.Records |> List.exists _.Origin.IsUnion
+    | Feature.SeveralTypes ->
+        program.Records
+        |> List.exists (fun r -> r.Origin.IsUnion || r.Origin.IsCompanion)
     | Feature.Relays -> program.Records |> List.exists _.Origin.IsCarrier
     | Feature.Weights -> not (Weights.ofProgram program).IsEmpty
     | Feature.Retirement -> program.Nodes |> List.collect Walk.nodeStatements |> List.exists _.Node.IsRetire

@@ -18,8 +18,9 @@ let placements: Respondent =
         | Feature.PerRun RunBudget.Duplicates
         | Feature.Start -> Off "several nodes change one counter, so the steps of one cannot be removed from a run"
         | Feature.NegativeReads -> Off "a larger placement has more lies, and the argument needs positive reads"
-        | Feature.SeveralTypes
         | Feature.Relays -> Supported "lie coverage is checked for derived records too"
+        | Feature.SeveralTypes ->
+            Supported "lie coverage is checked for the originals, and no quorum vouches for their types"
         | Feature.Weights -> Supported "the Byzantine part of a quorum is measured by weight"
         | Feature.Retirement -> Supported "all placements are searched once a statement is retired"
         | Feature.Periodic

@@ -13,8 +13,8 @@ let deliver: Respondent =
         | Feature.Byzantine
         | Feature.RecordedLies -> Supported "a lie is read from what is available, like any other statement"
         | Feature.NegativeReads -> Supported "the types that are read negatively are tracked in `known`"
-        | Feature.SeveralTypes
         | Feature.Relays -> Supported "derived records are published and read like declared ones"
+        | Feature.SeveralTypes -> Supported "each type is tracked or not by its own reads, and this is a positive one"
         | Feature.Weights -> Supported "a quorum takes in a sufficient set from which no member can be dropped"
         | Feature.Retirement -> Supported "a KNOWN in a RETIRE pattern counts as a negative read"
         | Feature.PerRun RunBudget.Restarts
@@ -46,10 +46,11 @@ let lies: Respondent =
         | Feature.RecordedLies -> Supported "what nodes record only grows, so a lie that was available stays available"
         | Feature.NegativeReads ->
             Supported "a node takes in lies of a tracked type in every form that its patterns require"
-        | Feature.SeveralTypes
         | Feature.Relays
         | Feature.Weights ->
             Supported "lies are built from the constraints of each pattern, whatever its record and issuers"
+        | Feature.SeveralTypes ->
+            Supported "lies are built in each type, and then tested by what the pattern sees of them"
         | Feature.Retirement -> Supported "the RETIRE check concerns the statements of honest issuers"
         | Feature.Crashes
         | Feature.PerRun RunBudget.Restarts
@@ -73,9 +74,9 @@ let refraction: Respondent =
         match feature with
         | Feature.Byzantine
         | Feature.NegativeReads
-        | Feature.SeveralTypes
         | Feature.Relays
         | Feature.Weights -> Supported "the rules hold whichever statements and principals enable the trigger"
+        | Feature.SeveralTypes -> Supported "the rules that name a record are applied to each of the types"
         | Feature.RecordedLies
         | Feature.ChosenResults ->
             Supported "the rules are applied to the bodies as they run, with their calls and recording"

@@ -160,6 +160,9 @@ let private subjectOf (ctx: Context) (p: S.Pattern) : string * Signature option 
         let union =
             Declaring.union ctx [ for name, fields in types -> name, fields.Value ] p.Record.Span
 
+        if p.Body.IsPositional then
+            Declaring.checkPositions ctx union (Span.join p.Record.Span (List.last written).Span)
+
         let fields = [ for f in union.Fields -> f.Name, f.Type ]
         union.Name, Some(List.take (fields.Length - 1) fields), Some(List.last fields)
 

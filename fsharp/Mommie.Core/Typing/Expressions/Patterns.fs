@@ -281,6 +281,7 @@ let typed (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : M.Pattern =
                 M.Addressee(expectAs ctx infer outer TPrincipal " as the verifier" e)
         Auditor = auditorSlot ctx infer fieldScope source.Auditor
         Record = p.Record
+        Originals = Declaring.originals ctx p.Record
         Binder = p.Binder
         Fields = p.Fields |> List.map (field ctx infer fieldScope p issuer)
         Is = List.map whole p.Whole
@@ -289,9 +290,7 @@ let typed (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : M.Pattern =
     }
 
 /// The pattern of a CITING, RELAY or RETIRE. These test each statement on its own, so weights mean nothing.
-let selector (ctx: Context) (place: string) (p: M.Pattern) : M.Pattern =
-    Declaring.refuseUnion ctx place p
-
+let selector (p: M.Pattern) : M.Pattern =
     match p.Issuer with
     | M.AtLeast(binder, set, M.Threshold.Weight(size, _)) ->
         // Assertions would take the weight for a number of issuers.

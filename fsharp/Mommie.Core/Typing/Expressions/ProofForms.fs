@@ -186,7 +186,8 @@ let overStatements
 
     let issuers, verifiers =
         p.Record :: p.Alternatives
-        |> List.collect (_.Text >> parties ctx.Proving.Nodes)
+        |> List.collect (_.Text >> Declaring.typesOf ctx)
+        |> List.collect (parties ctx.Proving.Nodes)
         |> List.unzip
 
     let ranging (what: string) (slot: S.Expr) (source: S.Expr) : S.Generator list =

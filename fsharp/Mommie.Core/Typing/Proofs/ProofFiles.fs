@@ -313,9 +313,9 @@ let private withStartedVariable (program: M.Program) (node: M.Node) : M.Program 
     else
         program
 
-/// Lets a proof name the program's companions and their kinds. A pattern over several types cannot say which type a companion stands
-/// for, and a lemma that ties it to its original has to.
-let private withCompanions (derived: Derived) (program: M.Program) (symbols: Symbols) : Symbols =
+/// Lets a proof name the program's views and their kinds. A pattern over several types cannot say which type it has matched, and a
+/// lemma about one of them has to.
+let private withViews (derived: Derived) (program: M.Program) (symbols: Symbols) : Symbols =
     let declareUnion (globals: Map<string, Global * Span>) (union: M.Record) : Map<string, Global * Span> =
         let kinds =
             program.Enums
@@ -347,7 +347,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
     own.Derived.DeadlineStates <- program.Clock.States
     Check.functions own written |> ignore
 
-    let visible = withHistories symbols |> withCompanions own.Derived program
+    let visible = withHistories symbols |> withViews own.Derived program
 
     let ctx =
         { own with
@@ -462,7 +462,7 @@ let check (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Progr
         ]
     else
         let combined = combine reporter written program proof
-        let diagnostics = Check.tidy reporter.Found
+        let diagnostics = Check.tidy (Seq.map Check.refusePositions reporter.Found)
 
         (if List.exists Diagnostic.isError diagnostics then
              None

@@ -57,7 +57,7 @@ let private transitionReads (node: Node) (matters: string -> bool) (published: s
 
     let looked =
         trigger
-        |> Option.map (patternsOf >> List.map (fun (p: Pattern) -> p.Record) >> Set.ofList)
+        |> Option.map (patternsOf >> List.collect Views.typesOf >> Set.ofList)
         |> Option.defaultValue Set.empty
 
     // A RETIRE that may be undefined for some statement depends on which are published.

@@ -11,7 +11,10 @@ open Mommie.Core.Semantics.Evaluate
 type internal Candidate =
     {
         Issuer: Value
+        /// the record as the pattern sees it
         Value: Value
+        /// the record of the statement, which differs for a pattern over several types
+        Stated: Value
         Mine: bool
         Auditors: Value
         Lie: bool
@@ -66,8 +69,13 @@ type internal Request =
         Compiler: Compiler
         Scope: Scope
         Pattern: Pattern
+        /// for a pattern over several types: `Available` and `Keep` if that is so of any
         Source: Source
         Use: Use
+        /// the source and use for each type of such a pattern
+        Ways: (Source * Use) list
+        /// whether the RETIRE check covers a type of the pattern
+        IsRetirable: bool
         /// the place of the pattern in its trigger, -1 elsewhere
         Index: int
         /// equalities that are checked once their names are bound (triggers only)
@@ -93,15 +101,15 @@ type internal Request =
         | None -> -1
 
 /// The candidate as a statement that a trigger uses.
-let internal usedAs (record: string) (c: Candidate) : Used =
+let internal usedAs (c: Candidate) : Used =
     {
-        Record = record
+        Record = c.Stated.Text
         Issuer = c.Issuer
         Mine = c.Mine
         Auditors = c.Auditors
-        Value = c.Value
+        Value = c.Stated
         Lie = c.Lie
     }
 
 /// Adds the candidate to what the trigger used.
-let internal note (record: string) (ctx: Context) (c: Candidate) = ctx.Used.Add(usedAs record c)
+let internal note (ctx: Context) (c: Candidate) = ctx.Used.Add(usedAs c)

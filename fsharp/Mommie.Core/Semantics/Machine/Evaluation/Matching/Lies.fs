@@ -141,6 +141,7 @@ type Lies(request: Request, conditions: Conditions) =
             {
                 Issuer = liar
                 Value = said
+                Stated = said
                 Mine = mine
                 Auditors = auditors
                 Lie = true

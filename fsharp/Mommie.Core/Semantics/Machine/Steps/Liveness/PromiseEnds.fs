@@ -1,6 +1,7 @@
 /// The steps in which a promise ends because its UNTIL holds, in the machine for a temporal property.
 module internal Mommie.Core.Semantics.PromiseEnds
 
+open Mommie.Core.Model
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
@@ -34,18 +35,20 @@ type PromiseEnds(started: Started, firing: Firing, holdings: Holdings) =
                     let scope = Scope(Some n)
                     let slots = names |> List.map scope.Slot |> Array.ofList
 
-                    let source, use' =
-                        if n.Explicit.Contains until.Record then
+                    let way (record: string) : Source * Use =
+                        if n.Explicit.Contains record then
                             Source.Held, Use.None
                         elif CoarsePlan.remembersUntil plan until then
                             Source.Available, Use.Keep
                         else
                             Source.Available, Use.None
 
-                    let matcher =
-                        Matching.compile started.Compiler scope source use' 0 [] everyLie until
+                    let matcher = Matching.compile started.Compiler scope way 0 [] everyLie until
 
-                    scope, slots, Array.ofList variables, matcher, use' = Use.Keep)))
+                    let remembers =
+                        Views.typesOf until |> List.exists (fun record -> snd (way record) = Use.Keep)
+
+                    scope, slots, Array.ofList variables, matcher, remembers)))
         |> Map.ofList
 
     /// Promises whose UNTIL holds in what is available to their publisher, which holds from then on what it used for that.
