@@ -243,6 +243,14 @@ let private explored
                 @ silent
                 @ (unmet |> List.map (Search.VacuityWarnings.describe model))
                 @ oversized started
+                @ (if violation.IsNone && not options.SafetyOnly then
+                       Omissions.find resolved plan
+                   else
+                       [])
+                @ (if verdict.IsHolds && not options.SafetyOnly && options.Resume.IsNone then
+                       Omissions.unpassed plan
+                   else
+                       [])
                 @ (if verdict.IsHolds && not options.SafetyOnly then
                        RetiredReads.find started e.Sample
                        @ RepeatedResults.find plan

@@ -9,6 +9,9 @@ type Doubts =
             [
                 // An importer's declaration captures a binder.
                 "MOM2909"
+                // No size of the MODEL adds some behaviour; no lie passes a trigger.
+                "MOM4033"
+                "MOM4034"
             ]
 
     /// Whether a warning with this code leaves `verify --strict` undecided, and fails `gate --strict`.

@@ -65,6 +65,7 @@ let private ofNode (e: Expr) : Source list =
         | Builtin.Closure
         | Builtin.Sort
         | Builtin.Parts
+        | Builtin.Universe
         | Builtin.Get -> []
     | IntLiteral _
     | StringLiteral _

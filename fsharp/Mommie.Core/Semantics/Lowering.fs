@@ -23,7 +23,7 @@ type private Passes =
         OrdersDeadlines: bool
         DefersIssuerSets: bool
         /// the MODEL whose Byzantine nodes use what honest ones record
-        RecordsForLies: Model option
+        RecordsForLies: (Model * Settings.Adversary) option
         Observes: Observed
         /// the MODEL whose budget may remove the RESTART and AMNESIA clauses
         RestartsIn: Model option
@@ -50,15 +50,15 @@ let private ghostsOf (program: Program) : Set<string * string> =
                         node.Role, variable.Name
         ]
 
+let private forModel (model: 'a option) (pass: 'a -> Program -> Program) : Program -> Program =
+    Option.fold (fun _ -> pass) id model
+
 /// The passes in their order, and the variables that were GHOST before the last one.
 ///
 /// Recording for lies analyses the patterns and bodies, so it follows the passes that change those. It precedes `Outputs`, whose
 /// ghosts are not the program's own values. The order of the added variables is part of the state layout and of emitted text.
 let private run (passes: Passes) (written: Program) : Program * Set<string * string> =
     let onlyIf (isWanted: bool) (pass: Program -> Program) : Program -> Program = if isWanted then pass else id
-
-    let forModel (model: Model option) (pass: Model -> Program -> Program) : Program -> Program =
-        Option.fold (fun _ -> pass) id model
 
     let observing (program: Program) : Program =
         match passes.Observes with
@@ -70,7 +70,8 @@ let private run (passes: Passes) (written: Program) : Program * Set<string * str
         |> onlyIf passes.AddsCompanions Mommie.Core.Typing.Companions.add
         |> onlyIf passes.OrdersDeadlines Deadlines.ordered
         |> onlyIf passes.DefersIssuerSets IssuerSets.inProgram
-        |> forModel passes.RecordsForLies (fun model program -> Returned.record program model |> SeenDigests.record)
+        |> forModel passes.RecordsForLies (fun (model, adversary) program ->
+            Narrowing.apply (Learning.record (Counts.universes adversary program model)) model)
         |> observing
         |> forModel passes.RestartsIn Restarts.inModel
 
@@ -140,8 +141,13 @@ type LoweredCheck =
         WrittenRestarts: Fault list
     }
 
-/// The check of a temporal property, or with None of the MODEL's invariants. `recordsForLies` is false only if no verdict is given.
-let forMachine (recordsForLies: bool) (property: Property option) (written: Program) (model: Model) : LoweredCheck =
+/// The check of a temporal property, or with None of the MODEL's invariants. `adversary` is None only if no verdict is given.
+let forMachine
+    (adversary: Settings.Adversary option)
+    (property: Property option)
+    (written: Program)
+    (model: Model)
+    : LoweredCheck =
     let defers = IssuerSets.isNeeded written model
     let own = if defers then IssuerSets.inModel written model else model
 
@@ -157,7 +163,7 @@ let forMachine (recordsForLies: bool) (property: Property option) (written: Prog
             AddsCompanions = false
             OrdersDeadlines = true
             DefersIssuerSets = defers
-            RecordsForLies = if recordsForLies then Some own else None
+            RecordsForLies = adversary |> Option.map (fun sizes -> own, sizes)
             Observes = Observed.Formulas(List.map _.Formula claims @ own.GlobalBounds @ Walk.openingExprs own)
             RestartsIn = Some own
             KeepsGhosts = false

@@ -116,6 +116,8 @@ type Builtin =
     | Sort
     /// `Parts(e)`, of type `SET<T>`: every value of type `T` in `e`, including `e` itself. It does not look into digests.
     | Parts
+    /// `Universe()`, of type `SET<T>`: the values of `T` that the MODEL gives to inputs
+    | Universe
 
 /// How "no auditor" was spelled: `NOONE`, or the paper's other spelling `NONE`, which earns a style warning.
 [<RequireQualifiedAccess>]

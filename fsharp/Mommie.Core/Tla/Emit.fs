@@ -51,6 +51,10 @@ let private limits (plan: Plan.Plan) : int64 list =
                 Plan.limitOf plan budget
     ]
 
+/// The NODEs that record for lies. What they record depends on the MODEL's sizes.
+let private recording (plan: Plan.Plan) : Node list =
+    plan.Program.Nodes |> List.filter (_.Variables >> List.exists Learnable.isStore)
+
 /// What decides whether two MODELs can share a module: their states have the same components, and the same things are constants.
 let private shape (plan: Plan.Plan) =
     let kinds =
@@ -76,6 +80,7 @@ let private shape (plan: Plan.Plan) =
     kinds,
     (plan.Model.Carriers |> List.map fst |> List.sort),
     (plan.Sizes.Longest.Most, plan.Sizes.Deepest.Most),
+    (plan.Strings, recording plan),
     limits plan
 
 /// Why the plan has no module at all.

@@ -412,7 +412,7 @@ let permits (granted: Set<Right>) (form: Form) : bool =
     | Form.PrincipalAtom
     | Form.OpaqueAtom -> granted.Contains Right.Atoms
     // Only the checker's plan has it.
-    | Form.Builtin Builtin.Parts -> false
+    | Form.Builtin(Builtin.Parts | Builtin.Universe) -> false
     | _ -> true
 
 /// Whether the construct type-checks in the position.

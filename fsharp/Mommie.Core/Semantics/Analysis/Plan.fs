@@ -184,7 +184,7 @@ type Plan =
         /// what *sinks* left out of the program as written
         LeftOut: Sinks.LeftOut
         Model: Model
-        /// the universe of String: the literals of the program as written, in order
+        /// the universe of String: the literals of the program as written and of this MODEL, in order
         Strings: string list
         /// the values of the MODEL's items, or why one has none
         Settings: Result<Settings.Settings, Diagnostic list>
@@ -228,9 +228,15 @@ type Plan =
         Bounds: string list
         /// those of the bounds that a line of the MODEL widens, but for `Sizes`
         Limits: Restrictions.Limit list
+        /// the integers that triggers have asked of lies, in the searches with this plan
+        Wanted: WantedIntegers.Log
         /// triggers that cannot be matched in any order, and the like
         Problems: Diagnostic list
     }
+
+/// What the plan's program was lowered for.
+let adversary (plan: Plan) : Settings.Adversary =
+    Settings.adversary (Result.defaultValue Settings.blank plan.Settings) plan.Strings.Length
 
 /// The plan of the node of a role type.
 let nodeOf (plan: Plan) role =
@@ -242,7 +248,7 @@ let junkArguments (plan: Plan) (e: Extern) : Type list =
         let held =
             e.Parameters |> List.collect (_.Type >> Restrictions.typesIn plan.Program)
 
-        SeenDigests.inLies plan.Program |> List.filter (fun t -> List.contains t held)
+        Learnable.digestsInLies plan.Program |> List.filter (fun t -> List.contains t held)
     else
         []
 

@@ -175,8 +175,8 @@ let bounds (model: Model) byzantine adversarial junk (reads: Extern list) =
             yield "FAULTY fixes who is faulty"
     ]
 
-/// A stateful EXTERN that the MODEL defines leaves no history. That is a restriction if its node calls one that reads the history.
-let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : string list =
+/// The stateful EXTERNs among `called` that the MODEL defines, and that therefore leave no history, with those that would read it.
+let unrecordedCalls (program: Program) (model: Model) (called: Set<string>) : (string * string list) list =
     let defined, others =
         program.Externs
         |> List.filter (_.Name >> called.Contains)
@@ -190,5 +190,12 @@ let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : stri
     [
         for e in defined do
             if e.Kind.IsStateful && not readers.IsEmpty then
-                $"""calls of {e.Name}, which the MODEL defines, do not change what {String.concat " or " readers} returns"""
+                e.Name, readers
+    ]
+
+/// The sentences for `unrecordedCalls`.
+let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : string list =
+    [
+        for defined, readers in unrecordedCalls program model called ->
+            $"""calls of {defined}, which the MODEL defines, do not change what {String.concat " or " readers} returns"""
     ]

@@ -62,3 +62,21 @@ let small: Sizes =
         Longest = { Most = 1; Crowded = None }
         Deepest = { Most = 1; Crowded = None }
     }
+
+/// What the lowering of a MODEL needs to know about its Byzantine nodes.
+type Adversary =
+    {
+        Integers: int
+        Strings: int
+        /// how many lies a node may build on before it stops giving away unpublished digests and tested results (see `Learning`)
+        MostLies: int
+    }
+
+/// The adversary of a MODEL with these settings and so many strings.
+let adversary (settings: Settings) (strings: int) : Adversary =
+    {
+        Integers = settings.Ints.Length
+        Strings = strings
+        // No default of DEPTH exceeds 2, so stating the default changes nothing.
+        MostLies = Option.fold max 2 settings.StatedDeepest
+    }

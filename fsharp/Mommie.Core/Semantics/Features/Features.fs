@@ -104,7 +104,7 @@ let private hasNegativeRead (node: Node) : bool =
 let private recordsForLies (program: Program) (model: Model) : bool =
     program.Nodes
     |> List.exists (fun node ->
-        List.exists Returned.isRecord node.Variables
+        List.exists Learnable.isStore node.Variables
         && model.Principals
            |> List.exists (fun (role, members) -> role = node.Role && not members.IsEmpty))
 

@@ -35,7 +35,7 @@ let internal evaluator (program: Program) (model: Model) : Started =
             Settings = Ok Settings.blank
         }
 
-    again (LayOut.plan given Set.empty (Lowering.forMachine false None declarations items))
+    again (LayOut.plan given Set.empty (Lowering.forMachine None None declarations items))
 
 /// Sets the constants, in an order in which each finds those that it needs. Returns an error for each that has no value.
 let rec private setConstants (started: Started) (waiting: (string * Expr) list) : Diagnostic list =

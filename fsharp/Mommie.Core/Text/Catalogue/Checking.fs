@@ -265,6 +265,20 @@ let entries: CatalogueEntry list =
             "GHOST Int sent;  // of a proof file, in a program that is emitted as TLA+"
             "internals/features.md"
         entry
+            "MOM4033"
+            "a MODEL leaves out behaviour at any size"
+            "No larger INT, SEQ or DEPTH would add what the message names, so a verdict of holds says nothing about it. \
+             With --strict, the result is undecided."
+            "WHEN [_, ME, _] Entry e WHERE e.hash == link(e.previous, e.op)"
+            "model-checking.md, What a MODEL leaves out"
+        entry
+            "MOM4034"
+            "no lie passes a trigger"
+            "The trigger is open to a Byzantine issuer, but waits for an integer outside the default INT 0 .. 1. The search \
+             therefore never tried a lie there. With --strict, the result is undecided, unless the MODEL states its INT."
+            "WHEN [leader, ME, _] Block b {{ height == 5; }}"
+            "model-checking.md, What a MODEL leaves out"
+        entry
             "MOM4101"
             "malformed trace"
             "A trace is JSON Lines: a header, then one line per step. This line is not JSON, or has a missing or \

@@ -53,7 +53,7 @@ let private resets (e: Emission) (kind: FaultKind) (self: Expr) (node: Plan.Node
     [
         for variable, value in initial do
             global' variable, value
-        for v in node.Node.Variables |> List.filter Returned.isRecord do
+        for v in node.Node.Variables |> List.filter Learnable.isStore do
             global' v.Name, union (At(Name(global' v.Name), self)) (expr restarted v.Initial)
         if node.Started then
             stateName e ("started " + role), Bool false

@@ -100,7 +100,7 @@ let conditions (e: Emission) (t: Transition) : MExpr list * MExpr list =
                 if not (mayFail e.Program c) then
                     c
                 elif matchingMayFail || List.exists (mayFail e.Program) (List.take index leading) then
-                    yield! Option.toList (Definedness.unlessFalse e.Program c)
+                    yield! Option.toList (Definedness.unlessFalse e.Program (isRaised e.Program) c)
         ]
 
     // The condition for passing reads only honest nodes' deadlines, and so cannot fail.

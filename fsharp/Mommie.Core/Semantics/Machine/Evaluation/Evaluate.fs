@@ -534,6 +534,9 @@ type Compiler(world: World) =
                 List.head (Digests.components (fun _ -> []) e.Type), compile whole
 
             fun ctx -> Operators.parts world target whole.Type (value ctx)
+        | BuiltinCall(Builtin.Universe, _) ->
+            let values = lazy set (Universe.inputs world (List.head (Digests.components (fun _ -> []) e.Type)))
+            fun _ -> values.Value
         | BuiltinCall(Builtin.Digest, [ named ]) ->
             let value = compile named
             fun ctx -> world.Hashes.Digest(named.Type, value ctx)

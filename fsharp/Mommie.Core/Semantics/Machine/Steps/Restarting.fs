@@ -106,7 +106,7 @@ type Restarter(started: Started) =
         for k, (variable, code) in List.indexed (List.zip node.Plan.Node.Variables codes) do
             if Restarts.resets kind variable then
                 state[node.Base + k] <- code ctx
-            elif Returned.isRecord variable then
+            elif Learnable.isStore variable then
                 state[node.Base + k] <- union state[node.Base + k] (code ctx)
 
     /// The restart moves of a node. A principal with several nodes restarts them together, by the moves of the first.

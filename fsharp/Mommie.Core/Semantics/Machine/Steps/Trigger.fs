@@ -142,6 +142,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
 
     {
         Guard = guard
+        Conjuncts = if isLast then conjuncts else []
         Shortcut = shortcut compiler scope t i
         Unread =
             if not compiler.OneLieForAll then

@@ -182,7 +182,7 @@ type World =
         /// the place of the position in the scripts of a resolved START (see `Openings`), or -1
         StageAt: int
         /// by opaque or digest type, as `Types.show` writes it: the places of the variables that record what Byzantine nodes have learned
-        /// (see `Returned` and `SeenDigests`)
+        /// (see `Learning`)
         ReturnedAt: Map<string, int list>
         /// the places of the shared ghosts: a proof's, and those that order deadlines
         SharedAt: Map<string, int>
@@ -257,7 +257,7 @@ let private returnedPlaces (instances: Instance seq) : Map<string, int list> =
         for node in instances do
             for k, variable in List.indexed node.Plan.Node.Variables do
                 match variable.Type with
-                | Mommie.Core.Model.Types.TSet item when Returned.isRecord variable ->
+                | Mommie.Core.Model.Types.TSet item when Learnable.isStore variable ->
                     Mommie.Core.Model.Types.show item, node.Base + k
                 | _ -> ()
     ]

@@ -44,6 +44,8 @@ type Demand =
     {
         /// conditions that it must meet: of others the trigger would not be satisfied
         Guard: Expr list
+        /// all conjuncts of WHERE, if the pattern is matched last
+        Conjuncts: Expr list
         /// names of the pattern that nothing reads: of the values that a lie can give them one is as good as another
         Unread: Set<string>
         Shortcut: Shortcut
@@ -53,6 +55,7 @@ type Demand =
 let everyLie =
     {
         Guard = []
+        Conjuncts = []
         Unread = Set.empty
         Shortcut = Shortcut.None
     }
