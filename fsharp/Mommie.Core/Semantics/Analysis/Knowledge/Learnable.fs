@@ -66,7 +66,7 @@ let typesInLies (program: Program) : Type list =
     List.iter
         (Walk.node
             { Walk.nothing with
-                Pattern = _.Record >> read.Add
+                Pattern = Views.typesOf >> read.AddRange
             })
         program.Nodes
 

@@ -73,6 +73,27 @@ let private contents (program: Program) (t: Type) (value: Expr) : Expr list =
         ]
     | _ -> []
 
+/// A set in terms of the pattern's record, restated for each type of statement that the pattern matches.
+let private forEachType (program: Program) (p: Pattern) (set: Expr) : (string * Expr) list =
+    let view = program.Records |> List.find (fun r -> r.Name = p.Record)
+    let viewed = named "viewed'" (TRecord view.Name)
+
+    let ofView =
+        Rename.expr (fun name -> if name = published then viewed.Name else name) set
+
+    let restated (original: Original) : string * Expr =
+        let record = local (named published (TRecord original.Viewed))
+
+        original.Viewed,
+        { set with
+            Node = Let(viewed, Views.seen view original record, ofView)
+        }
+
+    if p.Originals.IsEmpty then
+        [ p.Record, set ]
+    else
+        List.map restated p.Originals
+
 /// What any node's tests compute from a published record alone, such as `hash(proposal.block)`, by record type. A receiver does that
 /// without taking a step, so the publisher records it.
 let private onReceipt (universes: Counts.Universes) (t: Type) : (string * Expr) list =
@@ -89,7 +110,7 @@ let private onReceipt (universes: Counts.Universes) (t: Type) : (string * Expr) 
                         for b in Option.toList p.Binder do
                             match values universes node (Trigger.Receives b.Name) test with
                             | Some set when (Walk.localNames set).Contains published && not (readsNode set) ->
-                                p.Record, set
+                                yield! forEachType universes.Of p set
                             | _ -> ()
     ]
 

@@ -161,7 +161,11 @@ let listsAll (program: Program) (record: string) : bool =
     |> List.collect _.Transitions
     |> List.collect _.When
     |> List.exists (fun p ->
-        p.Record = record
-        && p.Is.IsEmpty
-        && p.Binder
-           |> Option.exists (fun b -> List.indexed (Digests.fieldsIn program record) |> List.exists (isOpen p b)))
+        // A pattern over several types tests its conditions only on whole lies.
+        Views.matches record p
+        && not p.Originals.IsEmpty
+        && Digests.fieldsIn program p.Record |> List.exists (snd >> isDigests)
+        || p.Record = record
+           && p.Is.IsEmpty
+           && p.Binder
+              |> Option.exists (fun b -> List.indexed (Digests.fieldsIn program record) |> List.exists (isOpen p b)))
