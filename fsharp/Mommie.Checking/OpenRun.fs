@@ -28,8 +28,9 @@ let private unbounded (model: Model) : Model =
         ExternFree = true
         Faulty = None
         Lies = []
-        Budgets =
-            Map [ Mommie.Core.Syntax.Tree.RunBudget.Restarts, Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue) ]
+        MostRestarts = Some(Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue))
+        MostDuplicates = None
+        MostLosses = None
         Opening = None
     }
 

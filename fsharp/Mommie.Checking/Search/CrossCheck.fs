@@ -89,8 +89,7 @@ let private isErrorOnHeldLie (reduced: Plan) (off: Set<Reduction>) (v: Violation
         )
 
     let readsTracked (node: NodePlan) (t: Transition) : bool =
-        node.Tracked
-        |> List.exists (fun record -> List.exists (Mommie.Core.Model.Views.matches record) t.When)
+        t.When |> List.exists (fun p -> List.contains p.Record node.Tracked)
 
     off.Contains Reduction.Deliver
     && v.Kind.IsEvaluation

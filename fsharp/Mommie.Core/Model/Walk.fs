@@ -10,8 +10,7 @@ let issuerExprs (slot: IssuerSlot) =
     | ThePrincipal e
     | OneOf(_, e)
     | AllOf e -> [ e ]
-    | AtLeast(_, set, Threshold.Weight(total, weights)) -> [ set; total; weights ]
-    | AtLeast(_, set, Threshold.Members count)
+    | AtLeast(_, set, count, weights) -> set :: count :: Option.toList weights
     | ExactlyMany(_, set, count) -> [ set; count ]
 
 /// The expressions of the auditor slot.
@@ -386,8 +385,17 @@ let openingExprs (m: Model) : Expr list =
 /// Visits everything in a MODEL.
 let model (v: Visitor) (m: Model) : unit =
     List.map snd m.Constants
-    @ List.choose id [ m.Faulty; Some m.Ints; m.Longest; m.Deepest ]
-    @ List.ofSeq m.Budgets.Values
+    @ List.choose
+        id
+        [
+            m.Faulty
+            Some m.Ints
+            m.Longest
+            m.Deepest
+            m.MostRestarts
+            m.MostDuplicates
+            m.MostLosses
+        ]
     @ (m.Inputs |> List.map (fun (_, _, most) -> most))
     @ (m.InputsOf |> List.collect (fun (_, only, most) -> [ only; most ]))
     @ List.map snd m.Bounds

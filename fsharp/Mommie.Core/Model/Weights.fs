@@ -11,8 +11,7 @@ open Mommie.Core.Model.Tree
 /// The weights of the pattern's quorum.
 let ofPattern (p: Pattern) : Expr option =
     match p.Issuer with
-    | AtLeast(_, _, Threshold.Weight(_, weights)) -> Some weights
-    | AtLeast(_, _, Threshold.Members _)
+    | AtLeast(_, _, _, weights) -> weights
     | AnyIssuer
     | ThePrincipal _
     | OneOf _

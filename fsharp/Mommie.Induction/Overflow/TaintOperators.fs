@@ -132,7 +132,6 @@ let builtin (name: Builtin) (operands: Operand list) (certain: Taint list) : Tai
     | Builtin.Some
     | Builtin.Value -> at 0
     | Builtin.Domain
-    | Builtin.Universe
     | Builtin.Count
     | Builtin.Len
     | Builtin.Order

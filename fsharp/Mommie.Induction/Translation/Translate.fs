@@ -202,10 +202,7 @@ let private ancestryAxioms (top: Env) (system: TransitionSystem) : Axiom list =
             | _ -> ()
     ]
 
-let systemOf
-    (lowered: Mommie.Core.Semantics.Lowering.Lowered<Mommie.Core.Semantics.Lowering.ForProver>)
-    : TransitionSystem =
-    let program = lowered.Program
+let systemOf (program: Program) : TransitionSystem =
     let unknowns = ref 0
 
     let nextUnknown () : int =
@@ -217,7 +214,6 @@ let systemOf
     let system =
         {
             Program = program
-            Ignored = lowered.Ignored
             Axioms = axiomsOf (fresh ())
             Initial = Steps.initial (fresh ())
             AssumptionsAreDefined = assumptionsAreDefined program nextUnknown

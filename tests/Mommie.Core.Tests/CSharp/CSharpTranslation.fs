@@ -69,7 +69,6 @@ let private hello: Pattern =
         Verifier = AnyVerifier
         Auditor = NoAuditor
         Record = "Hello"
-        Originals = []
         Binder = None
         Fields = []
         Is = []

@@ -79,11 +79,7 @@ let private moreRunsWithoutAssumptions (subject: Subject) : Outcome =
 let private withLosses (most: int64 option) (subject: Subject) : Subject =
     let model =
         { subject.Model with
-            Budgets =
-                subject.Model.Budgets.Change(
-                    Mommie.Core.Syntax.Tree.RunBudget.Losses,
-                    fun _ -> most |> Option.map (IntLiteral >> Editing.make Types.TInt)
-                )
+            MostLosses = most |> Option.map (IntLiteral >> Editing.make Types.TInt)
         }
 
     { subject with
@@ -94,7 +90,7 @@ let private withLosses (most: int64 option) (subject: Subject) : Subject =
     }
 
 let private ifLossy (compare: Subject -> Outcome) (subject: Subject) : Outcome =
-    if subject.Model.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses then
+    if subject.Model.MostLosses.IsSome then
         compare subject
     else
         Outcome.Skipped
@@ -149,7 +145,7 @@ let traits (subject: Subject) : string list =
         then
             orderMatters
         if
-            subject.Model.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses
+            subject.Model.MostLosses.IsSome
             && Liveness.answerOf subject |> Option.exists _.Verdict.IsViolated
             && answerWith None subject |> Option.exists _.Verdict.IsHolds
         then

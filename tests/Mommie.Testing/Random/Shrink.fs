@@ -33,9 +33,9 @@ let private simplerPatterns (p: Pattern) : Pattern list =
         { p with Issuer = AnyIssuer }
         { p with Auditor = NoAuditor }
         match p.Issuer with
-        | AtLeast(binder, issuers, Threshold.Weight(size, _)) ->
+        | AtLeast(binder, issuers, size, Some _) ->
             { p with
-                Issuer = AtLeast(binder, issuers, Threshold.Members size)
+                Issuer = AtLeast(binder, issuers, size, None)
             }
         | _ -> ()
         for i in 0 .. p.Fields.Length - 1 do
@@ -109,8 +109,9 @@ let private simplerModels (m: Model) : Model list =
         { m with Lies = [] }
         { m with Timely = None }
         { m with Opening = None }
-        for budget in Mommie.Core.Syntax.RunBudgets.all do
-            Budgets.without budget m
+        { m with MostRestarts = None }
+        { m with MostDuplicates = None }
+        { m with MostLosses = None }
         { m with Faulty = None }
         { m with Inputs = [] }
         for externs in omissions m.Externs do

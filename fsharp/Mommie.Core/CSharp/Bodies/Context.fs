@@ -5,7 +5,6 @@ open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
-open Mommie.Core.Semantics
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Names
 
@@ -58,9 +57,7 @@ let private digestedTypes (program: Program) (withProperties: bool) : string lis
 
 /// The translation of one program. Names are handed out as they are first asked for, always in the same order.
 /// `runs`: for code that runs a node, which has more names of its own than assertions have.
-type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, space: string, runs: bool) =
-    let program: Program = lowered.Program
-
+type Context(program: Program, sourceFile: string, space: string, runs: bool) =
     let fileName =
         OneLine.oneLine (sourceFile.Substring(sourceFile.LastIndexOfAny [| '/'; '\\' |] + 1))
 
@@ -94,7 +91,7 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
 
     let members = Dictionary<string, Scope>()
     let parts = List<string * string list>()
-    let errors = List<Diagnostic>(lowered.Refusals)
+    let errors = List<Diagnostic>()
 
     let key kind name = kind + " " + name
 

@@ -55,13 +55,9 @@ let private withPositiveSize (p: Pattern) : Pattern =
             }
 
     match p.Issuer with
-    | AtLeast(name, set, Threshold.Members count) ->
+    | AtLeast(name, set, size, weights) ->
         { p with
-            Issuer = AtLeast(name, set, Threshold.Members(positive count))
-        }
-    | AtLeast(name, set, Threshold.Weight(total, weights)) ->
-        { p with
-            Issuer = AtLeast(name, set, Threshold.Weight(positive total, weights))
+            Issuer = AtLeast(name, set, positive size, weights)
         }
     | ExactlyMany(name, set, size) ->
         { p with
@@ -308,4 +304,3 @@ let internal statementWith
 /// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
 let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
     statementWith (statement env ghosts) env ghosts s
-    |> Derived.ifPlanned env.Context env.Scope s

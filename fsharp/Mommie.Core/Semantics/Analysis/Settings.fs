@@ -2,8 +2,6 @@
 module Mommie.Core.Semantics.Settings
 
 open Mommie.Core.Text
-open Mommie.Core.Syntax
-open Mommie.Core.Syntax.Tree
 open Mommie.Core.Semantics.Value
 
 /// The placements of faults, as the Byzantine principals and those that may crash; or why FAULTY is not among them.
@@ -19,8 +17,9 @@ type Settings =
         StatedLongest: int option
         /// DEPTH, if the MODEL states it
         StatedDeepest: int option
-        /// the limit of every per-run budget
-        Budgets: Map<RunBudget, int64>
+        MostRestarts: int64
+        MostDuplicates: int64
+        MostLosses: int64
         /// for a machine without crashes. A cluster has too many to list, and never asks; forcing them may raise `TooLarge`.
         Placements: Lazy<Placements>
         /// for a machine with crashes
@@ -34,7 +33,9 @@ let blank: Settings =
         Ints = [||]
         StatedLongest = None
         StatedDeepest = None
-        Budgets = Map [ for budget in RunBudgets.all -> budget, (RunBudgets.row budget).Default ]
+        MostRestarts = 1L
+        MostDuplicates = 0L
+        MostLosses = 0L
         Placements = lazy Ok []
         CrashPlacements = lazy Ok []
     }
@@ -61,22 +62,4 @@ let small: Sizes =
     {
         Longest = { Most = 1; Crowded = None }
         Deepest = { Most = 1; Crowded = None }
-    }
-
-/// What the lowering of a MODEL needs to know about its Byzantine nodes.
-type Adversary =
-    {
-        Integers: int
-        Strings: int
-        /// how many lies a node may build on before it stops giving away unpublished digests and tested results (see `Learning`)
-        MostLies: int
-    }
-
-/// The adversary of a MODEL with these settings and so many strings.
-let adversary (settings: Settings) (strings: int) : Adversary =
-    {
-        Integers = settings.Ints.Length
-        Strings = strings
-        // No default of DEPTH exceeds 2, so stating the default changes nothing.
-        MostLies = Option.fold max 2 settings.StatedDeepest
     }

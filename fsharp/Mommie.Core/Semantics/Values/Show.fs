@@ -224,13 +224,12 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
         | AnyIssuer -> "_"
         | ThePrincipal e -> show e
         | OneOf(b, e) -> b.Name + " IN " + show e + " == 1"
-        | AtLeast(binder, s, threshold) ->
+        | AtLeast(binder, s, n, weights) ->
             (binder |> Option.fold (fun _ b -> b.Name + " IN ") "")
             + show s
             + " >= "
-            + match threshold with
-              | Threshold.Members count -> show count
-              | Threshold.Weight(total, weights) -> show total + " BY " + show weights
+            + show n
+            + (weights |> Option.fold (fun _ w -> " BY " + show w) "")
         | ExactlyMany(b, s, n) -> b.Name + " IN " + show s + " == " + show n
         | AllOf e -> "ALL " + at program 10 e
 
@@ -252,7 +251,7 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
     // The last field of a union's record cannot be written.
     let subject, fields =
         match declared with
-        | Some { Origin = Origin.Union members | Origin.Companion members } when not (List.last p.Fields).IsEquals ->
+        | Some { Origin = Origin.Union members } when not (List.last p.Fields).IsEquals ->
             "(" + String.concat " | " members + ")", List.take (names.Length - 1) names
         | _ -> p.Record, names
 

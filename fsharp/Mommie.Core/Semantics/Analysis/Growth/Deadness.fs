@@ -188,14 +188,11 @@ type Rules =
         Instances: Map<string, Expr>
         /// by record type
         Statements: Map<string, Expr>
-        /// the same under a plan with companions, if the program has a pattern over several types
-        WithCompanions: Map<string, Expr> option
         /// by hand-written transition: what the node checks after its body
         Checks: Map<string, (Variable * Check) list>
     }
 
-/// `accompanied`: the same node in the program with companions, if that is another.
-let rules (firings: Firings) (accompanied: Firings option) : Rules =
+let rules (firings: Firings) : Rules =
     let node = firings.Inliner.Node
 
     let found (all: (string * Dead) list) =
@@ -208,19 +205,15 @@ let rules (firings: Firings) (accompanied: Firings option) : Rules =
 
     let instances = found [ for t in node.Transitions -> t.Name, ofInstance firings t ]
 
-    let statementsOf (meaning: Firings) : Map<string, Expr> =
+    let statements =
         found
             [
-                for record, uses in Uses.ofNode meaning.Inliner |> List.groupBy _.Record ->
-                    record, ofStatement (List.map (ofUse meaning) uses)
+                for record, uses in Uses.ofNode firings.Inliner |> List.groupBy _.Record ->
+                    record, ofStatement (List.map (ofUse firings) uses)
             ]
 
-    let statements, withCompanions =
-        statementsOf firings, Option.map statementsOf accompanied
-
     let read =
-        instances :: statements :: Option.toList withCompanions
-        |> Seq.collect _.Values
+        Seq.append instances.Values statements.Values
         |> Seq.map variablesOf
         |> Set.unionMany
 
@@ -232,6 +225,5 @@ let rules (firings: Firings) (accompanied: Firings option) : Rules =
     {
         Instances = instances
         Statements = statements
-        WithCompanions = withCompanions
         Checks = Map [ for t in List.filter firings.IsByHand node.Transitions -> t.Name, checks t ]
     }

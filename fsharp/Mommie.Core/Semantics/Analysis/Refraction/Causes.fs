@@ -1,7 +1,6 @@
 /// What makes a transition fire: the records that its patterns match, and of patterns that are no quorums their issuers.
 module Mommie.Core.Semantics.Causes
 
-open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Determined
 
@@ -25,7 +24,7 @@ let private isMultivalent (p: Pattern) =
         | Univalent -> false)
 
 let private patterns record (t: Transition) =
-    List.collect Views.parts t.When |> List.filter (fun p -> p.Record = record)
+    t.When |> List.filter (fun p -> p.Record = record)
 
 /// Whether statements of the type are causes: not where the issuers of a quorum say different things.
 let isCause (t: Transition) record =
@@ -60,6 +59,6 @@ let areDetermined (t: Transition) =
                | MultivalentBind _
                | MultivalentSame _ -> false)
 
-    List.collect Views.parts t.When
+    t.When
     |> List.filter (fun p -> isCause t p.Record)
     |> List.forall (fun p -> sameRecord p && (not (countsIssuers t p.Record) || sameIssuer p))

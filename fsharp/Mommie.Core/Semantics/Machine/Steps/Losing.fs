@@ -26,14 +26,10 @@ let lostBy (world: World) (state: State) (record: string) (principal: Value) : V
         |> set
     | _ -> emptySet
 
-/// The counter of losses.
-let counter (world: World) : Counter =
-    world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Losses
-
 /// Whether the MODEL allows another loss.
 let mayLose (world: World) (state: State) : bool =
-    let losses = counter world
-    losses.IsPresent && state[losses.At].Number < losses.Most
+    world.Counters.Losses >= 0
+    && state[world.Counters.Losses].Number < world.MostLosses
 
 /// The state after the principal has lost a statement, given as it would hold it.
 ///
@@ -41,8 +37,7 @@ let mayLose (world: World) (state: State) : bool =
 /// then outlive the issuer's crash although nobody has sent it again.
 let lose (world: World) (state: State) (record: string) (principal: Value) (held: Value) : State =
     let next = Array.copy state
-    let losses = (counter world).At
-    next[losses] <- ofInt (state[losses].Number + 1L)
+    next[world.Counters.Losses] <- ofInt (state[world.Counters.Losses].Number + 1L)
 
     match world.LostAt.TryGetValue record with
     | true, place when Pool.isMine held ->

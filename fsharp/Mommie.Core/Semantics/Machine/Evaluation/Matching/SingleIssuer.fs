@@ -8,7 +8,8 @@ open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Candidate
 open Mommie.Core.Semantics.Conditions
-open Mommie.Core.Semantics.Viewing
+open Mommie.Core.Semantics.Statements
+open Mommie.Core.Semantics.Lies
 
 /// What does not depend on the candidate.
 [<Struct>]
@@ -23,8 +24,8 @@ type private Asked =
 let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
     let p = request.Pattern
     let conditions = Conditions request
-    let statements = AllStatements(request, conditions)
-    let lies = AllLies(request, conditions)
+    let statements = Statements(request, conditions)
+    let lies = Lies(request, conditions)
     let auditorsPerCandidate = conditions.AuditorsPerCandidate
 
     let issuerSlot =
@@ -83,11 +84,11 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
             let mutable fresh = true
 
             for struct (i, v) in seen do
-                if Value.Same(i, c.Issuer) && Value.Same(v, c.Stated) then
+                if Value.Same(i, c.Issuer) && Value.Same(v, c.Value) then
                     fresh <- false
 
             if fresh && not c.Lie then
-                seen.Add(struct (c.Issuer, c.Stated))
+                seen.Add(struct (c.Issuer, c.Value))
 
             fresh
 
@@ -105,7 +106,7 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
 
                 let using (held: Candidate) : bool =
                     let before = ctx.Used.Count
-                    note ctx held
+                    note p.Record ctx held
                     let stop = next ()
                     ctx.Used.RemoveRange(before, ctx.Used.Count - before)
                     stop

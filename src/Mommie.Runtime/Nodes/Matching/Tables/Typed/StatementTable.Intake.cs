@@ -9,11 +9,6 @@ public sealed partial class StatementTable<TRecord>
 {
     internal override Intake Take(WireStatement statement, bool cited, Principal payer)
     {
-        if (IsView)
-        {
-            return Intake.NotNeeded;
-        }
-
         if (firstGrouping is null)
         {
             envelopes.PrefetchOf(statement.Issuer);
@@ -33,7 +28,7 @@ public sealed partial class StatementTable<TRecord>
             return TakeAgain(known, cited);
         }
 
-        if (IsUnread || KeepsOnlyOwn)
+        if (IsWriteOnly || KeepsOnlyOwn)
         {
             return Intake.NotNeeded;
         }
@@ -91,7 +86,7 @@ public sealed partial class StatementTable<TRecord>
             Interned.Remember(statement.Record, record, ordered.Count);
         }
 
-        if (IsUnread)
+        if (IsWriteOnly)
         {
             return;
         }
@@ -261,10 +256,6 @@ public sealed partial class StatementTable<TRecord>
         }
 
         Arrived?.Invoke(held);
-        if (!held.IsRetired)
-        {
-            Show(held, wakes);
-        }
     }
 
     private void Revive(Held<TRecord> held)
@@ -272,7 +263,6 @@ public sealed partial class StatementTable<TRecord>
         held.IsRetired = false;
         retireIndices.Add(held);
         Arrived?.Invoke(held);
-        Show(held, wakes: true);
     }
 
     private void AddInvisible(Held<TRecord> held)

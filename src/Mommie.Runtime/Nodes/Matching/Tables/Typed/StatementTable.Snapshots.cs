@@ -34,8 +34,6 @@ public sealed partial class StatementTable<TRecord>
         ordered.Clear();
         invisible.Clear();
         retireIndices.Clear();
-        originalCounts = null;
-        Array.ForEach(views, view => view.Clear());
         Array.ForEach(followers, follower => follower.Clear());
     }
 
