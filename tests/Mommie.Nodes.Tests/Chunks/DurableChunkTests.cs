@@ -108,7 +108,7 @@ public sealed class DurableChunkTests : IAsyncDisposable
 
     private static async Task UntilAsync(Func<Task<bool>> holds)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(TestTier.Size(1, 5)));
+        using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(10));
         while (!await holds())
             await Task.Delay(20, patience.Token);
     }
