@@ -29,9 +29,20 @@ public sealed class QueryTests : IDisposable
                 Assert.Equal(written, await writer.QueryAsync(new("get"), Cancel));
             }
 
-            // Only Query refuses this, so the replica has answered by itself.
-            await Assert.ThrowsAsync<CommandRejectedException>(() => reader.QueryAsync(new("version"), Cancel));
-            await Assert.ThrowsAsync<CommandFailedException>(() => reader.QueryAsync(new("disk"), Cancel));
+            // Only Query refuses this, so the replica has answered by itself. Under PBFT, a slow one is bypassed through the log.
+            await Assert.ThrowsAsync<CommandRejectedException>(async () =>
+            {
+                do
+                {
+                    await reader.QueryAsync(new("version"), Cancel);
+                } while (protocol == ReplicationProtocol.Pbft);
+            });
+
+            // In the log, this fault would stop the replicas.
+            if (protocol == ReplicationProtocol.Raft)
+            {
+                await Assert.ThrowsAsync<CommandFailedException>(() => reader.QueryAsync(new("disk"), Cancel));
+            }
         }
     }
 
