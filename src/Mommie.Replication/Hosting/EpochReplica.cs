@@ -21,11 +21,13 @@ internal sealed class EpochReplica : IAsyncDisposable
     private const int FirstThrottledRound = 3;
 
     private static readonly TimeSpan CopyTime = TimeSpan.FromMinutes(30);
+    private static readonly TimeSpan OrderTime = HostConnection.AnswerTime / 2;
     private static readonly TimeSpan ThrottleTime = TimeSpan.FromSeconds(5);
 
     private static readonly Task<Answer> Done = Task.FromResult(Answer.Ok());
 
     private readonly CancellationTokenSource stopping = new();
+    private readonly SlowOrders slowOrders = new(OrderTime);
     private readonly string name;
     private readonly ServiceProtocol protocol;
     private readonly ReplicaSupervisor supervisor;
@@ -175,7 +177,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     }
 
     /// <summary>Has a caller's envelope ordered. Writers are slowed if the copy for a successor does not catch up with them.</summary>
-    public async Task<Answer> SubmitAsync(CallKind kind, byte[] envelope, CancellationToken cancellation)
+    public async Task<Answer> SubmitAsync(string caller, CallKind kind, byte[] envelope, CancellationToken cancellation)
     {
         if (
             View.Current?.Record.Departure?.Rounds - FirstThrottledRound is >= 0 and var excess
@@ -192,7 +194,9 @@ internal sealed class EpochReplica : IAsyncDisposable
 
         Envelope.Stamp(envelope, ReportedTime);
         Volatile.Write(ref ticked, Clock.Milliseconds);
-        return await OrderAsync(new(kind, envelope), cancellation).NoContext();
+        return await slowOrders
+            .OrderAsync(caller, envelope, time => OrderAsync(new(kind, envelope), time, cancellation), cancellation)
+            .NoContext();
     }
 
     /// <summary>
@@ -269,19 +273,8 @@ internal sealed class EpochReplica : IAsyncDisposable
     }
 
     /// <summary>The answer is <see cref="AnswerStatus.Retry"/> if none comes in time.</summary>
-    public async Task<Answer> OrderAsync(Call call, CancellationToken cancellation)
-    {
-        try
-        {
-            return Lanes is null
-                ? new(AnswerStatus.Retry, default)
-                : await Lanes.Batcher.SubmitAsync(call, HostConnection.AnswerTime / 2, cancellation).NoContext();
-        }
-        catch (OutcomeUnknownException)
-        {
-            return new(AnswerStatus.Retry, default);
-        }
-    }
+    public Task<Answer> OrderAsync(Call call, CancellationToken cancellation) =>
+        OrderAsync(call, OrderTime, cancellation);
 
     public async ValueTask DisposeAsync()
     {
@@ -289,6 +282,20 @@ internal sealed class EpochReplica : IAsyncDisposable
         await Task.WhenAll(Node.DisposeAsync().AsTask(), Lanes?.DisposeAsync().AsTask() ?? Task.CompletedTask)
             .NoContext();
         Lease.End();
+    }
+
+    private async Task<Answer> OrderAsync(Call call, TimeSpan timeout, CancellationToken cancellation)
+    {
+        try
+        {
+            return Lanes is null
+                ? new(AnswerStatus.Retry, default)
+                : await Lanes.Batcher.SubmitAsync(call, timeout, cancellation).NoContext();
+        }
+        catch (OutcomeUnknownException)
+        {
+            return new(AnswerStatus.Retry, default);
+        }
     }
 
     // Concurrent reads share one tick. It is sent halfway, so that under a steady load no read waits for it.

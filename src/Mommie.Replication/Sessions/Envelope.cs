@@ -43,10 +43,13 @@ internal sealed record Envelope(string Caller, Guid Session, long Sequence, long
 
     public static void Stamp(Span<byte> encoded, long time) => BinaryPrimitives.WriteInt64LittleEndian(encoded, time);
 
+    /// <summary>Whether the bytes are long enough for a time and a signature.</summary>
+    public static bool IsWhole(ReadOnlySpan<byte> encoded) => encoded.Length >= ClockBytes + SigningKey.SignatureBytes;
+
     /// <summary>Null if it is malformed.</summary>
     public static Envelope? Decode(ReadOnlyMemory<byte> encoded)
     {
-        if (encoded.Length < ClockBytes + SigningKey.SignatureBytes)
+        if (!IsWhole(encoded.Span))
         {
             return null;
         }

@@ -245,7 +245,8 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         }
 
         var kind = Envelope.NamesKey(envelope, attested) ? CallKind.Attested : CallKind.Session;
-        var answer = await replica!.SubmitAsync(kind, envelope, ended).NoContext();
+        var caller = greeted.Task is { IsCompleted: true, Result.Name: var name } ? name : "";
+        var answer = await replica!.SubmitAsync(caller, kind, envelope, ended).NoContext();
         if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
         {
             return answer;
