@@ -243,8 +243,18 @@ let private explored
                 @ silent
                 @ (unmet |> List.map (Search.VacuityWarnings.describe model))
                 @ oversized started
+                @ (if violation.IsNone && not options.SafetyOnly then
+                       Omissions.find resolved plan
+                   else
+                       [])
+                @ (if verdict.IsHolds && not options.SafetyOnly && options.Resume.IsNone then
+                       Omissions.unpassed plan
+                   else
+                       [])
                 @ (if verdict.IsHolds && not options.SafetyOnly then
-                       RetiredReads.find started e.Sample @ HiddenFaults.find started e.Sample
+                       RetiredReads.find started e.Sample
+                       @ RepeatedResults.find plan
+                       @ Recurrence.RepeatedStatements.find written plan placements options.Cancel e
                    else
                        [])
             )
@@ -279,9 +289,7 @@ let private cannotResume (options: Options) (model: Model) (reason: string) : Re
             ]
     }
 
-/// Searches the machine of the invariants or of a REACHABLE. A violation has yet to be `confirmed`.
-let internal search (options: Options) (resolved: ResolvedModel) (check: Check) : ModelResult =
-    let plan = resolved.Plan(check, options.Reductions)
+let private searchPlan (options: Options) (resolved: ResolvedModel) (plan: Plan) : ModelResult =
     use watchdog = new Search.MemoryLimit.Watchdog(options)
 
     let options =
@@ -311,6 +319,27 @@ let internal search (options: Options) (resolved: ResolvedModel) (check: Check) 
         { refused exhausted with
             Checked = plan.Invariants |> List.map _.Name
         }
+
+/// Searches the machine of the invariants or of a REACHABLE. A violation has yet to be `confirmed`.
+let internal search (options: Options) (resolved: ResolvedModel) (check: Check) : ModelResult =
+    let plan = resolved.Plan(check, options.Reductions)
+
+    let searchSample (limited: Options) (sample: ResolvedModel) : ModelResult =
+        searchPlan limited sample (sample.Plan(check, options.Reductions))
+
+    let refuted: ModelResult option =
+        if plan.PureChoices.IsEmpty then
+            None
+        else
+            Refusals.guarded resolved plan (fun started _ -> PureTables.size started.Compiler)
+            |> Result.toOption
+            |> Option.bind (Search.TableSamples.tryRefute searchSample options resolved)
+
+    let result = refuted |> Option.defaultWith (fun () -> searchPlan options resolved plan)
+
+    { result with
+        Diagnostics = result.Diagnostics @ Explosion.CollectedStatements.advice plan result
+    }
 
 /// The result of a MODEL that `check` refuses before its first step. Its START must be resolved.
 let refusal (options: Options) (resolved: ResolvedModel) : ModelResult option =

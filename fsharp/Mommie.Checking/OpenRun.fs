@@ -28,9 +28,8 @@ let private unbounded (model: Model) : Model =
         ExternFree = true
         Faulty = None
         Lies = []
-        MostRestarts = Some(Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue))
-        MostDuplicates = None
-        MostLosses = None
+        Budgets =
+            Map [ Mommie.Core.Syntax.Tree.RunBudget.Restarts, Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue) ]
         Opening = None
     }
 

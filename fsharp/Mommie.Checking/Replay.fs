@@ -274,6 +274,7 @@ let private onMachine (isExhaustive: bool) (plan: Plan.Plan) (recording: Recordi
          Error plan.Problems)
     |> Result.bind (fun started ->
         started.Compiler.OneLieForAll <- not isExhaustive
+        started.Compiler.Narrowed <- recordedResults started.World recording
 
         match placements started, recording.Trace.Cycle with
         | Error d, _ -> Error [ d ]
@@ -385,6 +386,39 @@ let private replayWith
         |> Option.defaultValue (Seq.head outcomes)
     | _ -> Error unknown
 
+/// Whether a trace has a statement that only release 0.5.0 makes, or nodes under one of its plans.
+let private hasCompanion (program: Program) (recording: Recording) : bool =
+    let isCompanion (s: Trace.Statement) : bool =
+        program.Records |> List.exists (fun r -> r.Name = s.Record && r.Origin.IsUnion)
+
+    recording.Trace.Steps
+    |> List.exists (fun s -> List.exists isCompanion (s.Published @ s.Used))
+
+/// Replays a trace with the meaning of `(A | B)` that it was made with (docs/adr/0078-views.md). One of 0.5.0 may lack companions: a
+/// search's if it needs none, and that of hand-written code, which alone has spans, always. Generated nodes record theirs, and each
+/// of their runs without one is a run of the program.
+let private asMade
+    (progress: int -> unit)
+    (program: Program)
+    (recording: Recording)
+    : Result<Outcome * string list, Diagnostic list> =
+    let accompanied () =
+        replayWith true progress (Mommie.Core.Typing.Companions.add program) recording
+
+    let mayLackThem =
+        Mommie.Core.Typing.Companions.hasViews program
+        && (not recording.Open || recording.Trace.Steps |> List.exists (fun s -> s.Span.StartLine > 0))
+
+    if hasCompanion program recording then
+        accompanied ()
+    else
+        match replayWith true progress program recording with
+        | Ok(Outcome.Refused _, _) as refusal when mayLackThem ->
+            match accompanied () with
+            | Ok(Outcome.Accepted, _) as accepted -> accepted
+            | _ -> refusal
+        | outcome -> outcome
+
 /// Holds a trace against its program. The errors are of the program or MODEL, or say what of the trace's first line is not theirs.
 /// Beside it, of a run of real nodes that is accepted: what could fire next without a call and without waiting.
 let replayToEnd
@@ -392,7 +426,7 @@ let replayToEnd
     (program: Program)
     (recording: Recording)
     : Result<Outcome * string list, Diagnostic list> =
-    replayWith true progress program recording
+    asMade progress program recording
 
 /// Why `replay` would refuse a run that a search of the MODEL has found; None if it would accept it.
 let internal objection (resolved: ResolvedModel) (recording: Recording) : string option =

@@ -197,6 +197,8 @@ type Obstacle =
     /// they may admit one, but no small one, and no MODEL states one
     | NoInstanceFound
     | SolverFailed of reason: string
+    /// the program uses a feature that `BackEnds.prover` refuses
+    | Unsupported of reason: string
 
 /// What became of one lemma at one step.
 [<RequireQualifiedAccess>]

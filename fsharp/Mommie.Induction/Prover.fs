@@ -252,7 +252,7 @@ let private decide (sessions: Session list) (request: Request) (consistency: Cer
 
 /// The invariants that the request names must exist. A program with a proof file needs `Lemmas.Written`.
 let prove (solver: ISolver) (written: Program) (request: Request) : Result =
-    let program =
+    let lowered =
         match request.Lemmas, written.Proof with
         | Lemmas.Written _, None ->
             { written with
@@ -261,10 +261,9 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
         | Lemmas.Written _, Some _
         | _, None -> written
         | _, Some _ -> invalidArg (nameof request) "lemmas are not inferred for a proof file"
-        |> Mommie.Core.Model.Deadlines.ordered
-        |> Mommie.Core.Model.Outputs.recordAll
+        |> Mommie.Core.Semantics.Lowering.forProver
 
-    let problem = Problem(solver, Translate.systemOf program, request.Cancel)
+    let problem = Problem(solver, Translate.systemOf lowered, request.Cancel)
     // fsharplint:disable-next-line RedundantNewKeyword
     let sessions = List.init (max 1 request.Workers) (fun _ -> new Session(problem))
 
@@ -335,9 +334,12 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
 
     try
         try
-            match consistency (min (request.TimeLimit / 4.0) (TimeSpan.FromSeconds 10.0)) with
-            | Ok evidence -> attempt evidence
-            | Error obstacle -> refuse obstacle
+            match lowered.Refusals with
+            | refusal :: _ -> refuse (Obstacle.Unsupported refusal.Message)
+            | [] ->
+                match consistency (min (request.TimeLimit / 4.0) (TimeSpan.FromSeconds 10.0)) with
+                | Ok evidence -> attempt evidence
+                | Error obstacle -> refuse obstacle
         with :? OperationCanceledException ->
             refuse Obstacle.Interrupted
     finally

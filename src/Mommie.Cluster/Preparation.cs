@@ -158,6 +158,7 @@ internal static class Preparation
                     [.. clocks.OrderedPairs.Select(order => new PlanOrder(order.Shorter, order.Longer))]
                 )
                 : null,
+            Views = plan.Views,
             Channels = [.. plan.Channels.Select(c => new PlanChannel(c.Kind, c.From, c.To))],
             Authentication = [.. plan.Authentication.Select(LineOf)],
             NonRepudiation = [.. plan.NonRepudiation.Select(LineOf)],

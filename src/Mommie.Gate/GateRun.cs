@@ -237,7 +237,9 @@ internal sealed class GateRun(
         // MODELs that are left out, and proofs of invariants, make it untrue that nothing was checked.
         var checksMore = searched.Count < names.Count || entry is { Proved.Count: > 0 };
         Findings.AddRange(
-            report.Diagnostics.Where(d => d.Severity != Severity.Info && (d.Code != "MOM8005" || !checksMore))
+            report
+                .Diagnostics.Where(d => d.Severity != Severity.Info && (d.Code != "MOM8005" || !checksMore))
+                .Select(d => strict && Doubts.Includes(d.Code) ? d.AsError() : d)
         );
         if (strict)
             RefuseVacuity(report, leftOut.Count > 0);

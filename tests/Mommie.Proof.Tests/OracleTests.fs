@@ -243,7 +243,7 @@ let internal agrees
         + "\n"
         + describe result
 
-    match Resolve.resolve program "test.deploy" tree catalogue with
+    match Resolve.resolve (Mommie.Core.Semantics.Lowering.forDeployment program) "test.deploy" tree catalogue with
     // A stage on a line by which nobody publishes has no variables to read: an error, and nothing to compare.
     | None, ds when
         ds

@@ -1,4 +1,4 @@
-/// A concrete Byzantine node. It builds random records from the MODEL's values and from what honest nodes have published.
+/// A concrete Byzantine node. It builds random records from the MODEL's values, and from what honest nodes publish or hold.
 ///
 /// It shares no code with the checker's universe of lies, which it is there to test.
 module internal Mommie.Soundness.Tests.ByzantineNode
@@ -11,7 +11,7 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 
-/// The string literals of a program, outside its MODELs.
+/// The string literals of a program and its only MODEL.
 let private stringsOf (program: Program) : Value[] =
     let conditions =
         List.map (fun (goal: Reachable) -> goal.Condition) program.Reachables
@@ -19,6 +19,7 @@ let private stringsOf (program: Program) : Value[] =
 
     let walk (visitor: Walk.Visitor) : unit =
         Walk.program visitor program
+        Walk.model visitor program.Models.Head
         List.iter (Walk.expr visitor) conditions
 
     [|
@@ -91,9 +92,18 @@ type Forger(program: Program, started: Start.Started, random: Random) =
         else
             Some(Array.ofList (List.choose id parts))
 
+    let constants: (Type * Value) list =
+        [ for c in program.Constants -> c.Type, world.Constants[c.Name] ]
+
+    /// The values that it has found in honest nodes' variables during this walk.
+    let spied = ResizeArray<Type * Value>()
+
     let seen (state: State) (t: Type) : Value[] =
         received world state
-        |> Seq.collect (fun x -> partsOf world (TRecord x.Text) x)
+        |> Seq.map (fun x -> TRecord x.Text, x)
+        |> Seq.append constants
+        |> Seq.append spied
+        |> Seq.collect (fun (held, x) -> partsOf world held x)
         |> Seq.filter (fst >> (=) t)
         |> Seq.map snd
         |> Array.ofSeq
@@ -111,7 +121,7 @@ type Forger(program: Program, started: Start.Started, random: Random) =
         | TPrincipal -> pick world.Principals
         | TRole role -> pick world.Roles[role].Items
         | TEnum name -> pick world.Enums[name]
-        | TOpaque name -> pick (world.Carriers.TryFind name |> Option.defaultWith (fun () -> seen state t))
+        | TOpaque name -> pick (Array.append (defaultArg (world.Carriers.TryFind name) [||]) (seen state t))
         | TDigest named ->
             // It can repeat a digest, hash what it has seen or made up, or send bytes that are the hash of nothing.
             [
@@ -147,6 +157,17 @@ type Forger(program: Program, started: Start.Started, random: Random) =
                 ]
             |> Option.map (record name)
             |> Option.filter isAdmitted
+
+    /// Forgets what it has spied.
+    member _.Reset() : unit = spied.Clear()
+
+    /// Reads the variables that an honest node's program declares.
+    member _.Spy(state: State, node: Instance) : unit =
+        let declared = program.Nodes |> List.find (fun n -> n.Role = node.Plan.Node.Role)
+
+        for index, variable in List.indexed declared.Variables do
+            if not (variable.Ghost || isByzantine state node.Principal) then
+                spied.Add(variable.Type, state[node.Base + index])
 
     /// A record of the type that a Byzantine node can send in the state, unless this attempt fails.
     member _.Forge(state: State, name: string) : Value option = buildRecord state [] name

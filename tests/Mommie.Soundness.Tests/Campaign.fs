@@ -42,6 +42,8 @@ type Report =
         Comparisons: Tally<string * string>
         /// in how many compared programs each pair was evaluated
         Pairs: Tally<Construct * Position>
+        /// how many agreements exercised each reduction or back end with each feature, if `countsSupport`
+        Support: Tally<string * Mommie.Core.Semantics.Features.Feature>
         /// the disagreements, each with its shrunk program
         Findings: ConcurrentQueue<string>
         /// started with the campaign
@@ -150,6 +152,11 @@ let private signs: (string * Text.RegularExpressions.Regex) list =
     ]
     |> List.map (fun (name, pattern) -> name, Text.RegularExpressions.Regex pattern)
 
+/// Counting takes further plans of each program, and the quick tier's samples are too small for its result to mean anything.
+let private countsSupport: bool =
+    Mommie.Testing.Tier.isLong
+    || not (String.IsNullOrEmpty(Environment.GetEnvironmentVariable "MOMMIE_SEEDS"))
+
 let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject: Subject) : unit =
     use overdue = new CancellationTokenSource(programTime)
 
@@ -163,7 +170,12 @@ let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject
 
         match outcome with
         | Outcome.Skipped -> ()
-        | Outcome.Agrees -> report.Comparisons.Add((oracle.Name, "agree"), 1)
+        | Outcome.Agrees ->
+            report.Comparisons.Add((oracle.Name, "agree"), 1)
+
+            if countsSupport then
+                for pair in SupportedPairs.exercised oracle subject do
+                    report.Support.Add(pair, 1)
         | Outcome.Excused name ->
             report.Comparisons.Add((oracle.Name, "excused"), 1)
             report.Programs.Add("excused: " + name, 1)
@@ -246,6 +258,7 @@ let empty () : Report =
         Programs = Tally()
         Comparisons = Tally()
         Pairs = Tally()
+        Support = Tally()
         Findings = ConcurrentQueue()
         Age = Stopwatch.StartNew()
     }
@@ -343,6 +356,12 @@ let uncovered (legal: (Construct * Position)[]) (least: int) (report: Report) : 
             if report.Pairs[pair] < least then
                 pair, report.Pairs[pair]
     ]
+
+/// Prints the features that a reduction or back end supports, and with which these oracles never compared it.
+let printUnexercised (oracles: Oracle list) (report: Report) : unit =
+    if countsSupport then
+        SupportedPairs.gaps oracles (fun pair -> report.Support[pair] > 0)
+        |> List.iter (say "%s")
 
 /// Prints the counts, and the pairs that were evaluated in fewer than `least` programs.
 let print (legal: (Construct * Position)[]) (least: int) (report: Report) : unit =

@@ -63,6 +63,7 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (from: int, size
         report
 
     Campaign.print legal least report
+    Campaign.printUnexercised oracles report
 
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
 
@@ -141,6 +142,28 @@ let tests: Test =
         [
             test "reductions, limits and rewrites keep every verdict" {
                 agree embedded Environment.ProcessorCount (1, Tier.pick 400 10_000)
+            }
+            test "a pair is exercised only if the reduction has an effect and the program has the feature" {
+                let gapsOf (members: string) : string =
+                    let text =
+                        "PROGRAM T ROLE Peer P; FAULTS { P RESTART; } "
+                        + "NODE Peer IN P { VAR Bool done <- FALSE; TRANSITION Finish WHERE !done @@{ done <- TRUE; @@} } "
+                        + $"MODEL m {{ P = {members}; }}"
+
+                    let subject =
+                        Expect.wantOk (Random.Programs.typed text) "the program" |> Subject.ofProgram
+
+                    let oracle =
+                        Subject.oracle 1 "any" (fun _ -> Subject.Outcome.Agrees)
+                        |> Subject.testing [ Subject.Tested.Reduction Mommie.Core.Semantics.Plan.Symmetry ]
+
+                    let pairs = SupportedPairs.exercised oracle (Expect.wantSome subject "the subject")
+
+                    SupportedPairs.gaps [ oracle ] (fun pair -> List.contains pair pairs)
+                    |> List.exactlyOne
+
+                Expect.stringContains (gapsOf "{a}") "crashes, restarts, duplicates" "one peer has no symmetry"
+                Expect.stringContains (gapsOf "{a, b}") "crashes, duplicates" "two peers exercise it with restarts"
             }
             test "TLC gives the same verdicts and states" {
                 withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (1, Tier.pick 12 800))

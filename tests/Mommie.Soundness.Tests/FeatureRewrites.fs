@@ -1,4 +1,4 @@
-/// Rewrites that say in a second way what weights, relays and digests mean. Each returns its argument if it has no site.
+/// Rewrites that say in a second way what weights, relays, digests and patterns over several types mean. Each returns its argument if it has no site.
 module internal Mommie.Soundness.Tests.FeatureRewrites
 
 open System.Text.RegularExpressions
@@ -41,11 +41,19 @@ let private withConstant (name: string) (value: Expr) (p: Program) : Program =
 let private onQuorums (change: Expr * Expr option -> Expr * Expr option) (p: Program) : Program =
     let quorum (q: Pattern) : Pattern =
         match q.Issuer with
-        | AtLeast(binder, issuers, size, weights) ->
-            let changed, by = change (size, weights)
+        | AtLeast(binder, issuers, threshold) ->
+            let before =
+                match threshold with
+                | Threshold.Members count -> count, None
+                | Threshold.Weight(total, weights) -> total, Some weights
+
+            let changed =
+                match change before with
+                | count, None -> Threshold.Members count
+                | total, Some weights -> Threshold.Weight(total, weights)
 
             { q with
-                Issuer = AtLeast(binder, issuers, changed, by)
+                Issuer = AtLeast(binder, issuers, changed)
             }
         | _ -> q
 
@@ -141,7 +149,7 @@ let scaleWeights (p: Program) : Program =
 let weightForBy (p: Program) : Program =
     let unweigh (index: int) (q: Pattern) : Pattern * Expr option =
         match q.Issuer with
-        | AtLeast(binder, issuers, ({ Node = IntLiteral _ } as size), Some weights) ->
+        | AtLeast(binder, issuers, Threshold.Weight({ Node = IntLiteral _ } as size, weights)) ->
             let named: Binder =
                 binder
                 |> Option.defaultValue
@@ -155,7 +163,7 @@ let weightForBy (p: Program) : Program =
                 make TInt (BuiltinCall(Builtin.Weight, [ make named.Type (Local named.Name); weights ]))
 
             { q with
-                Issuer = AtLeast(Some named, issuers, number 1L, None)
+                Issuer = AtLeast(Some named, issuers, Threshold.Members(number 1L))
             },
             Some(make TBool (Binary(BinaryOp.GreaterEqual, weight, size)))
         | _ -> q, None
@@ -232,3 +240,122 @@ let wrapDigests (lies: bool) (p: Program) : Program =
         p
     else
         retyped (text + String.concat "" (List.distinct wrappers))
+
+/// The view of a type and a twin that has the same fields, and the enum of its last field.
+let private twinned (r: Record) : Record list * Enum =
+    let twin = { r with Name = r.Name + "Mute" }
+
+    let kinds: Enum =
+        {
+            Name = r.Name + "Kinds"
+            Members = [ "isOwn" + r.Name; "is" + twin.Name ]
+            Doc = []
+            Span = Span.none
+        }
+
+    let kind =
+        {
+            Name = "muteKind"
+            Type = TEnum kinds.Name
+            Span = Span.none
+        }
+
+    let view =
+        { r with
+            Name = $"{r.Name}_or_{twin.Name}"
+            Origin = Origin.Union [ r.Name; twin.Name ]
+            Fields = r.Fields @ [ kind ]
+        }
+
+    [ twin; view ], kinds
+
+/// Turns `A` into `(A | AMute)` after WHEN, ANDWHEN and UNTIL. Nobody publishes the new type or lies in it. Side condition: the pattern
+/// is not compared with a record, and its binder is used only for its fields.
+let withMuteTypes (p: Program) : Program =
+    let widened = System.Collections.Generic.SortedSet<string>()
+
+    let widen (scope: Expr list) (q: Pattern) : Pattern =
+        let isUsedWhole (b: Binder) : bool =
+            b.Type.IsTPart || scope |> List.exists (fun e -> Walk.fieldsRead b.Name e = -1L)
+
+        if q.Originals.IsEmpty && q.Is.IsEmpty && not (Option.exists isUsedWhole q.Binder) then
+            widened.Add q.Record |> ignore
+
+            { q with
+                Record = $"{q.Record}_or_{q.Record}Mute"
+                Fields = q.Fields @ [ Multivalent ]
+            }
+        else
+            q
+
+    let inUntil (s: Statement) : Statement list =
+        match s.Node with
+        | PublishStatement({ Until = Some q } as published) ->
+            let until = Some(widen (Walk.patternExprs q) q)
+
+            [
+                { s with
+                    Node = PublishStatement { published with Until = until }
+                }
+            ]
+        | _ -> [ s ]
+
+    let inNode (n: Node) : Node =
+        let inTrigger (t: Transition) : Transition list =
+            let scope =
+                Walk.nodeExprs
+                    { n with
+                        Transitions = [ t ]
+                        Functions = []
+                        Init = None
+                    }
+
+            [
+                { t with
+                    When = List.map (widen scope) t.When
+                }
+            ]
+
+        node
+            { keep with
+                Statement = inUntil
+                Transition = inTrigger
+            }
+            n
+
+    let nodes = List.map inNode p.Nodes
+
+    let records, enums =
+        p.Records
+        |> List.filter (fun r -> widened.Contains r.Name)
+        |> List.map twinned
+        |> List.unzip
+
+    let silence (m: Model) : Model =
+        let never (name: string) : LieRestriction =
+            {
+                Record = name + "Mute"
+                Binder =
+                    {
+                        Name = "mute"
+                        Type = TRecord(name + "Mute")
+                        Span = Span.none
+                    }
+                Conditions = [ make TBool (BoolLiteral false) ]
+            }
+
+        { m with
+            Lies = m.Lies @ [ for name in widened -> never name ]
+        }
+
+    if widened.Count = 0 then
+        p
+    else
+        { p with
+            Nodes = nodes
+            Records = p.Records @ List.concat records
+            Enums = p.Enums @ enums
+            Models = List.map silence p.Models
+        }
+        |> Source.print
+        |> retyped

@@ -325,6 +325,10 @@ let private whereForUnless (t: Transition) : Transition list =
         ]
     | None -> [ t ]
 
+/// The types that statements can have.
+let private statedTypes (p: Program) : Record list =
+    p.Records |> List.filter (fun r -> not r.Origin.IsUnion)
+
 /// A pattern that matches no statement of the type.
 let private nothingOf (r: Record) : Pattern =
     {
@@ -332,6 +336,7 @@ let private nothingOf (r: Record) : Pattern =
         Verifier = AnyVerifier
         Auditor = NoAuditor
         Record = r.Name
+        Originals = []
         Binder = None
         Fields = r.Fields |> List.map (fun _ -> Univalent)
         Is = []
@@ -352,7 +357,7 @@ let private trackEverything (p: Program) : Program =
             When = []
             Picks = []
             Where =
-                p.Records
+                statedTypes p
                 |> List.fold (fun all r -> Some(conjoin all (absent r))) (Some(truth (BoolLiteral false)))
             Unless = None
             Delay = None
@@ -383,7 +388,7 @@ let private citeNothing (p: Program) : Program =
                     Node =
                         PublishStatement
                             { q with
-                                Citing = List.map (nothingOf >> CitePattern) p.Records
+                                Citing = List.map (nothingOf >> CitePattern) (statedTypes p)
                             }
                 }
             ]
@@ -408,7 +413,7 @@ let private checkEverything (p: Program) : Program =
                         $"n.{v.Name}"
 
                 $"(FORALL n IN CORRECT({set}) : {value} == {value})"
-        for r in p.Records do
+        for r in statedTypes p do
             $"(TRUE || (PUBLISHED [_, _, _] {r.Name}))"
     ]
     |> String.concat " && "
@@ -543,6 +548,10 @@ let private ofFeatures: Rewrite list =
 let needsFeature (oracle: string) : bool =
     ofFeatures |> List.exists (fun r -> oracle.EndsWith r.Name)
 
+/// `(A | B)` is `A` if nobody can issue a B.
+let mute: Rewrite =
+    rewrite 1 "a second type that nobody issues" Effect.Same withMuteTypes
+
 /// All rewrites.
 let all: Rewrite list =
     [
@@ -600,9 +609,10 @@ let all: Rewrite list =
                 }))
         rewrite 1 "no START" Effect.Wider (onModel (fun m -> { m with Opening = None }))
         rewrite 2 "no restarts" Effect.Narrower (fun p -> { p with Restarts = [] })
-        rewrite 2 "no duplicates" Effect.Narrower (onModel (fun m -> { m with MostDuplicates = None }))
+        rewrite 2 "no duplicates" Effect.Narrower (onModel (Budgets.without RunBudget.Duplicates))
         rewrite 1 "EXTERNs defined as TRUE" Effect.Narrower (defineExterns true)
         rewrite 1 "EXTERNs defined as FALSE" Effect.Narrower (defineExterns false)
         rewrite 2 "weights of 1" Effect.Same unitWeights
+        mute
         yield! ofFeatures
     ]

@@ -61,12 +61,16 @@ let tests: Test =
                             if v.Stable then
                                 v.Name
                     ],
-                    p.Models.Head.MostLosses.IsSome
+                    p.Models.Head.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses
 
                 Expect.isGreaterThan sample.Value.Length 90 "well-typed programs"
 
                 for program in sample.Value do
-                    Expect.isTrue (program.Clock.States.IsSome || program.Models.Head.MostLosses.IsSome) "has some"
+                    Expect.isTrue
+                        (program.Clock.States.IsSome
+                         || program.Models.Head.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses)
+                        "has some"
+
                     Expect.equal (timing (retyped (Source.print program))) (timing program) (Source.print program)
             }
             test "PASSED stands in guards, bodies, patterns, functions, claims and bounds" {

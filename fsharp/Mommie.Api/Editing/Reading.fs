@@ -40,14 +40,20 @@ type Read =
     member r.Symbols = r.Understood.Value.Symbols
     member r.Listener = r.Understood.Value.Listener
 
-let private understand (asked: string) (combined: Imports.Combined option) : Understood =
+let private part (source: SourceText) (path: string) : Tree.Program option =
+    source.Files
+    |> Seq.tryFind (fun file -> file.Path = path)
+    |> Option.bind (Parsed.combined source)
+    |> Option.map _.Whole
+
+let private understand (asked: string) (parts: Check.Parts) (combined: Imports.Combined option) : Understood =
     let listener = Listener asked
     let tree = combined |> Option.map _.Whole
 
     let typed, types, symbols =
         match tree with
         | Some tree ->
-            let typed, types, symbols = Check.heard listener tree
+            let typed, types, symbols = Check.heard listener parts tree
             typed, types, Some symbols
         | None -> None, [], None
 
@@ -67,7 +73,7 @@ let read (source: SourceText) : Read =
 
     let isParsed = List.forall Option.isSome trees
     let combined = lazy Parsed.combined source source
-    let understood = lazy understand "" combined.Value
+    let understood = lazy understand "" (part source) combined.Value
 
     // What a MODULE lacks, or overrides, may come from the program that imports it.
     let isModule = trees.Head |> Option.exists _.IsModule
@@ -104,7 +110,7 @@ let proof (program: Read option) (source: SourceText) : Read =
 
     {
         Source = source
-        Understood = lazy understand "" None
+        Understood = lazy understand "" (fun _ -> None) None
         Diagnostics = syntax @ types
         Broken = written.IsNone
     }
@@ -114,7 +120,7 @@ let proof (program: Read option) (source: SourceText) : Read =
 let partly (asked: string) (source: SourceText) : Read =
     {
         Source = source
-        Understood = lazy understand asked (Parsed.combined source source)
+        Understood = lazy understand asked (fun _ -> None) (Parsed.combined source source)
         Diagnostics = []
         Broken = true
     }

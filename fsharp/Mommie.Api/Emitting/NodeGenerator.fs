@@ -44,7 +44,7 @@ type NodeGenerator =
                 Fix = Option.toObj fix
             }
 
-        (Load.program source).Program
+        (Load.asReleased source).Program
         |> Option.toList
         |> List.collect (CSharp.Running.Generate.growth (List.ofSeq byHand))
         |> Convert.list convert
@@ -77,7 +77,7 @@ type NodeGenerator =
                 Fix = Option.toObj fix
             }
 
-        (Load.program source).Program
+        (Load.asReleased source).Program
         |> Option.toList
         |> List.collect (CSharp.Running.Generate.plans (List.ofSeq byHand))
         |> Convert.list (fun plan ->
@@ -91,7 +91,7 @@ type NodeGenerator =
     static member private Emit
         (source: SourceText, space: string | null, byHand: string list, plays: bool, simulates: bool)
         : EmitReport =
-        let loaded = Load.program source
+        let loaded = Load.asReleased source
 
         let generated =
             match loaded.Program with

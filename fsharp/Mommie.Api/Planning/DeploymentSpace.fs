@@ -65,7 +65,9 @@ type DeploymentSpace internal (o: OpenDeployment, choices: Choices.Choice list, 
         warningsOf result
         |> List.groupBy _.Code
         |> List.tryFind (fun (code, all) -> all.Length > (tolerated.Value.TryFind code |> Option.defaultValue 0))
-        |> Option.map (fun (code, all) -> $"{code}: {(List.last all).Message.Split(':')[0]}")
+        |> Option.map (fun (code, all) ->
+            let warning = List.last all
+            $"{code}: {defaultArg warning.Brief warning.Message}")
         |> Option.orElseWith (fun () ->
             if evidence.Justifies tree then
                 None

@@ -150,6 +150,7 @@ type Planner =
                     })
             Authentication = Convert.list (line isSimulated) plan.Authentication
             NonRepudiation = Convert.list (line isSimulated) plan.NonRepudiation
+            Views = Typing.Companions.hasViews program
             Trust = Convert.list trust plan.Trust
             Dissemination =
                 plan.Dissemination
@@ -260,6 +261,27 @@ type Planner =
         | ProofVerdict.Refuted -> wrong "refuted"
         | _ -> wrong "undecided"
 
+    /// The program that the nodes of a plan with companions run, with a warning if that is not the one that `verify` checks.
+    static let accompanied (source: SourceText) : Load.Loaded =
+        let loaded = Load.asReleased source
+
+        let warnings =
+            [
+                for program in Option.toList loaded.Program do
+                    for view in program.Records |> List.filter _.Origin.IsUnion |> List.truncate 1 do
+                        Diagnostic.warning
+                            "MOM3042"
+                            view.Span
+                            "under these keys this pattern matches companions, as in release 0.5.0, and MODELs are not checked with those"
+                        |> Diagnostic.withMend
+                            "When you can, run `mommie generate` again and make new keys without --companions."
+            ]
+
+        { loaded with
+            Program = Option.map Typing.Companions.add loaded.Program
+            Diagnostics = loaded.Diagnostics @ warnings
+        }
+
     /// The hash that tells a program from others: of its text without layout, comments, INVARIANTs, PROPERTYs and MODELs.
     /// Null where the text cannot be read.
     static member ProgramHash(source: SourceText) : string | null =
@@ -299,7 +321,7 @@ type Planner =
                 Plan = null
             }
 
-        let loaded = Load.program source
+        let loaded = if options.Companions then accompanied source else Load.program source
 
         match loaded.Program, loaded.Written with
         | Some program, Some written ->

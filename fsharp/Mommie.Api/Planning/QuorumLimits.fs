@@ -69,8 +69,8 @@ let private warning (number: Expr -> int64 option) (plan: Plans.Plan) (t: Transi
 
     match p.Issuer with
     | ExactlyMany(_, set, count) -> ofSizes set (number count) (fun size _ -> Seq.singleton size)
-    | AtLeast(_, set, count, None) -> ofSizes set (number count) orMore
-    | AtLeast(_, set, size, Some weights) ->
+    | AtLeast(_, set, Threshold.Members count) -> ofSizes set (number count) orMore
+    | AtLeast(_, set, Threshold.Weight(size, weights)) ->
         let members = plan.Roles |> List.map (fun (name, _, members) -> name, members)
 
         let fewest =

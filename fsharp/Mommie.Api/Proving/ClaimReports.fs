@@ -293,6 +293,7 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
     | Outcome.Obstacle.SolverFailed reason ->
         warning subject "MOM3203" $"the solver failed: {reason}"
         |> Diagnostic.withMend "Try another solver with --solver."
+    | Outcome.Obstacle.Unsupported reason -> warning subject Mommie.Core.Semantics.Stances.RefusalCode reason
 
 /// No `refuted` INVARIANT is suggested as a lemma.
 let undecided

@@ -40,7 +40,7 @@ let private firstRetire (program: Model.Tree.Program) : Span option =
                     | Model.Tree.Retire retired when
                         node.Transitions
                         |> List.collect _.When
-                        |> List.exists (fun p -> p.Record = retired.Record)
+                        |> List.exists (Model.Views.matches retired.Record)
                         ->
                         statement.Span
                     | _ -> ()

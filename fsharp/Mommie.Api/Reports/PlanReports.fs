@@ -196,6 +196,8 @@ type ResolvedPlan =
         Batching: IReadOnlyList<PlannedBatching>
         Digests: IReadOnlyList<PlannedDigest>
         Chunking: IReadOnlyList<PlannedChunking>
+        /// Whether the program has a pattern over several types, and nodes match it without companions.
+        Views: bool
         /// The table that the proof covers. Of the handshake entries, the first that matches a prover and a checker counts.
         Trust: IReadOnlyList<PlannedTrust>
     }

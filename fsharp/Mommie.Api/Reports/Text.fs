@@ -68,6 +68,9 @@ type Diagnostic =
             Fixes = [||]
         }
 
+    /// The same diagnostic as an error.
+    member d.AsError() : Diagnostic = { d with Severity = Severity.Error }
+
     /// The same diagnostic with these fixes in the place of its own.
     member d.WithFixes(fixes: IReadOnlyList<TextFix>) : Diagnostic = { d with Fixes = fixes }
 

@@ -155,7 +155,7 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
         let opened (written: Syntax.Tree.Program) (program: Program) (chosen: Model, run: Trace.Trace option) =
             let crashes = run |> Option.exists (_.Steps >> List.exists _.Kind.IsCrash)
 
-            Stepper.Stepper.Of(Model.Outputs.recordAll program, chosen, crashes)
+            Stepper.Stepper.Of(Semantics.Lowering.observingAll program, chosen, crashes)
             |> Result.bind (fun stepper ->
                 if Option.forall stepper.Follow run then
                     Ok(Exploration(written, program, chosen, stepper))
@@ -223,7 +223,7 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
             | Some e, _ ->
                 Typing.Check.inModel written model e
                 |> Result.bind (fun typed ->
-                    if (Model.Outputs.unrecorded [ typed ] (Model.Outputs.recordAll program)).IsEmpty then
+                    if (Model.Outputs.unrecorded [ typed ] (Semantics.Lowering.observingAll program)).IsEmpty then
                         Ok([ stepper.Evaluate typed ], Seq.empty)
                     else
                         Error

@@ -71,8 +71,8 @@ type Traces =
         // A run whose principals and constants are those of no MODEL brings its own.
         let loaded =
             match TraceFile.headerText "setting" trace.Text with
-            | "" -> Load.program program
-            | model -> Load.program (program.WithText(program.Text + "\n" + model + "\n"))
+            | "" -> Load.asReleased program
+            | model -> Load.asReleased (program.WithText(program.Text + "\n" + model + "\n"))
 
         let refused (problems: Mommie.Core.Text.Diagnostic list) =
             {

@@ -69,6 +69,10 @@ let report'
 
     let interrupted = cancel.IsCancellationRequested
 
+    let isDoubtful: bool =
+        not vacuous.IsEmpty
+        || diagnostics |> List.exists (fun d -> Doubts.Includes d.Code)
+
     let verdict =
         [
             if List.exists Diagnostic.isError diagnostics then
@@ -88,7 +92,7 @@ let report'
                 | ProofVerdict.Refuted -> Verdict.Refuted
                 | ProofVerdict.Undecided -> Verdict.Undecided
                 | _ -> Verdict.Ok
-            if nothing || interrupted || (strict && not vacuous.IsEmpty) then
+            if nothing || interrupted || (strict && isDoubtful) then
                 Verdict.Undecided
         ]
         |> List.fold max Verdict.Ok

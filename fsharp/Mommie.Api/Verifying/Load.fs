@@ -50,12 +50,22 @@ let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic lis
         whole, syntax @ imports
     | failed -> failed
 
-let private read (source: SourceText) : Loaded =
+/// One of the program's files with what it imports itself.
+let private part (source: SourceText) (path: string) : Syntax.Tree.Program option =
+    source.Files
+    |> Seq.tryFind (fun file -> file.Path = path)
+    |> Option.bind (parse >> fst)
+    |> Option.map (Syntax.Importing.Imports.combine (resolver source) path >> _.Whole)
+
+let private read
+    (check: Typing.Check.Parts -> Syntax.Tree.Program -> Model.Tree.Program option * Diagnostic list)
+    (source: SourceText)
+    : Loaded =
     let written, syntax = flattened source
 
     match written with
     | Some tree when not (List.exists Diagnostic.isError syntax) ->
-        let typed, types = Typing.Typing.check tree
+        let typed, types = check (part source) tree
         let all = syntax @ types
 
         {
@@ -77,13 +87,18 @@ let tried (check: SourceText -> Diagnostic list) (source: SourceText) (found: Di
         [ for file in source.Files -> file.Path, file.Text ]
         found
 
-/// A program with everything that is wrong with it, and with fixes that were tried.
-let program (source: SourceText) : Loaded =
-    let loaded = read source
+let private withFixes (load: SourceText -> Loaded) (source: SourceText) : Loaded =
+    let loaded = load source
 
     { loaded with
-        Diagnostics = tried (fun changed -> (read changed).Diagnostics) source loaded.Diagnostics
+        Diagnostics = tried (fun changed -> (load changed).Diagnostics) source loaded.Diagnostics
     }
+
+/// A program with everything that is wrong with it, and with fixes that were tried.
+let program (source: SourceText) : Loaded = withFixes (read Typing.Typing.checkCombined) source
+
+/// The same for what may serve a plan or a trace of release 0.5.0. Those name the program by its hash, so its text cannot be corrected.
+let asReleased (source: SourceText) : Loaded = withFixes (read Typing.Check.asReleased) source
 
 /// The program combined with its proof file, unless that has errors.
 let proof

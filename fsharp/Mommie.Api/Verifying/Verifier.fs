@@ -104,7 +104,7 @@ type Verifier =
     /// Keeps one copy of each warning about the program that several MODELs have given.
     static let onceEach (found: Diagnostic list) : Diagnostic list =
         let repeated, others =
-            found |> List.partition (fun d -> d.Code = "MOM4027" || d.Code = "MOM4028")
+            found |> List.partition (fun d -> List.contains d.Code [ "MOM4027"; "MOM4028"; "MOM4033"; "MOM4036"; "MOM4037" ])
 
         others
         @ List.distinctBy (fun (d: Diagnostic) -> d.Span.File, d.Span.StartLine, d.Message) repeated
@@ -165,8 +165,8 @@ type Verifier =
                 Source = source
                 Written = written
                 // The samples that guide inference must have the variables that the prover has.
-                Typed = Model.Outputs.recordAll program
-                Alone = Model.Outputs.recordAll alone
+                Typed = Semantics.Lowering.observingAll program
+                Alone = Semantics.Lowering.observingAll alone
                 Options = options
                 Progress = progress
                 Cancel = cancel

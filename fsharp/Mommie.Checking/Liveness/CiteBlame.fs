@@ -5,6 +5,7 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Context
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 
 /// Whether the node holds or is promised the issuer's record, in any form.

@@ -7,6 +7,7 @@ open System.Collections.Generic
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 
 /// The components on which corresponding states of the two machines agree.

@@ -7,6 +7,7 @@ open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Start
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Checking.Result
 open Mommie.Checking.StateConditions

@@ -5,6 +5,7 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Context
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 
 /// A sentence on the first statement used that the node has lost, and has neither received nor been promised since.

@@ -6,6 +6,7 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Checking
 

@@ -11,7 +11,7 @@ open Mommie.Core.Semantics.Context
 open Mommie.Checking.Liveness.Graph
 
 /// Where a step's RETIREs of the record type are: its transition or INIT, and their lines.
-let private location (world: World) (record: string) (step: Live.Duty) : string =
+let private location (world: World) (record: string) (step: Moves.Duty) : string =
     let node = world.Instances[step.Instance].Plan.Node
 
     let name, body =
@@ -42,7 +42,7 @@ let private cause
     (condition: State -> bool)
     : string option =
     let sources = lasso.Start :: (lasso.Way |> List.map _.To)
-    let restarts = world.Counters.Restarts
+    let restarts = (world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Restarts).At
 
     Seq.zip sources lasso.Way
     |> Seq.tryFindBack (fun (source, hop) -> not (condition graph.States[source]) && condition graph.States[hop.To])

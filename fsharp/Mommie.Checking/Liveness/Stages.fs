@@ -86,7 +86,10 @@ let check (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: 
 
     if not plan.Problems.IsEmpty then
         undecided plan (Plan.hinders plan)
-    elif options.Reductions.IsSupersetOf(set [ Reduction.Lazy; Reduction.Deliver ]) then
+    elif
+        options.Reductions.IsSupersetOf(set [ Reduction.Lazy; Reduction.Deliver ])
+        && Stances.supports SearchReductions.coarse plan.Features.Contains
+    then
         inStages options plan
     else
         search options plan

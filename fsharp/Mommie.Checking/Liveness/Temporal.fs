@@ -13,6 +13,7 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Core.Semantics.Trace
 open Mommie.Checking
@@ -301,6 +302,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
 
 let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cycles.Lasso) : Violation =
     let property = started.World.Plan.Live.Value.Property
+    let run = told started graph lasso
 
     {
         Kind = ViolationKind.Temporal
@@ -308,20 +310,14 @@ let private violation (started: Started) (graph: Graph) (case: Case) (lasso: Cyc
         Property = property.Name
         Conjunct = Show.expr started.World.Program property.Formula
         Span = property.Span
-        Message =
-            property.Name
-            + " is false of a fair run"
-            + (if lasso.Cycle.IsEmpty then
-                   " after which nothing has to happen"
-               else
-                   "")
+        Message = $"{property.Name} {Mommie.Checking.Runs.Mending.falseOf run}"
         // A coarse run is only a candidate, and is never shown.
         Values =
             if started.World.Plan.Live.Value.Coarse then
                 []
             else
                 case.Names @ undone started graph lasso
-        Trace = told started graph lasso
+        Trace = run
     }
 
 /// An answer with nothing but a verdict, a violation, a state count and bounds.

@@ -11,6 +11,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Checking.StateConditions
 open Mommie.Checking.Search.RandomWalk

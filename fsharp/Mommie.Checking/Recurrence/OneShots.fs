@@ -50,9 +50,10 @@ let private cause (program: Program) (node: Node) (t: Transition) (after: Afterm
 
     let hasNewRecords (kind: FieldConstraint -> bool) (p: Pattern) : bool =
         p.Is.IsEmpty
-        && p.Fields
-           |> List.indexed
-           |> List.exists (fun (i, f) -> kind f && isRepublished program p.Record i)
+        && Views.parts p
+           |> List.exists (fun part ->
+               List.indexed part.Fields
+               |> List.exists (fun (i, f) -> kind f && isRepublished program part.Record i))
 
     let isNewRound = after.Rearmed || List.exists followsState t.When
     let callsHost = has (fun s -> s.IsLocalExtern || s.IsCallExtern)
@@ -83,7 +84,7 @@ let private cause (program: Program) (node: Node) (t: Transition) (after: Afterm
 
     match unnamed with
     | _ when not (after.EnabledAgain && hasEffect) -> None
-    | Some p -> Some(Result.SpentCause.Record p.Record)
+    | Some p -> Some(Result.SpentCause.Record(String.concat " or " (Views.typesOf p)))
     | None when recurs -> Some Result.SpentCause.State
     | None -> None
 
@@ -113,7 +114,7 @@ let private inText (program: Program) : Result.Spent list =
                 if
                     isOneShot t
                     && not (latchesByStatement t)
-                    && not (Refraction.memory (fun _ -> false) program node t).IsFalsifiesItself
+                    && not (Refraction.falsifiesItself program node t)
                 then
                     for found in Option.toList (cause program node t (explore node t)) do
                         let spent: Result.Spent =

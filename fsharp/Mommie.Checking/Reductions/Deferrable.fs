@@ -15,20 +15,6 @@ open Mommie.Core.Semantics.World
 /// A transition, by the role type of its NODE and its name.
 type Name = string * string
 
-/// Whether the state space is one in which steps can be put off at all: looks at the pool are positive, and nothing is chosen but by the firing itself.
-let private possible (world: World) =
-    let plan = world.Plan
-
-    plan.Nodes |> List.forall (fun n -> n.Tracked.IsEmpty)
-    && plan.Reductions.Contains Deliver
-    && plan.Reductions.Contains Lies
-    && not plan.Crashes
-    && not (sharesCounters plan)
-    // When a deadline is set decides which others wait for it, and passing it reads other nodes.
-    && world.SharedAt.IsEmpty
-    && not plan.Oracle
-    && world.Model.GlobalBounds.IsEmpty
-
 /// Whether the statement only adds to what other nodes can see. A history that is restored may have less in it, a retired statement is an error
 /// for later firings, and a citation can make that error go away.
 let private grows (world: World) (s: Statement) : bool =
@@ -127,7 +113,7 @@ let choose (world: World) (without: Set<Name>) : Set<Name> =
         else
             grow (Set.union chosen more)
 
-    if possible world then grow Set.empty else Set.empty
+    if permits world.Plan Reduction.Lazy then grow Set.empty else Set.empty
 
 /// The transitions that are put off when it is searched again because some of those that were cannot be.
 let less (world: World) (late: Set<Name>) (blamed: Set<Name>) : Set<Name> =

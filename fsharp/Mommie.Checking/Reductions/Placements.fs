@@ -57,24 +57,6 @@ let private reads (e: Expr) =
     | CallFunction _ -> true
     | _ -> false
 
-let private honesty (e: Expr) =
-    Walk.exists
-        (fun e ->
-            match e.Node with
-            | BuiltinCall((Builtin.Honest | Builtin.Correct), _) -> true
-            | _ -> false)
-        e
-
-/// The NODE without what orders deadlines, which reads HONEST. A node that turns Byzantine has no deadline for others to wait for, so the
-/// larger placement only allows more.
-let private withoutOrder (node: Node) : Node =
-    Editing.node
-        { Editing.keep with
-            Statement = fun s -> if s.Node.IsAnnotation then [] else [ s ]
-            Transition = fun t -> if t.Passes.IsSome then [] else [ t ]
-        }
-        node
-
 /// The roles whose members' honesty or variables the expression asks for, but for variables of the names bound to honest ones; None: any.
 let private asksFor (program: Program) (bound: (string * string) list) (e: Expr) : Set<string> option =
     let own (n: Expr) =
@@ -171,7 +153,7 @@ let private vouched (started: Started) (searched: Value list) : Set<string> =
 
     let isVouched (p: Pattern) =
         (match p.Issuer with
-         | AtLeast(_, issuers, count, _)
+         | AtLeast(_, issuers, (Threshold.Members count | Threshold.Weight(count, _)))
          | ExactlyMany(_, issuers, count) -> bigint (number count) > liars issuers (Weights.ofPattern p)
          | AnyIssuer
          | ThePrincipal _
@@ -186,7 +168,11 @@ let private vouched (started: Started) (searched: Value list) : Set<string> =
                | MultivalentBind _
                | MultivalentSame _ -> not (unboundOpaque world f.Type))
 
+    // In a quorum over several types, the honest member may have said something of another type.
+    let mixed = [ for _, original in Views.ofProgram world.Program -> original.Viewed ]
+
     world.Records.Keys
+    |> Seq.filter (fun r -> not (List.contains r mixed))
     |> Seq.filter (fun r -> patterns |> List.filter (fun p -> p.Record = r) |> List.forall isVouched)
     |> Set.ofSeq
 
@@ -234,34 +220,7 @@ let choose (started: Started) (all: (Value * Value) list) : Choice option =
     let parts = plan.Invariants |> List.collect (fun p -> fronts p.Formula)
     let asked = parts |> List.map (fun (bound, e) -> asksFor world.Program bound e)
 
-    let positive =
-        plan.Nodes |> List.forall (fun n -> n.Tracked.IsEmpty)
-        && plan.Reductions.Contains Deliver
-        && plan.Reductions.Contains Lies
-        && not plan.Crashes
-        && not (sharesCounters plan)
-        // A principal that turns Byzantine records no results, and the others' lies may need those.
-        && world.ReturnedAt.IsEmpty
-        && world.Model.GlobalBounds.IsEmpty
-        && asked |> List.forall _.IsSome
-        && not (
-            (plan.Nodes |> List.collect (fun n -> Walk.nodeExprs (withoutOrder n.Node)))
-            @ (world.Program.Functions |> List.map _.Body)
-            |> List.exists honesty
-        )
-        && world.Model.Bounds
-           |> List.forall (fun (_, e) ->
-               not (
-                   Walk.exists
-                       (fun e ->
-                           match e.Node with
-                           | Known _
-                           | CallNodeFunction _ -> true
-                           | _ -> false)
-                       e
-               ))
-
-    if all.Length < 2 || not positive then
+    if all.Length < 2 || not (permits plan Reduction.Placements) || List.exists Option.isNone asked then
         None
     else
         let fixedRoles = asked |> List.choose id |> Set.unionMany

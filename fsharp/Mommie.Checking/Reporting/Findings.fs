@@ -186,7 +186,7 @@ let oversized (started: Started) : Diagnostic list =
             for t in n.Transitions do
                 for p in t.Transition.When do
                     match p.Issuer with
-                    | AtLeast(_, set, count, Some weights) ->
+                    | AtLeast(_, set, Threshold.Weight(count, weights)) ->
                         match constant started set, constant started count, constant started weights with
                         | Some members, Some n, Some w when bigint n.Number > Operators.totalWeight w members.Items ->
                             let name = Show.expr world.Program set
@@ -197,7 +197,7 @@ let oversized (started: Started) : Diagnostic list =
                                 $"{t.Transition.Name} asks for a weight of {n.Number}, and {name} has {Operators.totalWeight w members.Items} in MODEL {world.Model.Name}: it never fires there"
                             |> Diagnostic.withMend $"Give {name} more weight in the MODEL, or ask for less."
                         | _ -> ()
-                    | AtLeast(_, set, count, None)
+                    | AtLeast(_, set, Threshold.Members count)
                     | ExactlyMany(_, set, count) ->
                         match constant started set, constant started count with
                         | Some members, Some n when n.Number > int64 members.Items.Length ->

@@ -44,16 +44,20 @@ let private reason (x: Trace.NamedValue) : string option =
     | [| "never:"; node; "gets"; record |], TraceValue.Datum.String why -> Some $"{node} never gets {record}: {why}"
     | _ -> None
 
-/// What is wrong, without the name of the property, which the headline gives. Trace files keep the whole sentence.
-let private detail (v: Trace.Violated) : string =
-    let subject: string = v.Property + " "
-
-    if not (v.Message.StartsWith(subject + "is false", System.StringComparison.Ordinal)) then
-        v.Message
-    elif v.Kind = "invariant" && v.Conjunct <> "" then
-        $"{v.Conjunct} is false"
+/// What a counterexample shows of its temporal property, as the predicate of a sentence.
+let falseOf (run: Trace.Trace) : string =
+    if run.Cycle = Some run.Steps.Length then
+        "is false of a fair run after which nothing has to happen"
     else
-        "it " + v.Message.Substring subject.Length
+        "is false of a fair run"
+
+/// What is wrong, without the name of the property, which the headline gives. Trace files keep the whole sentence.
+let private detail (v: Trace.Violated) (run: Trace.Trace) : string =
+    match v.Kind with
+    | "invariant" when v.Conjunct = "" -> "it is false"
+    | "invariant" -> $"{v.Conjunct} is false"
+    | "property" -> "it " + falseOf run
+    | _ -> v.Message
 
 /// The diagnostic that every format shows for a violation. `cause` is known of an evaluation error, unless the run comes from a trace file.
 let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: ErrorKind option) : Diagnostic =
@@ -83,7 +87,7 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (cause: Er
 
     let message =
         match List.choose reason reasons with
-        | [] -> detail v + bindings
+        | [] -> detail v run + bindings
         | cause :: others ->
             $"""{cause}. {v.Message}{bindings}{others |> List.map ((+) ". Also, ") |> String.concat ""}"""
 

@@ -13,7 +13,7 @@ open Mommie.Core.Semantics.Trace
 /// A node's variables with their offsets, without those that record OUTPUTs or what Byzantine nodes know.
 let variablesOf (node: Instance) : (int * Variable) list =
     List.indexed node.Plan.Node.Variables
-    |> List.filter (fun (_, v) -> not (Returned.isRecord v || Mommie.Core.Model.Outputs.isRecord node.Plan.Node v.Name))
+    |> List.filter (fun (_, v) -> not (Learnable.isAdded v || Mommie.Core.Model.Outputs.isRecord node.Plan.Node v.Name))
 
 let private data (world: World) v = Data.ofValue world.Program v
 

@@ -123,6 +123,19 @@ let internal differences (world: World) (state: State) (actual: Trace.Step) (exp
 let internal bindings (s: Trace.Step) =
     s.Bindings |> List.map (fun b -> b.Name, normal b.Value) |> Set.ofList
 
+/// For `Compiler.Narrowed`: the result that the trace's start gives a PURE call. Other tables cannot match, and may be too many to list.
+let internal recordedResults (world: World) (recording: Recording) : Value -> Value[] -> Value[] =
+    let told (v: Value) : Datum = normal (Data.ofValue world.Program v)
+
+    let recorded: Map<string * Datum list, Datum> =
+        Map [ for a in recording.Trace.Start.Answers -> (a.Extern, List.map normal a.Arguments), normal a.Value ]
+
+    fun call results ->
+        match recorded.TryFind(call.Items[0].Text, [ for argument in call.Items[1].Items -> told argument ]) with
+        | None -> results
+        // If the result is impossible, any table will do to have the start refused.
+        | Some value -> [| results |> Array.tryFind (told >> (=) value) |> Option.defaultValue results[0] |]
+
 /// The initial states that are as the trace tells its start.
 let internal starts (started: Started) placements (recording: Recording) : Result<State list, Refusal> =
     let world = started.World

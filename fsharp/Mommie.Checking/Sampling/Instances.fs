@@ -347,14 +347,17 @@ type Synthesiser(program: Program) =
                     InputsOf = []
                     Longest = None
                     Deepest = None
-                    MostRestarts = if program.Restarts.IsEmpty then None else Some(integer 3L)
-                    MostDuplicates = None
-                    MostLosses = None
+                    Budgets =
+                        if program.Restarts.IsEmpty then
+                            Map.empty
+                        else
+                            Map [ RunBudget.Restarts, integer 3L ]
                     Bounds = []
                     GlobalBounds = []
                     Lies = []
                     Externs = []
                     ExternFree = false
+                    SampledTables = None
                     Timely = None
                     Opening = None
                     Check = invariantNames program
@@ -396,7 +399,7 @@ type Synthesiser(program: Program) =
     member val Written: Model list =
         program.Models
         |> List.filter (fun m -> conflicts m = Some 0)
-        |> List.map (fun m -> { m with MostDuplicates = None })
+        |> List.map (Budgets.without RunBudget.Duplicates)
 
     /// `Written`, with every placement of faults, several calls of each input, and no BOUND.
     member this.Widened: Model list =
@@ -406,8 +409,8 @@ type Synthesiser(program: Program) =
                 Name = name
                 Opening = None
                 Faulty = None
-                // A loss is only an endless delay, and `ModelText` does not print it.
-                MostLosses = None
+                // A loss is only an endless delay.
+                Budgets = written.Budgets.Remove RunBudget.Losses
                 Inputs = calls program 3
                 InputsOf = []
                 Bounds = []

@@ -32,8 +32,8 @@ let print (program: Program) (model: Model) : string =
                 $"SEQ AT MOST {show longest};"
             for deepest in Option.toList model.Deepest do
                 $"DEPTH {show deepest};"
-            for most in Option.toList model.MostRestarts do
-                $"RESTARTS AT MOST {show most};"
+            for KeyValue(budget, most) in model.Budgets do
+                Mommie.Core.Syntax.RunBudgets.item budget (show most)
             for _, input, most in model.Inputs |> List.distinctBy (fun (_, input, _) -> input) do
                 $"INPUT {input} AT MOST {show most};"
             // The type checker derives the others again.

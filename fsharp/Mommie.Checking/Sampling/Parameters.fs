@@ -51,7 +51,7 @@ let private quorums (program: Program) : (Expr * Expr) list =
     @ List.ofSeq known
     |> List.choose (fun pattern ->
         match pattern.Issuer with
-        | AtLeast(_, issuers, size, _)
+        | AtLeast(_, issuers, (Threshold.Members size | Threshold.Weight(size, _)))
         | ExactlyMany(_, issuers, size) -> Some(issuers, size)
         | _ -> None)
 

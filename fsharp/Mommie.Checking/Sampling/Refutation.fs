@@ -77,12 +77,19 @@ let private goalAt (program: Program) (span: Span) (cause: ErrorKind option) : G
     | None when cause = Some ErrorKind.RetiredStatement -> Some Goal.Retire
     | None -> Some Goal.NoErrors
 
+/// Whether a proof says something about the runs of the MODEL.
+let isCoveredByProofs (program: Program) (model: Model) : bool =
+    let subject =
+        Mommie.Core.Semantics.Features.ofProgram { program with Models = [ model ] }
+
+    Stances.supports BackEnds.prover (Mommie.Core.Semantics.Features.uses subject)
+
 /// The goal that the result of checking the MODEL refutes, if any.
 let refutes (program: Program) (model: Model) (result: ModelResult) : Goal option =
     match result.Violation with
     | Some v when v.Kind = ViolationKind.Temporal -> None
-    // A proof assumes that there are none. A failing step does not show whether it is one.
-    | Some _ when Restarts.allowsDuplicates model -> None
+    // A proof assumes that there are no duplicates, for example, and a failing step does not show whether it is one.
+    | Some _ when not (isCoveredByProofs program model) -> None
     | Some v when v.Kind = ViolationKind.Evaluation && isArtefact model v.Span v.Cause -> None
     | Some v when v.Trace.Steps |> List.exists _.Fails -> goalAt program v.Span v.Cause
     | Some v -> Some(Goal.Invariant v.Property)

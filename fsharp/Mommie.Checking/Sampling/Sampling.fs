@@ -59,15 +59,19 @@ let private nodeState (state: State) (instance: Instance) : NodeState =
             ]
     }
 
+/// With what the program's views see of them, for which the prover has relations of their own.
 let private statements (world: World) (state: State) : PublishedStatement list =
+    let seen = Viewed.all world
+
     [
         for place in world.PublishedAt.Values do
-            for statement in state[place].Items ->
-                {
-                    Issuer = Pool.issuer statement
-                    Verifiers = Pool.verifiers statement
-                    Record = Pool.record statement
-                }
+            for statement in state[place].Items do
+                for record in Pool.record statement :: seen (Pool.record statement) ->
+                    {
+                        Issuer = Pool.issuer statement
+                        Verifiers = Pool.verifiers statement
+                        Record = record
+                    }
     ]
 
 let private samples (started: Started) (runs: Run list) : Sample list =

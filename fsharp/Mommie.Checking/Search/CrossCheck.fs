@@ -89,7 +89,8 @@ let private isErrorOnHeldLie (reduced: Plan) (off: Set<Reduction>) (v: Violation
         )
 
     let readsTracked (node: NodePlan) (t: Transition) : bool =
-        t.When |> List.exists (fun p -> List.contains p.Record node.Tracked)
+        node.Tracked
+        |> List.exists (fun record -> List.exists (Mommie.Core.Model.Views.matches record) t.When)
 
     off.Contains Reduction.Deliver
     && v.Kind.IsEvaluation

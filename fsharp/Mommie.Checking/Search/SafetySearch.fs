@@ -34,121 +34,139 @@ let private stepsBeside = 1_000L
 /// A START has already led to the interesting part, so its properties are walked as soon as the search has this many states.
 let private statesAfterStart: int64 = 2_000L
 
-/// Searches under these placements of faults.
-let search
-    (options: Options)
-    (resolved: ResolvedModel.ResolvedModel)
-    (started: Started)
-    (placements: (Value.Value * Value.Value) list)
-    : Outcome =
-    let world = started.World
-    let plan = world.Plan
-    let model = plan.Model
-
-    // They spare an exhaustive search states; walks go where they go.
-    let options =
-        if options.Manner.IsSimulation then
-            { options with
-                Reductions =
-                    options.Reductions
-                    - set [ Reduction.Placements; Reduction.Symmetry; Reduction.Lazy; Reduction.Dead ]
-            }
-        else
-            options
-
-    let choice =
-        if options.Reductions.Contains Reduction.Placements then
-            Placements.choose started placements
-        else
-            None
-
-    let dead: DeadInstances.Rule list =
-        if options.Reductions.Contains Reduction.Dead then
-            DeadInstances.rules plan
-        else
-            []
-
-    // Walks through the machines of the temporal properties, and what they found.
-    let walks =
+/// Random walks through the machines of the MODEL's temporal properties.
+[<Sealed>]
+type private PropertyWalker(options: Options, resolved: ResolvedModel.ResolvedModel, properties: Property list) =
+    let walks: Lazy<(Property * Liveness.Temporal.PropertyWalks) list> =
         lazy
-            (plan.Temporal
+            (properties
              |> List.choose (fun p ->
                  Liveness.Temporal.PropertyWalks.Of(options, resolved, p)
                  |> Option.map (fun w -> p, w)))
 
-    let mutable walked = None
+    let mutable found: (Property * Liveness.Temporal.Answer) option = None
 
-    let walkThem seed depth count steps =
-        walked <-
+    /// The property that the latest walks violated.
+    member _.Found: (Property * Liveness.Temporal.Answer) option = found
+
+    /// Whether these walks violate a property.
+    member _.Take(seed: int64, depth: int, count: int64, steps: int64) : bool =
+        found <-
             walks.Value
             |> List.tryPick (fun (p, w) -> w.Take(seed, depth, count, steps) |> Option.map (fun v -> p, w.Answer v))
 
-        Option.isSome walked
+        found.IsSome
 
-    let walkProperties turn =
-        walkThem (int64 turn) (RandomWalk.depthInTurn turn) System.Int64.MaxValue (stepsBeside <<< (2 * turn))
+    /// The same for one turn beside a search.
+    member this.Turn(turn: int) : bool =
+        this.Take(int64 turn, RandomWalk.depthInTurn turn, System.Int64.MaxValue, stepsBeside <<< (2 * turn))
 
-    // What a reduction rests on is looked at while searching; where it fails, it is searched again with less of it. A violation of an earlier search
-    // counts even if the last one finds none, for the machine made each step of its run again.
-    let rec search (options: Options) (attempt: Request.Attempt) (before: Violation option) =
-        let covering = choice |> Option.filter (fun _ -> attempt.SkipsPlacements)
-        let searched = covering |> Option.fold (fun _ c -> c.Searched) placements
-        let again = { options with Resume = None }
-        let eager = { attempt with Deferred = Set.empty }
-        let dropped = if attempt.DropsDead then dead else []
+/// What every attempt at one search shares.
+type private Task =
+    {
+        Started: Started
+        Placements: (Value.Value * Value.Value) list
+        /// what *placements* would search instead
+        Choice: Placements.Choice option
+        /// the rules of *dead*
+        Dead: DeadInstances.Rule list
+        Walker: PropertyWalker
+    }
 
-        let explored =
-            try
-                Ok(run options started searched placements covering dropped attempt walkProperties)
-            with
-            | OrderMatters -> Error { attempt with UsesSymmetry = false }
-            // A KNOWN in the trigger of a forgotten instance may be the only one that lists a universe.
-            | Sweeping.FiredMattersException
-            | TooLarge _ when not dropped.IsEmpty -> Error { attempt with DropsDead = false }
+/// The attempt that ended the search.
+type private Settled =
+    {
+        Result: Explored
+        Attempt: Request.Attempt
+        /// A violation of an earlier attempt. It counts even if the last one finds none, since the machine repeated each step of its run.
+        Earlier: Violation option
+    }
 
-        // Told at once, so that nothing of this search takes memory during the next one.
-        let found (e: Explored) =
-            before
-            |> Option.orElseWith (fun () ->
-                e.Fault
-                |> Option.bind (fun (paths, f) ->
-                    Reconstruction.tryRun started placements e attempt.Deferred paths f
-                    |> Option.map (Findings.violation started f)))
+let private prepare
+    (options: Options)
+    (resolved: ResolvedModel.ResolvedModel)
+    (started: Started)
+    (placements: (Value.Value * Value.Value) list)
+    : Task =
+    let plan = started.World.Plan
+    let isOn: Reduction -> bool = options.Reductions.Contains
 
-        match explored with
-        | Error less -> search again less before
-        | Ok e when e.Uncovered -> search again { attempt with SkipsPlacements = false } (found e)
-        | Ok e when e.Blamed.IsEmpty || e.ByWalk -> e, attempt, before
-        | Ok e when e.Fault.IsSome ->
-            // A shorter run is worth as many states as it took to find this one, and no more.
-            match found e with
-            | Some v when not options.ContinueAfterViolation ->
-                let most = options.MaxStates |> Option.fold min e.Distinct
-                search { again with MaxStates = Some most } eager (Some v)
-            | before -> search again eager before
-        | Ok e ->
-            search
-                again
-                { attempt with
-                    Deferred = Deferrable.less world attempt.Deferred e.Blamed
-                }
-                before
+    {
+        Started = started
+        Placements = placements
+        Choice =
+            if isOn Reduction.Placements then
+                Placements.choose started placements
+            else
+                None
+        Dead = if isOn Reduction.Dead then DeadInstances.rules plan else []
+        Walker = PropertyWalker(options, resolved, plan.Temporal)
+    }
 
-    let probe () =
-        let limited =
-            { options with
-                MaxStates = Some(options.MaxStates |> Option.fold min statesAfterStart)
-                Checkpoint = None
-                Resume = None
-            }
+let private coveringIn (task: Task) (attempt: Request.Attempt) : Placements.Choice option =
+    task.Choice |> Option.filter (fun _ -> attempt.SkipsPlacements)
 
-        let e, _, _ as found = search limited (firstAttempt limited started) None
+let private searchedIn (task: Task) (attempt: Request.Attempt) : (Value.Value * Value.Value) list =
+    coveringIn task attempt |> Option.fold (fun _ c -> c.Searched) task.Placements
 
-        Some found
-        |> Option.filter (fun _ -> e.Fault.IsNone && e.Stopped.IsSome && (walkProperties 0 || walkProperties 1))
+/// One attempt. If *symmetry* or *dead* turns out to be unsound for the MODEL, the error is the attempt to make instead.
+let private tryOnce (task: Task) (options: Options) (attempt: Request.Attempt) : Result<Explored, Request.Attempt> =
+    let dropped = if attempt.DropsDead then task.Dead else []
+    let covering = coveringIn task attempt
 
-    let walksEarly =
-        model.Opening.IsSome
+    try
+        Ok(run options task.Started (searchedIn task attempt) task.Placements covering dropped attempt task.Walker.Turn)
+    with
+    | OrderMatters -> Error { attempt with UsesSymmetry = false }
+    // A KNOWN in the trigger of a forgotten instance may be the only one that lists a universe.
+    | Sweeping.FiredMattersException
+    | TooLarge _ when not dropped.IsEmpty -> Error { attempt with DropsDead = false }
+
+/// Makes attempts until the side conditions of the reductions, which are checked while searching, all hold.
+let rec private settle
+    (task: Task)
+    (options: Options)
+    (attempt: Request.Attempt)
+    (earlier: Violation option)
+    : Settled =
+    let again = { options with Resume = None }
+    let eager = { attempt with Deferred = Set.empty }
+
+    // Reconstructed at once, so that nothing of this attempt takes memory during the next one.
+    let found (e: Explored) : Violation option =
+        earlier
+        |> Option.orElseWith (fun () ->
+            e.Fault
+            |> Option.bind (fun (paths, f) ->
+                Reconstruction.tryRun task.Started task.Placements e attempt.Deferred paths f
+                |> Option.map (Findings.violation task.Started f)))
+
+    match tryOnce task options attempt with
+    | Error less -> settle task again less earlier
+    | Ok e when e.Uncovered -> settle task again { attempt with SkipsPlacements = false } (found e)
+    | Ok e when e.Blamed.IsEmpty || e.ByWalk ->
+        {
+            Result = e
+            Attempt = attempt
+            Earlier = earlier
+        }
+    | Ok e when e.Fault.IsSome ->
+        // A shorter run is worth as many states as it took to find this one, and no more.
+        match found e with
+        | Some v when not options.ContinueAfterViolation ->
+            let most = options.MaxStates |> Option.fold min e.Distinct
+            settle task { again with MaxStates = Some most } eager (Some v)
+        | known -> settle task again eager known
+    | Ok e ->
+        let deferred = Deferrable.less task.Started.World attempt.Deferred e.Blamed
+        settle task again { attempt with Deferred = deferred } earlier
+
+/// After a START, a short search and then walks for the temporal properties. None unless those find a violation.
+let private probe (task: Task) (options: Options) : Settled option =
+    let plan = task.Started.World.Plan
+
+    let isWanted =
+        plan.Model.Opening.IsSome
         && not plan.Temporal.IsEmpty
         && options.WalksBeside
         && not (
@@ -157,39 +175,80 @@ let search
             || options.SafetyOnly
         )
 
-    let e, last, before =
-        (if walksEarly then probe () else None)
-        |> Option.defaultWith (fun () -> search options (firstAttempt options started) None)
+    let limited =
+        { options with
+            MaxStates = Some(options.MaxStates |> Option.fold min statesAfterStart)
+            Checkpoint = None
+            Resume = None
+        }
 
-    let searchedChoice = choice |> Option.filter (fun _ -> last.SkipsPlacements)
+    let isViolated (short: Settled) : bool =
+        short.Result.Fault.IsNone
+        && short.Result.Stopped.IsSome
+        && (task.Walker.Turn 0 || task.Walker.Turn 1)
 
-    let reductions =
-        options.Reductions
-        |> Set.filter (fun r ->
-            match r with
-            | Reduction.Placements -> choice.IsNone || searchedChoice.IsSome
-            | Reduction.Lazy -> not last.Deferred.IsEmpty
-            | Reduction.Symmetry -> last.UsesSymmetry
-            | Reduction.Dead -> last.DropsDead && not dead.IsEmpty
-            | _ -> true)
+    if isWanted then
+        Some(settle task limited (firstAttempt limited task.Started) None)
+        |> Option.filter isViolated
+    else
+        None
 
-    let before = before |> Option.filter (fun _ -> e.Fault.IsNone)
+/// Whether a report lists a reduction that is switched on.
+let private isListed (task: Task) (last: Request.Attempt) (reduction: Reduction) : bool =
+    match reduction with
+    | Reduction.Placements -> task.Choice.IsNone || last.SkipsPlacements
+    | Reduction.Lazy -> not last.Deferred.IsEmpty
+    | Reduction.Symmetry -> last.UsesSymmetry
+    | Reduction.Dead -> last.DropsDead && not task.Dead.IsEmpty
+    | Reduction.Deliver
+    | Reduction.Lies
+    | Reduction.Refraction
+    | Reduction.Crash
+    | Reduction.Sinks -> true
+
+let private conclude (task: Task) (options: Options) (settled: Settled) : Outcome =
+    let e = settled.Result
+    let earlier = settled.Earlier |> Option.filter (fun _ -> e.Fault.IsNone)
 
     let violation =
         e.Fault
-        |> Option.map (fun (paths, f) -> Findings.violation started f (Reconstruction.run started placements e paths f))
-        |> Option.orElse before
+        |> Option.map (fun (paths, f) ->
+            Findings.violation task.Started f (Reconstruction.run task.Started task.Placements e paths f))
+        |> Option.orElse earlier
 
     match options.Manner with
     | Manner.Simulation walks when violation.IsNone && e.Stopped.IsNone ->
-        walkThem walks.Seed walks.Depth walks.Count System.Int64.MaxValue |> ignore
+        task.Walker.Take(walks.Seed, walks.Depth, walks.Count, System.Int64.MaxValue)
+        |> ignore
     | _ -> ()
 
     {
         Explored = e
-        Reductions = reductions
-        Searched = searchedChoice |> Option.fold (fun _ c -> c.Searched) placements
+        Reductions = options.Reductions |> Set.filter (isListed task settled.Attempt)
+        Searched = searchedIn task settled.Attempt
         Violation = violation
-        FoundEarlier = before.IsSome
-        Walked = walked
+        FoundEarlier = earlier.IsSome
+        Walked = task.Walker.Found
     }
+
+/// Searches under these placements of faults.
+let search
+    (requested: Options)
+    (resolved: ResolvedModel.ResolvedModel)
+    (started: Started)
+    (placements: (Value.Value * Value.Value) list)
+    : Outcome =
+    // The other reductions spare an exhaustive search states, and random walks gain nothing from that.
+    let options =
+        if requested.Manner.IsSimulation then
+            { requested with
+                Reductions = Set.intersect requested.Reductions stateReductions
+            }
+        else
+            requested
+
+    let task = prepare options resolved started placements
+
+    probe task options
+    |> Option.defaultWith (fun () -> settle task options (firstAttempt options started) None)
+    |> conclude task options

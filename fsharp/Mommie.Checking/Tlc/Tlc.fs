@@ -598,5 +598,11 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
         LivenessStates = None
         Explosion = None
         CollisionProbability = results |> List.sumBy _.CollisionProbability |> min 1.0
-        Diagnostics = results |> List.collect _.Diagnostics |> Diagnostic.sort
+        Diagnostics =
+            List.collect _.Diagnostics results
+            @ (if results |> List.exists _.Verdict.IsViolated then
+                   []
+               else
+                   Omissions.find resolved safety.Head.Plan)
+            |> Diagnostic.sort
     }

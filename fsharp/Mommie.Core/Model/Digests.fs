@@ -66,9 +66,6 @@ let holdsRecursively (fields: Fields) (target: Type) (t: Type) : bool =
     held fields [ t ]
     |> List.exists (fun inner -> nestsItself fields inner && holds fields target inner)
 
-/// The GHOST variable with the digests of one type that a node has made public (see `Semantics.Returned`). No program can spell it.
-let seenVariable (digest: Type) : string = "returned " + show digest
-
 /// `DIGEST(e)`
 let digestOf (e: Expr) : Expr =
     { e with

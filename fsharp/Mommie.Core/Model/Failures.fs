@@ -37,7 +37,7 @@ let private isInjective (key: Expr) (qualifiers: Qualifier list) : bool =
 /// The size of the pattern's quorum, if it has one. With weights, that is not a number of issuers.
 let quorumSize (p: Pattern) : Expr option =
     match p.Issuer with
-    | AtLeast(_, _, size, _)
+    | AtLeast(_, _, (Threshold.Members size | Threshold.Weight(size, _)))
     | ExactlyMany(_, _, size) -> Some size
     | AnyIssuer
     | ThePrincipal _

@@ -9,7 +9,9 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
-let private suffix: string = " order"
+/// Other hidden variables are named by a word, a space and a name of the program. With a space here, the order of an OUTPUT that is
+/// called by such a word would pass for one of them.
+let private suffix: string = ".order"
 
 /// The variable behind `ORDER(p.output)`. No program can spell its name. The set has the name of the OUTPUT.
 let orderOf (output: string) : string = output + suffix
@@ -20,6 +22,13 @@ let private isOrder (variable: string) : bool =
 let private outputOf (variable: string) : string =
     if isOrder variable then
         variable.Substring(0, variable.Length - suffix.Length)
+    else
+        variable
+
+/// A variable's name in stored lemmas and in SMT, where the order of an OUTPUT keeps the spelling that was released.
+let storedName (variable: string) : string =
+    if isOrder variable then
+        outputOf variable + " order"
     else
         variable
 

@@ -26,22 +26,22 @@ type Source =
 /// A set of sources.
 type Reads = Set<Source>
 
-let private ofQualifier (q: Qualifier) : Source option =
+let private ofQualifier (q: Qualifier) : Source list =
     match q with
-    | FromKnown p -> Some(Source.Known p.Record)
-    | FromPublished p -> Some(Source.Published p.Record)
+    | FromKnown p -> List.map Source.Known (Views.typesOf p)
+    | FromPublished p -> List.map Source.Published (Views.typesOf p)
     | Generate _
-    | Condition _ -> None
+    | Condition _ -> []
 
 /// What the node itself reads, without its subexpressions and the body of a FUNCTION that it calls.
 let private ofNode (e: Expr) : Source list =
     match e.Node with
     | Variable name -> [ Source.Variable name ]
     | NodeVariable(_, role, name) -> [ Source.NodeVariable(role, name) ]
-    | Known p -> [ Source.Known p.Record ]
-    | Published p -> [ Source.Published p.Record ]
+    | Known p -> ofQualifier (FromKnown p)
+    | Published p -> ofQualifier (FromPublished p)
     | SetComprehension(_, qualifiers)
-    | MapComprehension(_, _, qualifiers) -> List.choose ofQualifier qualifiers
+    | MapComprehension(_, _, qualifiers) -> List.collect ofQualifier qualifiers
     | CallReads(name, _) -> [ Source.History name ]
     | CallPure(name, _) -> [ Source.Pure name ]
     | BuiltinCall(builtin, _) ->
@@ -65,6 +65,7 @@ let private ofNode (e: Expr) : Source list =
         | Builtin.Closure
         | Builtin.Sort
         | Builtin.Parts
+        | Builtin.Universe
         | Builtin.Get -> []
     | IntLiteral _
     | StringLiteral _

@@ -85,19 +85,9 @@ let isBounded (program: Program) (kind: FaultKind) : bool =
 let resets (kind: FaultKind) (variable: Variable) : bool =
     not variable.Ghost && (kind.IsAmnesia || not variable.Stable)
 
-let private isZero (bound: Expr) : bool = bound.Node = IntLiteral 0L
-
 /// The program as a MODEL sees it: `RESTARTS AT MOST 0` removes the clauses.
 let inModel (model: Model) (program: Program) : Program =
-    if Option.exists isZero model.MostRestarts then
+    if Budgets.isZero model RunBudget.Restarts then
         { program with Restarts = [] }
     else
         program
-
-/// Whether the MODEL lets an instance fire again.
-let allowsDuplicates (model: Model) : bool =
-    Option.exists (isZero >> not) model.MostDuplicates
-
-/// Whether the MODEL lets a promise be lost.
-let allowsLosses (model: Model) : bool =
-    Option.exists (isZero >> not) model.MostLosses

@@ -100,7 +100,10 @@ and pattern (f: Rules) (p: Pattern) : Pattern =
             | ThePrincipal e -> ThePrincipal(expr f e)
             | OneOf(b, e) -> OneOf(binder f b, expr f e)
             | AllOf e -> AllOf(expr f e)
-            | AtLeast(b, s, n, w) -> AtLeast(Option.map (binder f) b, expr f s, expr f n, Option.map (expr f) w)
+            | AtLeast(b, s, Threshold.Members n) ->
+                AtLeast(Option.map (binder f) b, expr f s, Threshold.Members(expr f n))
+            | AtLeast(b, s, Threshold.Weight(n, w)) ->
+                AtLeast(Option.map (binder f) b, expr f s, Threshold.Weight(expr f n, expr f w))
             | ExactlyMany(b, s, n) -> ExactlyMany(binder f b, expr f s, expr f n)
         Verifier =
             match p.Verifier with

@@ -95,15 +95,22 @@ and Qualifier =
     | FromKnown of Pattern
     | FromPublished of Pattern
 
+/// What the issuers of a quorum must reach.
+and [<RequireQualifiedAccess>] Threshold =
+    /// `>= e`: a number of issuers
+    | Members of count: Expr
+    /// `>= e BY w`: a total weight, which says nothing about the number of issuers. `weights` is a `Constant` (see `Weights`). The
+    /// patterns of CITING and RETIRE have none.
+    | Weight of total: Expr * weights: Expr
+
 /// The issuer slot. Set expressions have type SET of principals.
 and IssuerSlot =
     | AnyIssuer
     | ThePrincipal of Expr
     /// `c C == 1`: one issuer out of the set, bound
     | OneOf of Binder * Expr
-    /// `R >= e`, `q R >= e`. With `BY w`, `count` is a total weight and says nothing about the number of issuers; `w` is a
-    /// `Constant` (see `Weights`). The patterns of CITING and RETIRE have no weights.
-    | AtLeast of Binder option * set: Expr * count: Expr * weights: Expr option
+    /// `R >= e`, `q R >= e`, `R >= e BY w`
+    | AtLeast of Binder option * set: Expr * threshold: Threshold
     /// `q R == e`
     | ExactlyMany of Binder * set: Expr * count: Expr
     /// `ALL q`: each member (CITING only)
@@ -138,13 +145,28 @@ and FieldConstraint =
     /// `*m` where m is bound already: issuer i said m[i]
     | MultivalentSame of Expr
 
+/// One of the types of `(A | B)`, and how the pattern's record is made from its records (see `Views`).
+and Original =
+    {
+        Viewed: string
+        /// how many fields it has
+        ViewedWidth: int
+        /// the position among them of each shared field, in the order of the pattern's record
+        ViewedAt: int list
+        /// the value of the last field of the pattern's record
+        ViewedKind: Expr
+    }
+
 /// A pattern over base statements.
 and Pattern =
     {
         Issuer: IssuerSlot
         Verifier: VerifierSlot
         Auditor: AuditorSlot
+        /// The type of the binder and of `Fields`. For the types of the statements that match, ask `Views.typesOf`.
         Record: string
+        /// the types of `(A | B)`, which only WHEN, ANDWHEN, UNTIL and PUBLISHED have; otherwise empty
+        Originals: Original list
         /// stands for the whole record, or for its univalent part (TPart) where some field is multivalent;
         /// inside `Where` it always stands for the one issuer's whole record
         Binder: Binder option
@@ -162,11 +184,11 @@ let patternBinders (p: Pattern) : Binder list =
     let issuer =
         match p.Issuer with
         | OneOf(b, _)
-        | AtLeast(Some b, _, _, _)
+        | AtLeast(Some b, _, _)
         | ExactlyMany(b, _, _) -> [ b ]
         | AnyIssuer
         | ThePrincipal _
-        | AtLeast(None, _, _, _)
+        | AtLeast(None, _, _)
         | AllOf _ -> []
 
     let maps =
@@ -361,9 +383,11 @@ type Role =
 [<RequireQualifiedAccess>]
 type Origin =
     | Declared
-    /// `(A | B)`: published beside each statement of these types. It has their shared fields, and last an enum whose members
-    /// stand for the types, in this order.
+    /// What `(A | B)` sees of a statement of these types: their shared fields, and last an enum whose members stand for the
+    /// types, in this order. No statement has this type (docs/adr/0078-views.md).
     | Union of members: string list
+    /// the same record in the program that `Companions.add` makes, where it is published beside each statement of these types
+    | Companion of members: string list
     /// the carrier of a RELAY or GOSSIP, which no node reads. Its first fields are these of the relayed type.
     | Carrier of relayed: string * fields: string list
 
@@ -565,12 +589,8 @@ type Model =
         Longest: Expr option
         /// how many records of one type stand inside another of that type at most, in what liars, inputs and EXTERNs say
         Deepest: Expr option
-        /// the restarts of one run; default 1
-        MostRestarts: Expr option
-        /// how often, in one run, an instance with a WHEN may fire again; default 0
-        MostDuplicates: Expr option
-        /// how many promises a run may lose; default 0
-        MostLosses: Expr option
+        /// the per-run budgets that the MODEL states
+        Budgets: Map<RunBudget, Expr>
         /// by node role: conditions that read its variables bare (at each honest node)
         Bounds: (string * Expr) list
         /// conditions of BOUND that read no bare variable
@@ -580,6 +600,8 @@ type Model =
         ExternFree: bool
         Timely: TimelyDurations option
         Opening: Opening option
+        /// Not an item: a search may first try only so many tables of the PURE EXTERNs' results. It can then only refute.
+        SampledTables: int option
         /// the names to check, in the order of their declarations; default: all
         Check: string list
         /// the same of the REACHABLEs

@@ -10,7 +10,8 @@ let issuerExprs (slot: IssuerSlot) =
     | ThePrincipal e
     | OneOf(_, e)
     | AllOf e -> [ e ]
-    | AtLeast(_, set, count, weights) -> set :: count :: Option.toList weights
+    | AtLeast(_, set, Threshold.Weight(total, weights)) -> [ set; total; weights ]
+    | AtLeast(_, set, Threshold.Members count)
     | ExactlyMany(_, set, count) -> [ set; count ]
 
 /// The expressions of the auditor slot.
@@ -385,17 +386,8 @@ let openingExprs (m: Model) : Expr list =
 /// Visits everything in a MODEL.
 let model (v: Visitor) (m: Model) : unit =
     List.map snd m.Constants
-    @ List.choose
-        id
-        [
-            m.Faulty
-            Some m.Ints
-            m.Longest
-            m.Deepest
-            m.MostRestarts
-            m.MostDuplicates
-            m.MostLosses
-        ]
+    @ List.choose id [ m.Faulty; Some m.Ints; m.Longest; m.Deepest ]
+    @ List.ofSeq m.Budgets.Values
     @ (m.Inputs |> List.map (fun (_, _, most) -> most))
     @ (m.InputsOf |> List.collect (fun (_, only, most) -> [ only; most ]))
     @ List.map snd m.Bounds

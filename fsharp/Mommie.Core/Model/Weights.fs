@@ -11,7 +11,8 @@ open Mommie.Core.Model.Tree
 /// The weights of the pattern's quorum.
 let ofPattern (p: Pattern) : Expr option =
     match p.Issuer with
-    | AtLeast(_, _, _, weights) -> weights
+    | AtLeast(_, _, Threshold.Weight(_, weights)) -> Some weights
+    | AtLeast(_, _, Threshold.Members _)
     | AnyIssuer
     | ThePrincipal _
     | OneOf _

@@ -38,7 +38,10 @@ let private table: (Place * string) list =
         Place.Statement, "RELAY"
         Place.Expression, "CLOSURE SORT PASSED"
         Place.Infix, "EXTENDS FROM BY TO"
-        Place.ModelItem, "DEPTH RESTARTS DUPLICATES LOSSES START"
+        Place.ModelItem, "DEPTH"
+        for budget in RunBudgets.all do
+            Place.ModelItem, (RunBudgets.row budget).Keyword
+        Place.ModelItem, "START"
         Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS"
         Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP OUTLASTS RUNNING"
         Place.Deployment, "DEPLOYMENT TRUSTED MECHANISM CLASS KEY HELD BY TOKEN MADE CHECKED COVERS TO CHANNEL"

@@ -78,6 +78,7 @@ let builtinName (b: Builtin) : string =
     | Builtin.Closure -> "CLOSURE"
     | Builtin.Sort -> "SORT"
     | Builtin.Parts -> "PARTS"
+    | Builtin.Universe -> "UNIVERSE"
 
 /// The built-in functions whose names are reserved words.
 let reservedBuiltins: Builtin list =

@@ -116,6 +116,8 @@ type Builtin =
     | Sort
     /// `Parts(e)`, of type `SET<T>`: every value of type `T` in `e`, including `e` itself. It does not look into digests.
     | Parts
+    /// `Universe()`, of type `SET<T>`: the values of `T` that the MODEL gives to inputs
+    | Universe
 
 /// How "no auditor" was spelled: `NOONE`, or the paper's other spelling `NONE`, which earns a style warning.
 [<RequireQualifiedAccess>]
@@ -464,6 +466,16 @@ type ExternKind =
     /// `EXTERN RESTORES f(args);`
     | Restores
 
+/// Something that may happen only so often in one run. `RunBudgets` has a row for each.
+[<RequireQualifiedAccess>]
+type RunBudget =
+    /// a node restarts
+    | Restarts
+    /// an instance with a WHEN fires again
+    | Duplicates
+    /// a promise is lost
+    | Losses
+
 /// One item of a MODEL.
 type ModelItem =
     /// `f = 1;`, `C = {c1, c2};`
@@ -476,12 +488,8 @@ type ModelItem =
     | InputAtMost of Name * Expr * only: Expr option
     /// `SEQ AT MOST n;`
     | SeqAtMost of Expr * Span
-    /// `RESTARTS AT MOST n;`
-    | RestartsAtMost of Expr * Span
-    /// `DUPLICATES AT MOST n;`
-    | DuplicatesAtMost of Expr * Span
-    /// `LOSSES AT MOST n;`
-    | LossesAtMost of Expr * Span
+    /// `RESTARTS AT MOST n;`, and likewise for the other budgets
+    | BudgetAtMost of RunBudget * Expr * Span
     /// `START s;`
     | StartAt of Name * Span
     /// `DEPTH n;`

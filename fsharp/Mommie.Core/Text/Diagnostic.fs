@@ -31,6 +31,8 @@ type Diagnostic =
         Severity: Severity
         Span: Span
         Message: string
+        /// the message without the consequence that `withConsequence` has added
+        Brief: string option
         Mend: string option
         Related: Related list
         Fix: Fix option
@@ -47,6 +49,7 @@ module Diagnostic =
             Severity = severity
             Span = span
             Message = message
+            Brief = None
             Mend = None
             Related = []
             Fix = None
@@ -64,6 +67,13 @@ module Diagnostic =
 
     /// The same diagnostic with a sentence that says how to mend it.
     let withMend mend (d: Diagnostic) = { d with Mend = Some mend }
+
+    /// The same diagnostic, whose message goes on after a colon to say what follows from it.
+    let withConsequence (consequence: string) (d: Diagnostic) : Diagnostic =
+        { d with
+            Message = $"{d.Message}: {consequence}"
+            Brief = Some d.Message
+        }
 
     /// The same diagnostic with one more related place.
     let withRelated span message (d: Diagnostic) =

@@ -43,10 +43,17 @@ type Emitted =
         Remarks: Diagnostic list
     }
 
-/// RESTARTS, DUPLICATES and LOSSES, which a module has as literals.
-let private counts (plan: Plan.Plan) : int64 * int64 * int64 =
-    let settings = Result.defaultValue Settings.blank plan.Settings
-    settings.MostRestarts, settings.MostDuplicates, (if Plan.hasLosses plan then settings.MostLosses else 0L)
+/// The limits of the per-run budgets, which a module has as literals. A budget for PROPERTYs does not distinguish other modules.
+let private limits (plan: Plan.Plan) : int64 list =
+    [
+        for budget in Mommie.Core.Syntax.RunBudgets.all do
+            if plan.Live.IsSome || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties then
+                Plan.limitOf plan budget
+    ]
+
+/// The NODEs that record for lies. What they record depends on the MODEL's sizes.
+let private recording (plan: Plan.Plan) : Node list =
+    plan.Program.Nodes |> List.filter (_.Variables >> List.exists Learnable.isStore)
 
 /// What decides whether two MODELs can share a module: their states have the same components, and the same things are constants.
 let private shape (plan: Plan.Plan) =
@@ -65,8 +72,7 @@ let private shape (plan: Plan.Plan) =
     (plan.LeftOut, Outputs.recorded plan.Program),
     plan.Crashes,
     (plan.Model.Opening |> Option.map (fun _ -> plan.Model.Name)),
-    plan.Program.Restarts.IsEmpty,
-    (Restarts.allowsDuplicates plan.Model, Plan.hasLosses plan),
+    Plan.countedBudgets plan,
     (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),
     (plan.Live |> Option.map _.Retire),
     plan.Externs,
@@ -74,7 +80,12 @@ let private shape (plan: Plan.Plan) =
     kinds,
     (plan.Model.Carriers |> List.map fst |> List.sort),
     (plan.Sizes.Longest.Most, plan.Sizes.Deepest.Most),
-    counts plan
+    (plan.Strings, recording plan),
+    limits plan
+
+/// Why the plan has no module at all.
+let private refusals (plan: Plan.Plan) : Diagnostic list =
+    plan.Problems @ Stances.refusals BackEnds.tla plan.Features.Contains plan.Model.Span
 
 /// READS whose answer is chosen, in expressions: TLA+ has no expression with several values.
 let private problems (plan: Plan.Plan) =
@@ -103,7 +114,7 @@ let private problems (plan: Plan.Plan) =
             | _ -> None)
         |> List.ofSeq
 
-    plan.Problems @ List.collect inNode plan.Program.Nodes
+    refusals plan @ List.collect inNode plan.Program.Nodes
 
 /// One machine of a MODEL, with the plan that its module is built from.
 type private Machine =
@@ -149,7 +160,6 @@ type private Emitter(program: Program, sourceFile: string) =
     let emission (plan: Plan.Plan) (name: string) : Emission =
         let names = Names()
         names.Global("module", name) |> ignore
-        let restarts, duplicates, losses = counts plan
 
         {
             Plan = plan
@@ -159,9 +169,6 @@ type private Emitter(program: Program, sourceFile: string) =
             FaultyChosen = program.Models |> List.exists _.Faulty.IsSome
             Longest = plan.Sizes.Longest.Most
             Deepest = plan.Sizes.Deepest.Most
-            MostRestarts = restarts
-            MostDuplicates = duplicates
-            MostLosses = losses
             Demands = HashSet<string>()
             Candidates = List<Mommie.Core.Tla.Tree.Definition>()
             Changing = HashSet<string>()
@@ -242,7 +249,7 @@ let private ofProperty
             ]
 
         try
-            match group.Head.Layout.Problems with
+            match refusals group.Head.Layout with
             | [] -> emitter.Group([ p.Name ], (index = 0), group, isWanted), []
             | problem :: _ -> refused (problem.Span, problem.Message, "Change that")
         with Formula.Unsayable(span, why) ->

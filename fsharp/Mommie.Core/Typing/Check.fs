@@ -165,7 +165,7 @@ let private unheard (ctx: Context) (nodes: M.Node list) =
             asked.AddRange t.When
 
     for p in asked do
-        if not (published.Contains p.Record) then
+        if not (List.exists published.Contains (Views.typesOf p)) then
             let record = String.concat " or " (Declaring.typesOf ctx p.Record)
 
             warning
@@ -393,33 +393,57 @@ let internal refuseUnordered (ctx: Context) (typed: M.Program) : unit =
         |> Diagnostic.withMend "Drop ORDER to get the set of what was emitted, or loop over a SEQ."
         |> report ctx
 
-let private checkWith (reporter: Reporter) (p: S.Program) =
+/// Makes an error of the warning that only plans and traces of release 0.5.0 excuse.
+let internal refusePositions (d: Diagnostic) : Diagnostic =
+    if d.Code = Declaring.AmbiguousPositions then
+        { d with Severity = Severity.Error }
+    else
+        d
+
+/// Gives one of a program's files, by the path in its spans, combined with only the files that it imports itself.
+type Parts = string -> S.Program option
+
+let private typeWith (reporter: Reporter) (p: S.Program) : Context * M.Program =
     let symbols, nodes = Declarations.symbols reporter p
     let ctx = context symbols reporter
-    let typed = program ctx p nodes
+    ctx, program ctx p nodes
+
+let private checkWith (judge: Diagnostic -> Diagnostic) (reporter: Reporter) (parts: Parts) (p: S.Program) =
+    let ctx, typed = typeWith reporter p
     refuseUnordered ctx typed
+
+    let alone (part: S.Program) : Reporter =
+        (fst (typeWith (Reporter(Suggestions = 0)) part)).Reporter
+
+    Captures.warnings p.Name.Span.File reporter (parts >> Option.map alone)
+    |> List.iter (report ctx)
 
     if not (Seq.exists Diagnostic.isError ctx.Diagnostics) then
         List.iter (report ctx) (Durability.warnings typed)
 
-    let diagnostics = tidy ctx.Diagnostics
+    let diagnostics = tidy (Seq.map judge ctx.Diagnostics)
 
     (if List.exists Diagnostic.isError diagnostics then
          None
      else
          Some typed),
     diagnostics,
-    symbols
+    ctx.Symbols
 
 /// Resolves names, infers and checks types. The program is there exactly if no diagnostic is an error; all that is wrong
 /// is reported at once, in the order of the text. Codes: MOM2xxx.
-let program' (p: S.Program) : M.Program option * Diagnostic list =
-    let typed, diagnostics, _ = checkWith (Reporter()) p
+let program' (parts: Parts) (p: S.Program) : M.Program option * Diagnostic list =
+    let typed, diagnostics, _ = checkWith refusePositions (Reporter()) parts p
+    typed, diagnostics
+
+/// The same for a plan or a trace of release 0.5.0, which accepted ambiguous positional patterns.
+let asReleased (parts: Parts) (p: S.Program) : M.Program option * Diagnostic list =
+    let typed, diagnostics, _ = checkWith id (Reporter()) parts p
     typed, diagnostics
 
 /// The same while a listener hears what every name stands for.
-let heard (listener: Listener) (p: S.Program) : M.Program option * Diagnostic list * Symbols =
-    checkWith (Reporter(Listener = Some listener)) p
+let heard (listener: Listener) (parts: Parts) (p: S.Program) : M.Program option * Diagnostic list * Symbols =
+    checkWith refusePositions (Reporter(Listener = Some listener)) parts p
 
 /// The names of the FUNCTIONs that only properties may call.
 let conditions (p: S.Program) : Set<string> =

@@ -7,7 +7,12 @@ open Mommie.Core.Model
 module Typing =
 
     /// Resolves names, infers and checks types. The program is there exactly if no diagnostic is an error.
-    let check (p: Mommie.Core.Syntax.Tree.Program) : Tree.Program option * Diagnostic list = Check.program' p
+    let check (p: Mommie.Core.Syntax.Tree.Program) : Tree.Program option * Diagnostic list =
+        Check.program' (fun _ -> None) p
+
+    /// The same for the tree of several files. It also warns where combining them has changed the meaning of a name.
+    let checkCombined (parts: Check.Parts) (p: Mommie.Core.Syntax.Tree.Program) : Tree.Program option * Diagnostic list =
+        Check.program' parts p
 
     /// The hash that identifies a program in plans, generated code and traces: see `Identity.hashWithout`.
     let programHash (p: Mommie.Core.Syntax.Tree.Program) : string =

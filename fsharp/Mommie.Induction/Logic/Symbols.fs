@@ -185,9 +185,9 @@ let private symbolName (meaning: Meaning) (parameters: Sort list) : string =
     | Meaning.PassInOrder assumed ->
         "passInOrder"
         + String.concat "" [ for shorter, longer in assumed -> $".{shorter}<{longer}" ]
-    | Meaning.Variable(role, name) -> $"var.{role}.{name}"
-    | Meaning.Keys(role, name) -> $"keys.{role}.{name}"
-    | Meaning.Count(role, name) -> $"count.{role}.{name}"
+    | Meaning.Variable(role, name) -> $"var.{role}.{Mommie.Core.Model.Outputs.storedName name}"
+    | Meaning.Keys(role, name) -> $"keys.{role}.{Mommie.Core.Model.Outputs.storedName name}"
+    | Meaning.Count(role, name) -> $"count.{role}.{Mommie.Core.Model.Outputs.storedName name}"
     | Meaning.ResultOf name -> $"result.{name}"
     | Meaning.HistoryAfter name -> $"after.{name}"
     | Meaning.EmptyHistory -> "emptyHistory"

@@ -64,7 +64,7 @@ type Forger(session: Session) =
         | ThePrincipal issuer -> not issuer.Node.IsMe && haveAtLeast Measure.Heads (TSet issuer.Type) (number 1L)
         | OneOf(_, set)
         | AllOf set
-        | AtLeast(_, set, _, _)
+        | AtLeast(_, set, _)
         | ExactlyMany(_, set, _) -> haveAtLeast Measure.Heads set.Type (number 1L)
 
     /// Whether all of them can.
@@ -74,7 +74,9 @@ type Forger(session: Session) =
             |> haveAtLeast (Measures.ofClause program weights) set.Type
 
         match slot with
-        | AtLeast(_, set, size, weights) when isConstant program size -> reach set size weights
+        | AtLeast(_, set, Threshold.Weight(total, weights)) when isConstant program total ->
+            reach set total (Some weights)
+        | AtLeast(_, set, Threshold.Members size)
         | ExactlyMany(_, set, size) when isConstant program size -> reach set size None
         | AtLeast _
         | ExactlyMany _

@@ -132,6 +132,7 @@ let builtin (name: Builtin) (operands: Operand list) (certain: Taint list) : Tai
     | Builtin.Some
     | Builtin.Value -> at 0
     | Builtin.Domain
+    | Builtin.Universe
     | Builtin.Count
     | Builtin.Len
     | Builtin.Order

@@ -44,8 +44,11 @@ let needsOf (problem: Problem) (claim: Claim) (used: Premise list) : Premise lis
                 Span = None
             }
 
-        if List.exists Mommie.Core.Model.Restarts.allowsDuplicates program.Models then
-            { Text = "no duplicates"; Span = None }
+        for feature in problem.System.Ignored do
+            {
+                Text = "no " + Mommie.Core.Semantics.Features.name feature
+                Span = None
+            }
     ]
 
 let templateOf (candidate: Candidate) : string =

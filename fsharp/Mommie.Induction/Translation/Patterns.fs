@@ -60,7 +60,7 @@ let private fieldsWhere (condition: FieldConstraint -> bool) (m: Match) : Var li
 
 let private quorumBinder (pattern: Pattern) : Binder option =
     match pattern.Issuer with
-    | IssuerSlot.AtLeast(binder, _, _, _) -> binder
+    | IssuerSlot.AtLeast(binder, _, _) -> binder
     | ExactlyMany(binder, _, _) -> Some binder
     | _ -> None
 
@@ -140,7 +140,7 @@ let private issuerSet (translate: Env -> Expr -> Value) (env: Env) (m: Match) : 
     | AnyIssuer -> yes, TPrincipal
     | ThePrincipal who -> equal issuer (termOf (coerce Sort.Principal (translate env who))), who.Type
     | OneOf(_, set)
-    | IssuerSlot.AtLeast(_, set, _, _)
+    | IssuerSlot.AtLeast(_, set, _)
     | ExactlyMany(_, set, _)
     | AllOf set ->
         let members = domainOf (coerce (Sort.Set Sort.Principal) (translate env set))
@@ -385,7 +385,7 @@ let conditions
 
     let statements, summary, isFinite =
         match m.Pattern.Issuer with
-        | IssuerSlot.AtLeast(_, _, count, _)
+        | IssuerSlot.AtLeast(_, _, (Threshold.Members count | Threshold.Weight(count, _)))
         | ExactlyMany(_, _, count) ->
             let size = quorumSize translate env count
             let measure = Measures.ofClause env.Program (Weights.ofPattern m.Pattern)

@@ -199,8 +199,13 @@ let private holding (env: Env) (conditions: Expr list) : Env =
 
 /// The environment in which the whole trigger has matched, and the summaries of its patterns. Obligations follow the
 /// checker's order, which starts with the conjuncts of WHERE that need no match. UNLESS is dropped, since a node may
-/// hold nothing.
-let private triggered (env: Env) (transition: Transition) (matches: Patterns.Match list) : Env * Term =
+/// hold nothing. The conditions after the match may assume `given`.
+let private triggered
+    (env: Env)
+    (transition: Transition)
+    (matches: Patterns.Match list)
+    (given: Term list)
+    : Env * Term =
     let unconditional, later = Order.splitWhere transition
 
     let next (inner: Env) (step: Order.Step) : Conjunct * Env =
@@ -210,7 +215,7 @@ let private triggered (env: Env) (transition: Transition) (matches: Patterns.Mat
     let parts, early =
         List.mapFold next (holding env unconditional) (fst (Order.ofTransition transition))
 
-    let matched = assuming (conj (List.map _.Late parts)) early
+    let matched = assuming (conj (List.map _.Late parts @ given)) early
 
     transition.Unless
     |> Option.iter (fun pattern -> Expressions.rangeOf matched [ FromKnown pattern ] |> ignore)
@@ -250,16 +255,25 @@ let ofTransition (top: Env) (node: Node) (transition: Transition) : Step =
             for binder in arguments -> Background.wellTyped program binder.Type (termOf named.Locals[binder.Name])
         ]
 
-    let enabled, summary = triggered (assuming (conj typed) named) transition matches
-
     let instance =
         variable me
         :: [ for binder in instanceBinders transition -> termOf named.Locals[binder.Name] ]
 
     let fired = Option.toList (firedSymbol program node transition)
 
-    let firing =
-        assuming (conj [ for symbol in fired -> neg (apply symbol instance) ]) enabled
+    let isNew = [ for symbol in fired -> neg (apply symbol instance) ]
+
+    // Every transition could assume this before its conditions, but that would change the obligations of stored proofs.
+    let before, after =
+        if Refraction.isKeptForConditions program node transition then
+            isNew, []
+        else
+            [], isNew
+
+    let enabled, summary =
+        triggered (assuming (conj typed) named) transition matches before
+
+    let firing = assuming (conj after) enabled
 
     {
         Name = Some $"{node.Role}.{transition.Name}"

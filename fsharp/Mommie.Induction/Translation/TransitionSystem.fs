@@ -54,6 +54,8 @@ type Axiom =
 type TransitionSystem =
     {
         Program: Program
+        /// the features that a proof assumes to be absent
+        Ignored: Mommie.Core.Semantics.Features.Feature list
         Axioms: Axiom list
         Initial: Step
         /// that the ASSUMEs have no evaluation error outside their quantifiers, as in every instance

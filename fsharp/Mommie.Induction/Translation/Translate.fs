@@ -202,7 +202,10 @@ let private ancestryAxioms (top: Env) (system: TransitionSystem) : Axiom list =
             | _ -> ()
     ]
 
-let systemOf (program: Program) : TransitionSystem =
+let systemOf
+    (lowered: Mommie.Core.Semantics.Lowering.Lowered<Mommie.Core.Semantics.Lowering.ForProver>)
+    : TransitionSystem =
+    let program = lowered.Program
     let unknowns = ref 0
 
     let nextUnknown () : int =
@@ -214,6 +217,7 @@ let systemOf (program: Program) : TransitionSystem =
     let system =
         {
             Program = program
+            Ignored = lowered.Ignored
             Axioms = axiomsOf (fresh ())
             Initial = Steps.initial (fresh ())
             AssumptionsAreDefined = assumptionsAreDefined program nextUnknown

@@ -725,3 +725,28 @@ let identify (ctx: Context) (code: Code) (site: Site) (line: Line option) (about
                     "self-verified"
             ]
     )
+
+/// An obligation about one use of a mechanism on a line, as yet without an attack. `aspect` distinguishes it from the use's others
+/// of this code.
+let ofUse
+    (ctx: Context)
+    (site: Site)
+    (line: Line, mechanism: Use, aspect: string)
+    (code: Code)
+    (claim: string)
+    (parts: Part list)
+    : Obligation =
+    {
+        Id = identify ctx code site (Some line) $"{mechanism.Text} {aspect}"
+        Code = code
+        Site = site
+        Line = Some line
+        Place = Some mechanism.Span
+        About = mechanism.Text
+        Claim = claim
+        Script =
+            script ctx false [ $"{codeName code}: {claim}"; line.Text ] ([ sitePart ctx site; issuersFor ctx site code ] @ parts) []
+        Applies = Under applies.Symbol
+        Unsupported = None
+        Explain = fun _ -> { Steps = []; Mend = None }
+    }

@@ -211,7 +211,7 @@ let resolve
     (file: string, tree: DeploymentTree.Deployment)
     : (Deployment * Mechanisms.Catalogue) option * Diagnostic list =
     let mechanisms, catalogueProblems = builtIn ()
-    let deployment, problems = Resolve.resolve program file tree mechanisms
+    let deployment, problems = Resolve.resolve (Mommie.Core.Semantics.Lowering.forDeployment program) file tree mechanisms
 
     deployment
     |> Option.map (fun d -> d, fst (Mechanisms.extend Map.empty mechanisms)),
@@ -242,11 +242,13 @@ let private unmet (program: Program) (file: string) (unsaid: Expr list) : Diagno
 let private proveWith
     (bench: Result<ProofCache.Bench * ISolver * uint32, string>)
     (depth: Depth)
-    (program: Program)
+    (written: Program)
     (file: string, tree: DeploymentTree.Deployment)
     : DeploymentResult =
+    let lowered = Mommie.Core.Semantics.Lowering.forDeployment written
+    let program = lowered.Program
     let mechanisms, catalogueProblems = builtIn ()
-    let deployment, problems = Resolve.resolve program file tree mechanisms
+    let deployment, problems = Resolve.resolve lowered file tree mechanisms
     let name = tree.Header |> Option.map (fst >> _.Text) |> Option.defaultValue ""
 
     let undecided diagnostics solver version =

@@ -134,8 +134,9 @@ let private background (program: Program) (o: Obligation) : AttackStep list =
     notes
         [
             match record.Origin with
-            | Origin.Declared -> ()
-            | Origin.Union members ->
+            | Origin.Declared
+            | Origin.Union _ -> ()
+            | Origin.Companion members ->
                 let types = String.concat " | " members
                 $"{record.Name} is sent with each statement that a pattern over ({types}) counts."
             | Origin.Carrier(relayed, _) ->

@@ -124,25 +124,7 @@ let private obligation
     (claim: string)
     (parts: Part list)
     : Obligation =
-    {
-        Id = identify ctx code site (Some e.Line) $"{e.Use.Text} echoed {shortHash (show e.Matches)}"
-        Code = code
-        Site = site
-        Line = Some e.Line
-        Place = Some e.Use.Span
-        About = e.Use.Text
-        Claim = claim
-        Script =
-            script
-                ctx
-                false
-                [ $"{codeName code}: {claim}"; e.Line.Text ]
-                ([ sitePart ctx site; issuersFor ctx site code; e.Reliance.Ends ] @ parts)
-                []
-        Applies = Under applies.Symbol
-        Unsupported = None
-        Explain = fun _ -> { Steps = []; Mend = None }
-    }
+    ofUse ctx site (e.Line, e.Use, $"echoed {shortHash (show e.Matches)}") code claim (e.Reliance.Ends :: parts)
 
 let private unsupported (ctx: Context) (site: Site) (e: Echo) (what: string) (parts: Part list) : Obligation =
     let claim = $"{e.Use.Text} makes no honest party attest a forged {site.Record}"

@@ -113,31 +113,13 @@ let private obligation
     (claim: string)
     (parts: Part list)
     : Obligation =
-    {
-        Id = identify ctx code site (Some e.Line) $"{e.Use.Text} through an auditor"
-        Code = code
-        Site = site
-        Line = Some e.Line
-        Place = Some e.Use.Span
-        About = e.Use.Text
-        Claim = claim
-        Script =
-            script
-                ctx
-                false
-                [ $"{codeName code}: {claim}"; e.Line.Text ]
-                ([
-                    sitePart ctx site
-                    issuersFor ctx site code
-                    auditorPart ctx site auditor
-                    ends ctx site
-                 ]
-                 @ parts)
-                []
-        Applies = Under applies.Symbol
-        Unsupported = None
-        Explain = fun _ -> { Steps = []; Mend = None }
-    }
+    ofUse
+        ctx
+        site
+        (e.Line, e.Use, "through an auditor")
+        code
+        claim
+        (auditorPart ctx site auditor :: ends ctx site :: parts)
 
 let private transferClaim (site: Site) : string =
     $"evidence of {site.Record} that an honest auditor has accepted convinces every other honest auditor to whom it is cited"

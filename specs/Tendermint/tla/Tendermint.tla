@@ -12,50 +12,47 @@
 EXTENDS Integers, FiniteSets, Sequences, TLC
 
 CONSTANTS
-  V,                                          \* ROLE Validator, Tendermint.mommie:5
-  stake,                                      \* CONST MAP<Validator, Int>, Tendermint.mommie:7
-  f,                                          \* CONST Int, Tendermint.mommie:9
-  schedule,                                   \* CONST SEQ<Validator>, Tendermint.mommie:11
-  Value,                                      \* TYPE Value
-  Placements,                                 \* the sets of Byzantine principals that are tried
-  AtMost_offer(_),                            \* how often each Validator.offer may be called
-  Ints,                                       \* the integers of inputs and Byzantine nodes
-  MayLieProposal(_),                          \* LIES Proposal
-  MayLiePrecommit_or_Prevote_or_Proposal(_),  \* LIES Precommit_or_Prevote_or_Proposal
-  ANYONE                                      \* the top of the auditor sets
+  V,                  \* ROLE Validator, Tendermint.mommie:5
+  stake,              \* CONST MAP<Validator, Int>, Tendermint.mommie:7
+  f,                  \* CONST Int, Tendermint.mommie:9
+  schedule,           \* CONST SEQ<Validator>, Tendermint.mommie:11
+  Value,              \* TYPE Value
+  Placements,         \* the sets of Byzantine principals that are tried
+  AtMost_offer(_),    \* how often each Validator.offer may be called
+  Ints,               \* the integers of inputs and Byzantine nodes
+  MayLieProposal(_),  \* LIES Proposal
+  ANYONE              \* the top of the auditor sets
 
 VARIABLES
-  byz,                                        \* the Byzantine principals
-  validAnswers,                               \* what valid answers
-  round,                                      \* VAR Int, Tendermint.mommie:37
-  step,                                       \* VAR Step, Tendermint.mommie:38
-  decision,                                   \* VAR OPTION<Value>, Tendermint.mommie:39
-  lockedValue,                                \* VAR OPTION<Value>, Tendermint.mommie:40
-  lockedRound,                                \* VAR Int, Tendermint.mommie:41
-  validValue,                                 \* VAR OPTION<Value>, Tendermint.mommie:42
-  validRound,                                 \* VAR Int, Tendermint.mommie:43
-  needsValue,                                 \* VAR Bool, Tendermint.mommie:45
-  calls_offer,                                \* how often offer was called
-  fired_OnFresh,                              \* the instances of OnFresh that have fired
-  fired_OnRepeated,                           \* the instances of OnRepeated that have fired
-  fired_OnPolka,                              \* the instances of OnPolka that have fired
-  fired_OnNilPolka,                           \* the instances of OnNilPolka that have fired
-  fired_Decide,                               \* the instances of Decide that have fired
-  fired_SkipRounds,                           \* the instances of SkipRounds that have fired
-  fired_OnTimeoutPropose,                     \* the instances of OnTimeoutPropose that have fired
-  fired_OnTimeoutPrevote,                     \* the instances of OnTimeoutPrevote that have fired
-  fired_OnTimeoutPrecommit,                   \* the instances of OnTimeoutPrecommit that have fired
-  publishedProposal,                          \* the Proposal statements of honest issuers
-  publishedPrevote,                           \* the Prevote statements of honest issuers
-  publishedPrecommit,                         \* the Precommit statements of honest issuers
-  publishedPrecommit_or_Prevote_or_Proposal   \* the Precommit_or_Prevote_or_Proposal statements of honest issuers
+  byz,                       \* the Byzantine principals
+  validAnswers,              \* what valid answers
+  round,                     \* VAR Int, Tendermint.mommie:37
+  step,                      \* VAR Step, Tendermint.mommie:38
+  decision,                  \* VAR OPTION<Value>, Tendermint.mommie:39
+  lockedValue,               \* VAR OPTION<Value>, Tendermint.mommie:40
+  lockedRound,               \* VAR Int, Tendermint.mommie:41
+  validValue,                \* VAR OPTION<Value>, Tendermint.mommie:42
+  validRound,                \* VAR Int, Tendermint.mommie:43
+  needsValue,                \* VAR Bool, Tendermint.mommie:45
+  calls_offer,               \* how often offer was called
+  fired_OnFresh,             \* the instances of OnFresh that have fired
+  fired_OnRepeated,          \* the instances of OnRepeated that have fired
+  fired_OnPolka,             \* the instances of OnPolka that have fired
+  fired_OnNilPolka,          \* the instances of OnNilPolka that have fired
+  fired_Decide,              \* the instances of Decide that have fired
+  fired_SkipRounds,          \* the instances of SkipRounds that have fired
+  fired_OnTimeoutPropose,    \* the instances of OnTimeoutPropose that have fired
+  fired_OnTimeoutPrevote,    \* the instances of OnTimeoutPrevote that have fired
+  fired_OnTimeoutPrecommit,  \* the instances of OnTimeoutPrecommit that have fired
+  publishedProposal,         \* the Proposal statements of honest issuers
+  publishedPrevote,          \* the Prevote statements of honest issuers
+  publishedPrecommit         \* the Precommit statements of honest issuers
 
 vars ==
   <<byz, validAnswers, round, step, decision, lockedValue, lockedRound, validValue, validRound,
     needsValue, calls_offer, fired_OnFresh, fired_OnRepeated, fired_OnPolka, fired_OnNilPolka,
     fired_Decide, fired_SkipRounds, fired_OnTimeoutPropose, fired_OnTimeoutPrevote,
-    fired_OnTimeoutPrecommit, publishedProposal, publishedPrevote, publishedPrecommit,
-    publishedPrecommit_or_Prevote_or_Proposal>>
+    fired_OnTimeoutPrecommit, publishedProposal, publishedPrevote, publishedPrecommit>>
 
 ------------------------------------------------------------------------------
 \* Values.
@@ -115,12 +112,6 @@ LiesPrecommit ==  \* Tendermint.mommie:30
   [r : Ints, id : UpToOne({<<"junk digest">>} \cup ({"DIGEST"} \X Value))]
   \cup {stm.rec : stm \in publishedPrecommit}
 
-\* What a Byzantine node can say about Precommit_or_Prevote_or_Proposal: the universe of the MODEL, and what it saw.
-LiesPrecommit_or_Prevote_or_Proposal ==  \* Tendermint.mommie:119
-  {lie \in [r : Ints, kind : {"is_Precommit", "is_Prevote", "is_Proposal"}] :
-     MayLiePrecommit_or_Prevote_or_Proposal(lie)}
-  \cup {stm.rec : stm \in publishedPrecommit_or_Prevote_or_Proposal}
-
 \* What a Byzantine node can say about Prevote: the universe of the MODEL, and what it saw.
 LiesPrevote ==  \* Tendermint.mommie:29
   [r : Ints, id : UpToOne({<<"junk digest">>} \cup ({"DIGEST"} \X Value))]
@@ -140,16 +131,6 @@ SeenPrecommitAudited(n, i, B) ==
   THEN LiesPrecommit
   ELSE {stm.rec
           : stm \in {stm \in publishedPrecommit :
-                       /\ stm.by = i
-                       /\ n \in stm.to \/ n \in stm.aud \/ ANYONE \in stm.aud
-                       /\ Covers(stm.aud, B)}}
-
-\* The Precommit_or_Prevote_or_Proposal records that i shows to n as a verifier or an auditor, auditable by all of B.
-SeenPrecommit_or_Prevote_or_ProposalAudited(n, i, B) ==
-  IF i \in byz
-  THEN LiesPrecommit_or_Prevote_or_Proposal
-  ELSE {stm.rec
-          : stm \in {stm \in publishedPrecommit_or_Prevote_or_Proposal :
                        /\ stm.by = i
                        /\ n \in stm.to \/ n \in stm.aud \/ ANYONE \in stm.aud
                        /\ Covers(stm.aud, B)}}
@@ -215,7 +196,6 @@ Init ==
   /\ publishedProposal = {}
   /\ publishedPrevote = {}
   /\ publishedPrecommit = {}
-  /\ publishedPrecommit_or_Prevote_or_Proposal = {}
 
 ------------------------------------------------------------------------------
 \* NODE Validator
@@ -229,12 +209,6 @@ GetValue(self) ==  \* Tendermint.mommie:68
        /\ valid(x) = TRUE
        /\ calls_offer' = [calls_offer EXCEPT ![self] = @ + 1]
        /\ needsValue' = [needsValue EXCEPT ![self] = FALSE]
-       /\ publishedPrecommit_or_Prevote_or_Proposal'
-          = publishedPrecommit_or_Prevote_or_Proposal
-            \cup {[by |-> self,
-                   to |-> V,
-                   aud |-> V,
-                   rec |-> [r |-> round[self], kind |-> "is_Proposal"]]}
        /\ publishedProposal' = publishedProposal
                                \cup {[by |-> self,
                                       to |-> V,
@@ -261,12 +235,6 @@ OnFresh(self) ==  \* Tendermint.mommie:76
                 ELSE <<>>
           IN  /\ fired_OnFresh' = [fired_OnFresh EXCEPT ![self] = @ \cup {<<p>>}]
               /\ step' = [step EXCEPT ![self] = "Prevoting"]
-              /\ publishedPrecommit_or_Prevote_or_Proposal'
-                 = publishedPrecommit_or_Prevote_or_Proposal
-                   \cup {[by |-> self,
-                          to |-> V,
-                          aud |-> V,
-                          rec |-> [r |-> round[self], kind |-> "is_Prevote"]]}
               /\ publishedPrevote' = publishedPrevote
                                      \cup {[by |-> self,
                                             to |-> V,
@@ -297,12 +265,6 @@ OnRepeated(self) ==  \* Tendermint.mommie:81
                 ELSE <<>>
           IN  /\ fired_OnRepeated' = [fired_OnRepeated EXCEPT ![self] = @ \cup {<<p>>}]
               /\ step' = [step EXCEPT ![self] = "Prevoting"]
-              /\ publishedPrecommit_or_Prevote_or_Proposal'
-                 = publishedPrecommit_or_Prevote_or_Proposal
-                   \cup {[by |-> self,
-                          to |-> V,
-                          aud |-> V,
-                          rec |-> [r |-> round[self], kind |-> "is_Prevote"]]}
               /\ publishedPrevote' = publishedPrevote
                                      \cup {[by |-> self,
                                             to |-> V,
@@ -343,14 +305,6 @@ OnPolka(self) ==  \* Tendermint.mommie:89
                                                     aud |-> V,
                                                     rec |-> [r |-> round[self], id |-> id]]}
                                         ELSE publishedPrecommit)
-              /\ publishedPrecommit_or_Prevote_or_Proposal'
-                 = (IF taken
-                    THEN publishedPrecommit_or_Prevote_or_Proposal
-                         \cup {[by |-> self,
-                                to |-> V,
-                                aud |-> V,
-                                rec |-> [r |-> round[self], kind |-> "is_Precommit"]]}
-                    ELSE publishedPrecommit_or_Prevote_or_Proposal)
               /\ UNCHANGED <<byz, validAnswers, round, decision, needsValue, calls_offer,
                              fired_OnFresh, fired_OnRepeated, fired_OnNilPolka, fired_Decide,
                              fired_SkipRounds, fired_OnTimeoutPropose, fired_OnTimeoutPrevote,
@@ -372,12 +326,6 @@ OnNilPolka(self) ==  \* Tendermint.mommie:103
                                                 to |-> V,
                                                 aud |-> V,
                                                 rec |-> [r |-> round[self], id |-> id]]}
-                /\ publishedPrecommit_or_Prevote_or_Proposal'
-                   = publishedPrecommit_or_Prevote_or_Proposal
-                     \cup {[by |-> self,
-                            to |-> V,
-                            aud |-> V,
-                            rec |-> [r |-> round[self], kind |-> "is_Precommit"]]}
                 /\ UNCHANGED <<byz, validAnswers, round, decision, lockedValue, lockedRound,
                                validValue, validRound, needsValue, calls_offer, fired_OnFresh,
                                fired_OnRepeated, fired_OnPolka, fired_Decide, fired_SkipRounds,
@@ -402,18 +350,28 @@ Decide(self) ==  \* Tendermint.mommie:109
                       validRound, needsValue, calls_offer, fired_OnFresh, fired_OnRepeated,
                       fired_OnPolka, fired_OnNilPolka, fired_SkipRounds, fired_OnTimeoutPropose,
                       fired_OnTimeoutPrevote, fired_OnTimeoutPrecommit, publishedProposal,
-                      publishedPrevote, publishedPrecommit,
-                      publishedPrecommit_or_Prevote_or_Proposal>>
+                      publishedPrevote, publishedPrecommit>>
 
 SkipRounds(self) ==  \* Tendermint.mommie:118
   /\ self \notin byz
   /\ decision[self] = <<>>
   /\ IsPositive(f + 1) = TRUE
   /\ \E m \in {[r |-> rec.r]
-                 : rec \in UNION {SeenPrecommit_or_Prevote_or_ProposalAudited(self, by, V)
+                 : rec \in UNION {{[r |-> rec2.r, kind |-> "is_Precommit"]
+                                     : rec2 \in SeenPrecommitAudited(self, by, V)}
+                                  \cup {[r |-> rec3.r, kind |-> "is_Prevote"]
+                                          : rec3 \in SeenPrevoteAudited(self, by, V)}
+                                  \cup {[r |-> rec4.r, kind |-> "is_Proposal"]
+                                          : rec4 \in SeenProposalAudited(self, by, V)}
                                     : by \in DecisiveByWeight(V, f + 1, stake)}} :
        /\ Weight({by \in V :
-                    {rec \in SeenPrecommit_or_Prevote_or_ProposalAudited(self, by, V) : rec.r = m.r}
+                    {rec \in {[r |-> rec5.r, kind |-> "is_Precommit"]
+                                : rec5 \in SeenPrecommitAudited(self, by, V)}
+                             \cup {[r |-> rec6.r, kind |-> "is_Prevote"]
+                                     : rec6 \in SeenPrevoteAudited(self, by, V)}
+                             \cup {[r |-> rec7.r, kind |-> "is_Proposal"]
+                                     : rec7 \in SeenProposalAudited(self, by, V)} :
+                       rec.r = m.r}
                     # {}},
                  stake)
           >= f + 1
@@ -426,14 +384,6 @@ SkipRounds(self) ==  \* Tendermint.mommie:118
               /\ step' = [step EXCEPT ![self] = "Proposing"]
               /\ needsValue' = [needsValue EXCEPT ![self] = /\ proposer(r) = self
                                                             /\ validValue[self] = <<>>]
-              /\ publishedPrecommit_or_Prevote_or_Proposal'
-                 = (IF taken
-                    THEN publishedPrecommit_or_Prevote_or_Proposal
-                         \cup {[by |-> self,
-                                to |-> V,
-                                aud |-> V,
-                                rec |-> [r |-> r, kind |-> "is_Proposal"]]}
-                    ELSE publishedPrecommit_or_Prevote_or_Proposal)
               /\ publishedProposal' = (IF taken
                                        THEN publishedProposal
                                             \cup {[by |-> self,
@@ -459,12 +409,6 @@ OnTimeoutPropose(self) ==  \* Tendermint.mommie:123
        /\ LET id == <<>>
           IN  /\ fired_OnTimeoutPropose' = [fired_OnTimeoutPropose EXCEPT ![self] = @ \cup {<<r>>}]
               /\ step' = [step EXCEPT ![self] = "Prevoting"]
-              /\ publishedPrecommit_or_Prevote_or_Proposal'
-                 = publishedPrecommit_or_Prevote_or_Proposal
-                   \cup {[by |-> self,
-                          to |-> V,
-                          aud |-> V,
-                          rec |-> [r |-> round[self], kind |-> "is_Prevote"]]}
               /\ publishedPrevote' = publishedPrevote
                                      \cup {[by |-> self,
                                             to |-> V,
@@ -494,12 +438,6 @@ OnTimeoutPrevote(self) ==  \* Tendermint.mommie:129
                                                 to |-> V,
                                                 aud |-> V,
                                                 rec |-> [r |-> round[self], id |-> id]]}
-                /\ publishedPrecommit_or_Prevote_or_Proposal'
-                   = publishedPrecommit_or_Prevote_or_Proposal
-                     \cup {[by |-> self,
-                            to |-> V,
-                            aud |-> V,
-                            rec |-> [r |-> round[self], kind |-> "is_Precommit"]]}
                 /\ UNCHANGED <<byz, validAnswers, round, decision, lockedValue, lockedRound,
                                validValue, validRound, needsValue, calls_offer, fired_OnFresh,
                                fired_OnRepeated, fired_OnPolka, fired_OnNilPolka, fired_Decide,
@@ -524,14 +462,6 @@ OnTimeoutPrecommit(self) ==  \* Tendermint.mommie:135
                 /\ step' = [step EXCEPT ![self] = "Proposing"]
                 /\ needsValue' = [needsValue EXCEPT ![self] = /\ proposer(r) = self
                                                               /\ validValue[self] = <<>>]
-                /\ publishedPrecommit_or_Prevote_or_Proposal'
-                   = (IF taken
-                      THEN publishedPrecommit_or_Prevote_or_Proposal
-                           \cup {[by |-> self,
-                                  to |-> V,
-                                  aud |-> V,
-                                  rec |-> [r |-> r, kind |-> "is_Proposal"]]}
-                      ELSE publishedPrecommit_or_Prevote_or_Proposal)
                 /\ publishedProposal' = (IF taken
                                          THEN publishedProposal
                                               \cup {[by |-> self,

@@ -65,6 +65,10 @@ internal sealed class PlanArguments
     internal Option<bool> AllowUnproved { get; } =
         new("--allow-unproved") { Description = "Continue even if the deployment is refuted or undecided" };
 
+    /// <summary><c>--companions</c>.</summary>
+    internal Option<bool> Companions { get; } =
+        new("--companions") { Description = "Send companions for (A | B), as C# that release 0.5.0 generated does" };
+
     /// <summary><c>--solver</c>.</summary>
     internal Option<string?> Solver { get; } = Arguments.Solver();
 
@@ -83,7 +87,10 @@ internal sealed class PlanArguments
         if (withAddresses)
             command.Add(Addresses);
         if (withUnproved)
+        {
             command.Add(AllowUnproved);
+            command.Add(Companions);
+        }
         command.Add(Mechanisms);
         command.Add(Solver);
     }
@@ -102,6 +109,7 @@ internal sealed class PlanArguments
                     .ToDictionary(g => g.Key, g => g.Last()),
                 Timeouts = ReadTimeouts(parse),
                 AllowUnproved = parse.GetValue(AllowUnproved),
+                Companions = parse.GetValue(Companions),
                 Solver = parse.GetValue(Solver) ?? "",
             },
             Mechanisms = parse.GetValue(Mechanisms),

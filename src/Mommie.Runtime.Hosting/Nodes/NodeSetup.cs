@@ -131,6 +131,13 @@ public sealed record NodeSetup
         object? application
     )
     {
+        // Opening the log or the trace would already write to the directory.
+        if (ObjectionToViews(directory.Plan, program) is { } objection)
+        {
+            directory.Dispose();
+            throw new SettingException(objection);
+        }
+
         if (!PlanLimits.TryApply(directory.Plan, options.Limits, out var limits, out var error))
         {
             directory.Dispose();
@@ -179,6 +186,7 @@ public sealed record NodeSetup
         return Plan.Format != 1 ? $"the plan has format {Plan.Format}, and this runtime reads format 1"
             : Plan.ProgramHash != Program.Hash
                 ? $"the plan is for another version of {Plan.Program} than the generated code"
+            : ObjectionToViews(Plan, Program) is { } objection ? objection
             : !Program.EvaluatesUntil && Plan.Dissemination?.Any(line => line.Until) == true
                 ? $"{Plan.Deployment} ends delivery at UNTIL, which this generated code cannot: run `mommie generate` again"
             : Program.DeadlineDurations.Count > 0 && !ContinuousClock.IsAvailable
@@ -250,6 +258,7 @@ public sealed record NodeSetup
             Assertions = Assertions,
             Answered = answered,
             Chunks = Content?.Store,
+            SendsCompanions = !Plan.Views,
             UntilTypes = new StageRules(Plan, Program.RecordTypes, Self).UntilTypes(),
             Undone = new UndoneLog(Logger, Self, Time).Write,
             BudgetPerIssuer = Limits.IssuerBytes,
@@ -265,6 +274,12 @@ public sealed record NodeSetup
                     ? TimeSpan.FromMicroseconds(t.Value)
                     : TimeSpan.FromMicroseconds(t.Value) * Patience()
         );
+
+    private static string? ObjectionToViews(Plan plan, NodeProgram program) =>
+        plan.Views && !program.DerivesViews && plan.ProgramHash == program.Hash
+            ? $"this generated code sends companions for patterns over several types, and {plan.Deployment} has none: "
+                + "run `mommie generate` again, or make the keys with --companions"
+            : null;
 
     // Nodes that wait equally long for the same thing give up together, and may do so for ever: each of two candidates votes for
     // itself. So each member of a role waits a little longer than the one before it, the last one almost a fifth.

@@ -46,6 +46,14 @@ public sealed record Plan
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal PlanClocks? Clocks { get; init; }
 
+    /// <summary>
+    /// Whether patterns over several types match the statements themselves. False: the program has none, or its nodes send
+    /// companions, as under every plan of release 0.5.0.
+    /// </summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool Views { get; init; }
+
     /// <summary>Authenticated channels.</summary>
     public required IReadOnlyList<PlanChannel> Channels { get; init; }
 

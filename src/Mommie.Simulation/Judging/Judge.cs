@@ -17,6 +17,7 @@ public abstract class Judge
     private readonly List<RecordText> records = [];
     private readonly List<Func<WireStatement, Principal, bool>> intakeTests = [];
     private readonly List<Action<Action<ExternCall>>> digesters = [];
+    private readonly List<Func<IRecord, IRecord?>> views = [];
     private StandIn? application;
     private HashSet<Principal> liars = [];
     private HashSet<Principal> crashing = [];
@@ -71,7 +72,17 @@ public abstract class Judge
     internal void Add(INodeCore node) => nodes[node.Me] = node;
 
     /// <summary>An honest node has published something.</summary>
-    internal void Add(Statement statement) => published.Add(statement);
+    internal void Add(Statement statement)
+    {
+        published.Add(statement);
+        foreach (var view in views)
+        {
+            if (view(statement.Record) is { } seen)
+            {
+                published.Add(statement with { Record = seen });
+            }
+        }
+    }
 
     /// <summary>The node of an honest principal.</summary>
     /// <typeparam name="TNode">What its variables are read through.</typeparam>
@@ -210,6 +221,12 @@ public abstract class Judge
                 Patterns.IsDefinedAndTrue(() => canBeSaid(new(s.Issuer, s.Verifiers, s.Auditors, null!), receiver))
         );
     }
+
+    /// <summary>Lets a PUBLISHED over several types match the statements of one of them.</summary>
+    /// <typeparam name="TOriginal">That type.</typeparam>
+    /// <param name="project">What the pattern sees of a record.</param>
+    protected void Views<TOriginal>(Func<TOriginal, IRecord> project)
+        where TOriginal : class, IRecord => views.Add(record => record is TOriginal original ? project(original) : null);
 
     /// <summary>The application that INVARIANTs ask.</summary>
     /// <param name="standIn">The program's stand-in.</param>

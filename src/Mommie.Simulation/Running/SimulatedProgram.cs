@@ -30,6 +30,9 @@ internal sealed class SimulatedProgram(
     public override bool EvaluatesUntil => program.EvaluatesUntil;
 
     /// <inheritdoc/>
+    public override bool DerivesViews => program.DerivesViews;
+
+    /// <inheritdoc/>
     public override IReadOnlyList<string> RestartingRoles => program.RestartingRoles;
 
     /// <inheritdoc/>

@@ -8,6 +8,7 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Core.Semantics.Trace
 open Mommie.Checking

@@ -258,8 +258,11 @@ let private exactness: Test list =
                 "what a union's WHERE admits", "holds", united, "(A | B)(1)"
                 "not what that excludes", "violated", united, "(A | B)(0)"
                 "a narrower pattern cancels nothing", "holds", narrower, "A(1, 1)"
-                "a companion, by shared fields", "holds", relay "A(m.r, _)", "(A | B)"
-                "no companion of a statement that is not relayed", "violated", relay "A(_, 2)", "(A | B)"
+                "a relayed statement counts for several types", "holds", relay "A(m.r, _)", "(A | B)"
+                "a RELAY over several types", "holds", relay "(A | B) o {{ WHERE o.r == 1; }}", "A(1, 1)"
+                "not what its WHERE excludes", "violated", relay "(A | B) o {{ WHERE o.r == 1; }}", "A(0, 0)"
+                "nor what its fields exclude", "violated", relay "(A | B)(1)", "A(0, 0)"
+                "one that is not relayed does not", "violated", relay "A(_, 2)", "(A | B)"
             ] do
             test name { Expect.equal (word (check (forwarding relayer awaited))) expected "the verdict" }
     ]
@@ -276,8 +279,8 @@ NODE Replica IN R { INIT @@{ RELAY [_, _, R] Vote(ME, 1) TO R; @@} }"
         Expect.equal [ for f in carrier.Fields -> f.Name ] [ "r" ] "ME may be no leader"
     }
 
-/// A RETIRE spares the new vote. Its companion is that of an older one, and must be delivered too.
-let private sharedCompanions: Test list =
+/// A RETIRE spares the new vote, although a pattern over several types cannot tell it from an older one.
+let private sharedViews: Test list =
     let voting (members: string) : string =
         $$"""PROGRAM T ROLE Voter V; ROLE Teller T; RECORD Vote { Int r; Int x; } RECORD Skip { Int r; }
 NODE Voter IN V { VAR Bool cleared <- FALSE; INIT @@{ PUBLISH [ME, T, NOONE] Vote(0, 0); @@} {{members}} }
@@ -293,6 +296,7 @@ MODEL m { V = { v1 }; T = { t1 }; }"""
             [
                 "only retired", "violated", "TRANSITION Clear @@{ " + retire + " @@}"
                 "published after the RETIRE", "holds", "TRANSITION Again @@{ " + retire + publish + " @@}"
+                "published before the RETIRE", "holds", "TRANSITION Again @@{ " + publish + retire + " @@}"
                 "published in a later step",
                 "holds",
                 "TRANSITION Clear @@{ "
@@ -333,6 +337,6 @@ let tests: Test =
             testList "relays" relays
             testList "what is relayed" exactness
             carrierTypes
-            testList "shared companions" sharedCompanions
+            testList "shared views" sharedViews
             longChains
         ]

@@ -255,6 +255,9 @@ let private losses: Test list =
             [
                 "LostReply", [ "holds"; "violated" ]
                 "LostReplyRepaired", [ "holds" ]
+                "ViewGossiped", [ "holds" ]
+                "ViewLost", [ "violated" ]
+                "ViewRetired", [ "violated" ]
                 "WipedFollower", [ "holds"; "violated" ]
                 "WipedFollowerRepaired", [ "holds" ]
             ] do

@@ -109,6 +109,22 @@ public sealed class ImportTests : IDisposable
     }
 
     [Fact]
+    public void A_captured_binder_is_a_warning_that_strict_commands_do_not_pass()
+    {
+        File.AppendAllText(module, "\nINVARIANT Sane : FORALL [sender, _, _] Count c : c.value >= 0\n");
+        WriteProgram("");
+        Assert.Equal(ExitCode.Ok, Tool.Run("verify", program, "--strict").Code);
+
+        WriteProgram("CONST Node sender;\nOVERRIDE MODEL small { N = { a, b }; sender = a; }");
+        var lenient = Tool.Run("verify", program);
+        Assert.Equal(ExitCode.Ok, lenient.Code);
+        Assert.Matches(@"warning MOM2909: declaring 'sender' as a CONST .* of lib/Counting\.mommie", lenient.Output);
+        Assert.Equal(ExitCode.Undecided, Tool.Run("verify", program, "--strict").Code);
+        Assert.Equal(ExitCode.Ok, Tool.Run("gate", scratch.Root, "--update").Code);
+        Assert.Contains("error MOM2909", Tool.Run("gate", scratch.Root, "--strict").Output);
+    }
+
+    [Fact]
     public void A_trace_names_the_file_of_a_step_and_notices_its_edit()
     {
         WriteProgram(Programs.Failing);

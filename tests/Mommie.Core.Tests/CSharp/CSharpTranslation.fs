@@ -69,6 +69,7 @@ let private hello: Pattern =
         Verifier = AnyVerifier
         Auditor = NoAuditor
         Record = "Hello"
+        Originals = []
         Binder = None
         Fields = []
         Is = []

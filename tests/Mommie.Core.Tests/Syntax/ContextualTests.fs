@@ -35,6 +35,13 @@ let private uses: string list =
         claim + " $\nCONST Int c;"
         claim + " $ CONST Int c;"
         claim + "\n$\nEXTERN Int f();"
+        claim + "\n$ CONST Int c;"
+        claim + "\n$ REACHABLE R : TRUE"
+        claim + " $ REACHABLE TO : TRUE"
+        claim + " EVERY REACHABLE\n$ : TRUE"
+        claim + " $ SCENARIO TO IN m { } MODEL m { P = { a }; }"
+        inNode (waiting + "\n$ OUTPUT o();")
+        "DURATION TO; " + inNode (waiting + " $ EVERY TO @@{ @@}")
         inNode "VAR Int $ <- 0; TRANSITION T WHERE $ < 1 @@{ $ <- $ + 1; @@}"
         inNode "FUNCTION Bool $(Int n) = n > 0; TRANSITION T WHERE $(1) @@{ @@}"
         inNode "INPUT $(); TRANSITION T ON $() @@{ @@}"
@@ -47,7 +54,10 @@ let private uses: string list =
 
 let private asNames: Test list =
     [
-        for word in "IMPORT MODULE MODELS OVERRIDE DEADLINE STABLE PASSED OUTLASTS LOSSES".Split ' ' ->
+        for word in
+            "IMPORT MODULE MODELS OVERRIDE DEADLINE STABLE PASSED OUTLASTS LOSSES GOSSIP RELAY SORT CLOSURE EXTENDS DIGEST BY FROM"
+                .Split
+                ' ' ->
             test word {
                 let ordinary = String.replicate word.Length "Z"
 
@@ -72,7 +82,10 @@ let private afterPatterns: Test list =
     let apart (first: string) (rest: string) (around: string -> string) : Test =
         test $"{first} {rest}" {
             let program (separator: string) : Tree.Program =
-                parse ("PROGRAM P\n" + around (first.Replace("] X", "] X" + separator) + "\n" + rest))
+                parse (
+                    "PROGRAM P\nIMPORT \"b\";\n"
+                    + around (first.Replace("] X", "] X" + separator) + "\n" + rest)
+                )
 
             Expect.equal (program "") (program " {{ }}") "the same as with empty constraints"
         }
@@ -98,6 +111,25 @@ let private afterPatterns: Test list =
                     "OVERRIDE VAR Int n <- 0;"
                 ] do
                 apart first rest inNode
+    ]
+
+/// A section's name is an ordinary one inside an expression.
+let private inDeployments: Test list =
+    [
+        for entry in
+            [
+                "[Constants] n = m[$];"
+                "[Constants] n = MAP{$: 1}[$] + 1; [Clocks] drift = 1%;"
+                "[Authentication] * -> * : Attested(m[$]) [Clocks] drift = 1%;"
+            ] ->
+            test entry {
+                let printed (name: string) : string =
+                    match Parser.parseDeployment "d" ("DEPLOYMENT d FOR P\n" + entry.Replace("$", name)) with
+                    | Some tree, _ -> Printer.printDeployment tree
+                    | None, diagnostics -> failtest $"{List.map Cases.line diagnostics}"
+
+                Expect.equal (printed "Clocks") ((printed "Zzzzzz").Replace("Zzzzzz", "Clocks")) "the same tree"
+            }
     ]
 
 /// The only error has a fix, which gives the text with `right` in the place of `wrong`.
@@ -161,6 +193,7 @@ let tests: Test =
         [
             testList "as names" asNames
             testList "after a pattern" afterPatterns
+            testList "in a deployment" inDeployments
             testList "mistakes" mistakes
             unsplit
         ]

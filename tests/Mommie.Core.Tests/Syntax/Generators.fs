@@ -1,4 +1,5 @@
-/// Random programs and deployments that cover every construct of the grammar. They are well-formed texts, not well-typed ones.
+/// Random programs and deployments that cover every construct of the grammar, as `GeneratorTests` checks.
+/// They are well-formed texts, not well-typed ones.
 /// Each call of a generator with the same Random gives the same tree, so a failure is repeated by its seed.
 module Mommie.Core.Tests.Generators
 
@@ -138,8 +139,13 @@ let private leaf: Gen<Expr> =
         ]
     |> Gen.map node
 
+/// By depth. Each level uses the one below in a dozen places, so building it anew would take exponential time.
+let private exprs = System.Collections.Concurrent.ConcurrentDictionary<int, Gen<Expr>>()
+
 /// An expression at most `depth` deep.
-let rec expr depth : Gen<Expr> =
+let rec expr (depth: int) : Gen<Expr> = exprs.GetOrAdd(depth, buildExpr)
+
+and private buildExpr (depth: int) : Gen<Expr> =
     if depth <= 0 then
         leaf
     else
@@ -180,7 +186,13 @@ let rec expr depth : Gen<Expr> =
                     1, Gen.map2 (fun e qs -> SetComprehension(e, qs)) e (qualifiers (depth - 1))
                     1, Gen.map3 (fun k v qs -> MapComprehension(k, v, qs)) e e (qualifiers (depth - 1))
                     1, Gen.map Known p
-                    1, Gen.map Published p
+                    1, Gen.map Published (published (depth - 1))
+                    1,
+                    Gen.map3
+                        (fun q p e -> OverStatements(q, p, e))
+                        (elements [ Quantifier.Forall; Quantifier.Exists ])
+                        (published (depth - 1))
+                        e
                 ]
 
         Gen.frequency [ 1, leaf; 4, compound |> Gen.map node ]
@@ -194,13 +206,20 @@ and private qualifiers depth : Gen<Qualifier list> =
             [
                 generator depth |> Gen.map Generate
                 pattern depth |> Gen.map FromKnown
-                pattern depth |> Gen.map FromPublished
+                published depth |> Gen.map FromPublished
             ]
 
     let later =
         Gen.oneof [ generator depth |> Gen.map Generate; expr depth |> Gen.map Condition ]
 
     Gen.map2 (fun q qs -> q :: qs) first (listOf 0 2 later)
+
+/// A pattern over published statements, which may name its verifier. `ME` there is `VerifierMe`.
+and private published (depth: int) : Gen<Pattern> =
+    let addressed (p: Pattern) (verifier: Expr) : Pattern =
+        if verifier.Node.IsMe then p else { p with Verifier = Addressee verifier }
+
+    Gen.frequency [ 2, pattern depth; 1, Gen.map2 addressed (pattern depth) (expr depth) ]
 
 and private right depth : Gen<ConstraintRight> =
     Gen.frequency
@@ -487,9 +506,8 @@ let private modelItem: Gen<ModelItem> =
             expr 2 |> Gen.map (fun e -> Faulty(e, at))
             Gen.map3 (fun n e only -> InputAtMost(n, e, only)) name (expr 1) (optional (expr 1))
             expr 1 |> Gen.map (fun e -> SeqAtMost(e, at))
-            expr 1 |> Gen.map (fun e -> RestartsAtMost(e, at))
-            expr 1 |> Gen.map (fun e -> DuplicatesAtMost(e, at))
-            expr 1 |> Gen.map (fun e -> LossesAtMost(e, at))
+            Gen.map2 (fun budget e -> BudgetAtMost(budget, e, at)) (Gen.elements Mommie.Core.Syntax.RunBudgets.all) (expr 1)
+            name |> Gen.map (fun n -> StartAt(n, at))
             expr 1 |> Gen.map (fun e -> Depth(e, at))
             expr 2 |> Gen.map (fun e -> IntRange(e, at))
             Gen.constant (ExternFree at)
@@ -497,6 +515,27 @@ let private modelItem: Gen<ModelItem> =
             listOf 1 3 (expr 2) |> Gen.map (fun es -> Bound(es, at))
             listOf 1 3 name |> Gen.map (fun ns -> Check(ns, at))
             Gen.map3 (fun r x cs -> Lies(r, x, cs, at)) name name (listOf 0 3 (constraint' 2))
+        ]
+
+let private scenarioItem: Gen<ScenarioItem> =
+    let principal: Gen<Name> =
+        Gen.frequency [ 4, name; 1, elements [ "EXPECT"; "RESTART" ] |> Gen.map nameOf ]
+
+    Gen.oneof
+        [
+            Gen.constant ScenarioItem.Gap
+            expr 2 |> Gen.map ScenarioItem.Expect
+            Gen.map4
+                (fun p action arguments where -> ScenarioItem.Fire(p, action, arguments, where))
+                principal
+                name
+                (optional (listOf 0 2 (expr 1)))
+                (optional (expr 2))
+            principal |> Gen.map ScenarioItem.Init
+            Gen.map2
+                (fun kind p -> ScenarioItem.Fail(kind, p))
+                (elements [ FaultKind.Crash; FaultKind.Restart; FaultKind.Amnesia ])
+                principal
         ]
 
 let private plainDeclaration: Gen<Declaration> =
@@ -555,6 +594,12 @@ let private plainDeclaration: Gen<Declaration> =
                 return Property(n, fair, timely, e, doc, at)
             }
             Gen.map3 (fun n items doc -> Model(n, items, doc, at)) name (listOf 0 4 modelItem) doc
+            Gen.map4
+                (fun n model steps doc -> Scenario(n, model, [ for step in steps -> step, at ], doc, at))
+                name
+                name
+                (listOf 0 4 scenarioItem)
+                doc
         ]
 
 let private import: Gen<Declaration> =
@@ -578,13 +623,19 @@ let private declaration: Gen<Declaration> =
     let overriding (d: Declaration) : Declaration = if d.IsNode then d else Override(d, at)
     Gen.frequency [ 9, plainDeclaration; 3, Gen.map overriding plainDeclaration; 1, import ]
 
+let private overrides (d: Declaration) : bool =
+    match d with
+    | Node node -> node.Members |> List.exists _.IsOverrideMember
+    | _ -> d.IsOverride
+
 /// A program or MODULE of up to 12 declarations.
 let program: Gen<Program> =
     Gen.map3
         (fun n isModule ds ->
             {
                 Name = n
-                IsModule = isModule
+                // In a PROGRAM that imports nothing, OVERRIDE after a pattern is its binder.
+                IsModule = isModule || List.exists overrides ds && not (ds |> List.exists _.IsImport)
                 Declarations = ds
             })
         name
@@ -691,6 +742,8 @@ let private section: Gen<SectionKind -> Section> =
                     (Gen.oneof [ Gen.constant ReferenceKind.Nested; hash |> Gen.map ReferenceKind.Digest ])
             )
 
+        let! chunked = listOf 0 1 (Gen.map2 (fun opaque h -> Chunked(opaque, h, at)) name hash)
+
         let stage =
             Gen.map2 (fun m t -> { Mechanism = m; Timeout = t }) mechanismUse (optional time)
 
@@ -711,7 +764,7 @@ let private section: Gen<SectionKind -> Section> =
                     | SectionKind.Clocks -> clocks
                     | SectionKind.Authentication -> authentications
                     | SectionKind.NonRepudiation -> nonRepudiations
-                    | SectionKind.References -> references
+                    | SectionKind.References -> references @ chunked
                     | SectionKind.Dissemination -> disseminations
                     | SectionKind.Batching -> batchings
 
@@ -737,6 +790,7 @@ let private mechanismItem: Gen<MechanismItem> =
             listOf 1 3 name |> Gen.map (fun ns -> Trusts(ns, at))
             Gen.map2 (fun t s -> TrustsAllBut(t, s, at)) name name
             names |> Gen.map (fun ns -> AttestedBy(ns, at))
+            name |> Gen.map (fun h -> TakesKey(h, at))
             elements [ "App.Mac"; "" ] |> Gen.map (fun c -> MechanismItem.Class(c, at))
         ]
 

@@ -110,7 +110,7 @@ let tests =
 
                 match t.When with
                 | [ {
-                        Issuer = AtLeast(None, { Node = RoleSet "Replica" }, { Node = IntLiteral 3L }, None)
+                        Issuer = AtLeast(None, { Node = RoleSet "Replica" }, Threshold.Members { Node = IntLiteral 3L })
                     } ] -> ()
                 | other -> failtest $"{other}"
             }

@@ -56,7 +56,7 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
         if (t is not { On: null, Delay: null, Picks.IsEmpty: true, When: [{ Auditor.IsNoAuditor: true } p] })
             return false;
         var isQuorumOfOne =
-            p.Issuer is Tree.IssuerSlot.AtLeast { Item1: null, weights: null }
+            p.Issuer is Tree.IssuerSlot.AtLeast { Item1: null, threshold.IsMembers: true }
             && Walk.issuerExprs(p.Issuer)
                 is [{ Node: Tree.ExprNode.RoleSet role }, { Node: Tree.ExprNode.IntLiteral { Item: 1 } }]
             && model.Setting.Members[model.Tree.Roles.Single(r => r.Name == role.role).Set].Contains(held.Issuer);

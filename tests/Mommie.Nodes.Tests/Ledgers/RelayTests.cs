@@ -10,7 +10,7 @@ using Xunit;
 
 namespace Mommie.Nodes.Tests.Ledgers;
 
-/// <summary>Carriers and companions in nodes, and around hand-written bodies.</summary>
+/// <summary>Carriers, views and companions in nodes, and around hand-written bodies.</summary>
 public sealed class RelayTests
 {
     private const string Text = """
@@ -64,14 +64,16 @@ public sealed class RelayTests
     private static readonly Lazy<Suite> Tests = new(() => Suite.Of(Text.Replace("N = { a, b }", "N = { a, b, c }")));
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void A_relay_brings_the_statement_with_its_companion(bool isByHand)
+    [InlineData(false, false)]
+    [InlineData(true, false)]
+    [InlineData(false, true)]
+    [InlineData(true, true)]
+    public void A_relayed_statement_counts_for_a_pattern_over_several_types(bool isByHand, bool hasCompanions)
     {
         var program = isByHand
             ? Generated.Of(Text, "N=a b c liar", "", "d", Bodies, "T.Cast", "T.Pass", "T.End")
             : Program;
-        using var peers = Linked(program.Program, "a-b b-c");
+        using var peers = Linked(program.Program, "a-b b-c", hasCompanions);
         Call(peers, "a", "vote(1, x)");
         Call(peers, "c", "skip(1)");
         Assert.Empty(Outputs(peers, "c"));
@@ -87,15 +89,17 @@ public sealed class RelayTests
     }
 
     [Theory]
-    [InlineData(false, 1)]
-    [InlineData(true, 1)]
-    [InlineData(false, 0)]
-    public void Delivery_stops_at_the_RETIRE(bool isByHand, int retired)
+    [InlineData(false, 1, false)]
+    [InlineData(true, 1, false)]
+    [InlineData(false, 0, false)]
+    [InlineData(false, 1, true)]
+    [InlineData(true, 1, true)]
+    public void Delivery_stops_at_the_RETIRE(bool isByHand, int retired, bool hasCompanions)
     {
         var program = isByHand
             ? Generated.Of(Text, "N=a b c liar", "", "d", Bodies, "T.Cast", "T.Pass", "T.End")
             : Program;
-        using var peers = Linked(program.Program, "a-b");
+        using var peers = Linked(program.Program, "a-b", hasCompanions);
         Call(peers, "a", "vote(1, x)");
         Call(peers, "b", "pass(1)");
         Call(peers, "b", $"end({retired})");
@@ -160,7 +164,7 @@ public sealed class RelayTests
     [Fact]
     public void A_new_statement_brings_its_retired_companion_back()
     {
-        using var peers = Linked(Program.Program, "b-c");
+        using var peers = Linked(Program.Program, "b-c", hasCompanions: true);
         Call(peers, "a", "vote(1, x)");
         Call(peers, "a", "end(1)");
         Call(peers, "a", "vote(1, y)");
@@ -178,7 +182,7 @@ public sealed class RelayTests
 
         var partly = Text.Replace("s.r <= done", "s.r == done");
         Assert.False(
-            NodeGenerator.ExplainGrowth(new("test.mommie", partly), []).Single(f => f.Name == "Skip_or_Vote").IsBounded
+            NodeGenerator.ExplainGrowth(new("test.mommie", partly), []).Single(f => f.Name == "Skip").IsBounded
         );
     }
 
@@ -289,9 +293,9 @@ public sealed class RelayTests
         peers.Run(200);
     }
 
-    private static VirtualPeers Linked(NodeProgram program, string links)
+    private static VirtualPeers Linked(NodeProgram program, string links, bool hasCompanions)
     {
-        var peers = new VirtualPeers(PlanOf(program, isChunked: false), program);
+        var peers = new VirtualPeers(PlanOf(program, isChunked: false) with { Views = !hasCompanions }, program);
         foreach (var name in Names)
             peers.Start(name);
         Link(peers, links);
@@ -309,6 +313,7 @@ public sealed class RelayTests
         {
             Program = program.Name,
             ProgramHash = program.Hash,
+            Views = true,
             Principals = [.. Names.Select(name => new PlanPrincipal(name, "T", "127.0.0.1:1"))],
             Roles = [new("T", "N", Names)],
             Chunking = isChunked ? [new("Op", "SHA-256", Computed: false)] : null,

@@ -27,7 +27,7 @@ let private resolve (text: string) =
     let deployment, resolved =
         match tree with
         | Some t when not (List.exists Diagnostic.isError problems) ->
-            Resolve.resolve audited.Value "bad.deploy" t catalogue.Value
+            Resolve.resolve (Mommie.Core.Semantics.Lowering.forDeployment audited.Value) "bad.deploy" t catalogue.Value
         | _ -> None, []
 
     let errors = problems @ resolved |> List.filter Diagnostic.isError

@@ -1,4 +1,4 @@
-/// Carriers of RELAY and GOSSIP, and companions of patterns over several types: deployments need not name them.
+/// Carriers of RELAY and GOSSIP, and the views and companions of patterns over several types: deployments need not name them.
 module Mommie.Proof.Tests.RelayTests
 
 open Expecto
@@ -40,13 +40,17 @@ let private linesOf (prefix: string) (r: DeploymentResult) : string list =
     |> List.map _.LineText
     |> List.distinct
 
+/// The program under a plan with companions.
+let private accompanied (text: string) : Mommie.Core.Model.Tree.Program =
+    Mommie.Core.Typing.Companions.add (program text)
+
 let private proved (programText: string) (deployText: string) : DeploymentResult =
-    let r = verify programText deployText
+    let r = prover.Verify(accompanied programText, "test.deploy", deployment deployText)
     Expect.equal (r.Verdict, r.Diagnostics |> List.map _.Code) (DeploymentVerdict.Proved, []) (describe r)
     r
 
 let private resolved (text: string) : Deployment.Deployment =
-    fst (fst (Proof.resolve (program relaying) ("test.deploy", deployment text))).Value
+    fst (fst (Proof.resolve (accompanied relaying) ("test.deploy", deployment text))).Value
 
 [<Tests>]
 let tests: Test =
@@ -78,6 +82,20 @@ let tests: Test =
                         $"The RELAY or GOSSIP on line {line} of the program forwards Vote"
                         "the attack"
                 }
+
+            test "a view has no obligation, and a line for it neither weakens nor replaces one of its types" {
+                let check (lines: string) (expected: string list) : unit =
+                    let r = verify relaying $"[Authentication] {lines}"
+                    Expect.equal (refuted r) expected (describe r)
+                    Expect.contains (r.Diagnostics |> List.map _.Code) "MOM3041" (describe r)
+                    Expect.all r.Obligations (fun o -> o.Record <> "Veto_or_Vote") (describe r)
+
+                check "Veto_or_Vote: V -> V : Plain; V -> V : RSA;" []
+
+                check
+                    "Veto_or_Vote: V -> V : RSA; Veto: V -> V : Plain; V -> V : RSA;"
+                    (refuted (verify relaying "[Authentication] Veto: V -> V : Plain; V -> V : RSA;"))
+            }
 
             test "a companion follows its types, and a carrier takes the general line" {
                 let r =

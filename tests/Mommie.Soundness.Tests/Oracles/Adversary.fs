@@ -16,6 +16,9 @@ let private stepsPerWalk: int = 16
 /// A firing may take in every subset of the lies, so a walk has few.
 let private liesPerWalk: int = 5
 
+/// A node's variables are read until it has fired more transitions than this. Beyond, they may derive from more lies than a MODEL follows.
+let private spiedFirings: int = 2
+
 /// The matches that all walks together may try.
 let private work: int64 = 20_000L
 
@@ -44,6 +47,7 @@ type private Walker(subject: Subject, variables: Exploration.Space option, start
         Exploration.valuations started
 
     let lies = ResizeArray<Value>()
+    let firings: int[] = Array.zeroCreate world.Instances.Length
 
     let report (what: string) : unit =
         let sent = lies |> Seq.map (Show.value subject.Program) |> String.concat ", "
@@ -76,23 +80,27 @@ type private Walker(subject: Subject, variables: Exploration.Space option, start
         next
 
     /// The other states within BOUND that a step of an honest node leads to.
-    let successors (state: State) : State[] =
-        let found = ResizeArray<State>()
+    let successors (state: State) : (Firing.StepId * State)[] =
+        let found = ResizeArray<Firing.StepId * State>()
 
-        let visit (_: Firing.StepId) (next: View.View) (failure: Firing.Failure option) : unit =
+        let visit (id: Firing.StepId) (next: View.View) (failure: Firing.Failure option) : unit =
             match failure with
             | Some error -> report $"an error ({error.Message})"
-            | None -> found.Add(Array.init world.Size (fun place -> next[place]))
+            | None -> found.Add(id, Array.init world.Size (fun place -> next[place]))
 
         for move in machine.Moves do
             if not move.Kind.IsLie then
                 machine.Move(move, View.Plain state, Step.ViewVisit visit)
 
-        Seq.iter examine found
+        Seq.iter (snd >> examine) found
 
-        found.FindAll(fun next -> next <> state && (isWithinBound (View.Plain next)).IsTrue).ToArray()
+        found.FindAll(fun (_, next) -> next <> state && (isWithinBound (View.Plain next)).IsTrue).ToArray()
 
     let step (state: State) (_: int) : State =
+        for index, node in Array.indexed world.Instances do
+            if firings[index] <= spiedFirings then
+                forger.Spy(state, node)
+
         let before =
             if lies.Count < liesPerWalk && random.Next 2 = 0 then
                 withLie state
@@ -101,11 +109,19 @@ type private Walker(subject: Subject, variables: Exploration.Space option, start
 
         match successors before with
         | [||] -> before
-        | options -> options[random.Next options.Length]
+        | options ->
+            let id, next = options[random.Next options.Length]
+
+            if id.Transition >= 0 then
+                firings[id.Instance] <- firings[id.Instance] + 1
+
+            next
 
     /// Takes one walk from one of the states. Raises `StrongerException`.
     member _.Walk(initial: State[]) : unit =
         lies.Clear()
+        forger.Reset()
+        Array.Clear firings
         let first = initial[random.Next initial.Length]
 
         if (isWithinBound (View.Plain first)).IsTrue then

@@ -140,7 +140,7 @@ let private fairStates (graph: Graph.Graph) : int[] =
 /// Without these two conditions, runs would be unfair by construction, and properties would hold vacuously. Both concern the
 /// states after the START, whose script removes steps. So does TIMELY, but only of its timeouts.
 let private fairnessIsFeasible (world: World.World) (graph: Graph.Graph) : Outcome =
-    let isTimeout (duty: Live.Duty) : bool =
+    let isTimeout (duty: Moves.Duty) : bool =
         duty.Kind.IsTransition
         && Timeouts.isTimely world.Plan world.Instances[duty.Instance].Plan.Transitions[duty.Transition].Transition
 
@@ -246,18 +246,28 @@ let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) (answer:
 
 /// The oracles for liveness. All but those for `EVENTUALLY FALSE` need a program with a temporal property.
 let oracles: Oracle list =
+    let named (period: int) (name: string) (compare: Subject -> Outcome) : Oracle =
+        oracle period ("liveness: " + name) compare
+
+    let off (period: int) (name: string) (reduction: Reduction) : Oracle =
+        named period name (against (without [ reduction ]))
+        |> testing [ Tested.Temporal(respondent reduction) ]
+
     [
-        yield 2, "deliver off", against (without [ Reduction.Deliver ])
-        yield 3, "refraction off", against (without [ Reduction.Refraction ])
-        yield 3, "all off", against (without (Set.toList allReductions))
-        yield 1, "the coarse machine", against coarse
-        yield 3, "a limit", against limited
-        yield 1, "due actions have steps", dueActionsHaveSteps
-        yield 2, "an invariant as ALWAYS", invariantAsProperty
+        yield off 2 "deliver off" Reduction.Deliver
+        yield off 3 "refraction off" Reduction.Refraction
+        yield named 3 "all off" (against (without (Set.toList allReductions)))
+        yield
+            named 1 "the coarse machine" (against coarse)
+            |> testing [ Tested.Temporal SearchReductions.coarse ]
+        yield named 3 "a limit" (against limited)
+        yield
+            named 1 "due actions have steps" dueActionsHaveSteps
+            |> testing [ Tested.Temporal BackEnds.checker ]
+        yield named 2 "an invariant as ALWAYS" invariantAsProperty
         for rewrite in Rewrites.all do
             if keeps true rewrite || keeps false rewrite then
-                yield rewrite.Period, rewrite.Name, against (afterRewrite rewrite)
-        yield 1, "EVENTUALLY FALSE with START or TIMELY", hasFairRun removesSteps
-        yield 8, "EVENTUALLY FALSE otherwise", hasFairRun (removesSteps >> not)
+                yield named rewrite.Period rewrite.Name (against (afterRewrite rewrite))
+        yield named 1 "EVENTUALLY FALSE with START or TIMELY" (hasFairRun removesSteps)
+        yield named 8 "EVENTUALLY FALSE otherwise" (hasFairRun (removesSteps >> not))
     ]
-    |> List.map (fun (period, name, compare) -> oracle period ("liveness: " + name) compare)

@@ -64,7 +64,7 @@ let private compareError (solver: Solver.ISolver) (program: Program) (failure: F
 let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcome =
     match subject.Space.Ending with
     // A proof assumes that there are none.
-    | _ when Restarts.allowsDuplicates subject.Model -> Subject.Outcome.Skipped
+    | _ when not (Mommie.Checking.Refutation.isCoveredByProofs subject.Program subject.Model) -> Subject.Outcome.Skipped
     | Exploration.Ending.Failed failure when isInStep subject.Program failure ->
         compareError solver subject.Program failure
     | _ ->
@@ -77,4 +77,5 @@ let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcom
         |> combine
 
 /// The oracle that asks this solver.
-let oracle (solver: Solver.ISolver) : Oracle = oracle 1 "prove" (compare solver)
+let oracle (solver: Solver.ISolver) : Oracle =
+    oracle 1 "prove" (compare solver) |> testing [ Tested.Safety BackEnds.prover ]

@@ -87,7 +87,7 @@ let private applies (subject: Subject) (reduction: Reduction) : bool =
 let private blamesQuorum (program: Program) (space: Space) : bool =
     let isBlamed (failure: Firing.Failure) (p: Pattern) : bool =
         match p.Issuer with
-        | AtLeast(None, _, _, _) -> failure.Message.Contains $"has retired: {p.Record}("
+        | AtLeast(None, _, _) -> failure.Message.Contains $"has retired: {p.Record}("
         | _ -> false
 
     match space.Ending with
@@ -282,12 +282,24 @@ let private period (reduction: Reduction) : int =
 /// The oracles for every program.
 let oracles: Oracle list =
     [
-        yield oracle 1 "engine: states" counts
+        yield oracle 1 "engine: states" counts |> testing [ Tested.Safety BackEnds.checker ]
         yield oracle 1 "engine: states, dead instances dropped" countsWithoutDead
-        yield oracle 1 "engine: verdicts" (fun subject -> verdicts allReductions subject.Claims subject)
+        yield
+            oracle 1 "engine: verdicts" (fun subject -> verdicts allReductions subject.Claims subject)
+            |> testing
+                [
+                    for reduction in allReductions - stateReductions -> Tested.Reduction reduction
+                ]
         yield oracle 2 "engine: states, FUNCTIONs extracted" countsWithFunctions
         yield oracle 8 "a limit" limited
-        for reduction, name in reductionNames -> oracle (period reduction) $"{name} off" (without (set [ reduction ]))
+        for reduction, name in reductionNames ->
+            oracle (period reduction) $"{name} off" (without (set [ reduction ]))
+            |> testing (
+                if stateReductions.Contains reduction then
+                    [ Tested.Reduction reduction ]
+                else
+                    []
+            )
         yield oracle 2 "all off" (without allReductions)
         for rewrite in Rewrites.all -> oracle rewrite.Period rewrite.Name (afterRewrite rewrite)
     ]

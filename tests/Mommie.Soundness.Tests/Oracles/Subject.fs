@@ -40,6 +40,16 @@ type Outcome =
     | Excused of string
     | Differs of string
 
+/// What a comparison can show to be wrong, among those that answer for features.
+[<RequireQualifiedAccess>]
+type Tested =
+    /// in the search for invariants
+    | Reduction of Plan.Reduction
+    /// a back end, on the invariants
+    | Safety of Stances.Respondent
+    /// a reduction or a back end, on the temporal property
+    | Temporal of Stances.Respondent
+
 /// A named comparison.
 type Oracle =
     {
@@ -47,6 +57,7 @@ type Oracle =
         /// one program in so many goes through it
         Period: int
         Compare: Subject -> Outcome
+        Tests: Tested list
     }
 
 /// An oracle for one program in `period`.
@@ -55,7 +66,11 @@ let oracle (period: int) (name: string) (compare: Subject -> Outcome) : Oracle =
         Name = name
         Period = period
         Compare = compare
+        Tests = []
     }
+
+/// The oracle, whose agreements count as exercising these.
+let testing (tested: Tested list) (oracle: Oracle) : Oracle = { oracle with Tests = tested }
 
 /// The first difference or excuse; otherwise whether anything was compared.
 let combine (outcomes: Outcome seq) : Outcome =

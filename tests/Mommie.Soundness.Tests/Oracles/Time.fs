@@ -79,7 +79,11 @@ let private moreRunsWithoutAssumptions (subject: Subject) : Outcome =
 let private withLosses (most: int64 option) (subject: Subject) : Subject =
     let model =
         { subject.Model with
-            MostLosses = most |> Option.map (IntLiteral >> Editing.make Types.TInt)
+            Budgets =
+                subject.Model.Budgets.Change(
+                    Mommie.Core.Syntax.Tree.RunBudget.Losses,
+                    fun _ -> most |> Option.map (IntLiteral >> Editing.make Types.TInt)
+                )
         }
 
     { subject with
@@ -90,7 +94,7 @@ let private withLosses (most: int64 option) (subject: Subject) : Subject =
     }
 
 let private ifLossy (compare: Subject -> Outcome) (subject: Subject) : Outcome =
-    if subject.Model.MostLosses.IsSome then
+    if subject.Model.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses then
         compare subject
     else
         Outcome.Skipped
@@ -145,7 +149,7 @@ let traits (subject: Subject) : string list =
         then
             orderMatters
         if
-            subject.Model.MostLosses.IsSome
+            subject.Model.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Losses
             && Liveness.answerOf subject |> Option.exists _.Verdict.IsViolated
             && answerWith None subject |> Option.exists _.Verdict.IsHolds
         then

@@ -199,8 +199,9 @@ let private reachability (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
 /// The oracles that ask TLC.
 let oracles (jvm: ResidentTlc.Jvm) : Oracle list =
     [
-        oracle 1 "TLC" (excusing (safety jvm))
+        oracle 1 "TLC" (excusing (safety jvm)) |> testing [ Tested.Safety BackEnds.tla ]
         oracle 1 "TLC: default limits" (excusing (withDefaults jvm))
         oracle 1 "TLC: a REACHABLE" (excusing (reachability jvm))
         oracle 1 "liveness: TLC" (excusing (liveness jvm))
+        |> testing [ Tested.Temporal BackEnds.tla ]
     ]

@@ -240,10 +240,10 @@ let ofPattern (originOf: string -> Origin) (p: Pattern) : Construct list =
         | AnyIssuer -> IssuerForm.Any
         | ThePrincipal _ -> IssuerForm.Principal
         | OneOf _ -> IssuerForm.OneOf
-        | AtLeast(None, _, _, None) -> IssuerForm.AtLeast
-        | AtLeast(Some _, _, _, None) -> IssuerForm.BoundAtLeast
-        | AtLeast(None, _, _, Some _) -> IssuerForm.Weighted
-        | AtLeast(Some _, _, _, Some _) -> IssuerForm.BoundWeighted
+        | AtLeast(None, _, Threshold.Members _) -> IssuerForm.AtLeast
+        | AtLeast(Some _, _, Threshold.Members _) -> IssuerForm.BoundAtLeast
+        | AtLeast(None, _, Threshold.Weight _) -> IssuerForm.Weighted
+        | AtLeast(Some _, _, Threshold.Weight _) -> IssuerForm.BoundWeighted
         | ExactlyMany _ -> IssuerForm.Exactly
         | AllOf _ -> IssuerForm.All
 
@@ -412,7 +412,7 @@ let permits (granted: Set<Right>) (form: Form) : bool =
     | Form.PrincipalAtom
     | Form.OpaqueAtom -> granted.Contains Right.Atoms
     // Only the checker's plan has it.
-    | Form.Builtin Builtin.Parts -> false
+    | Form.Builtin(Builtin.Parts | Builtin.Universe) -> false
     | _ -> true
 
 /// Whether the construct type-checks in the position.

@@ -456,34 +456,6 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
     |> String.concat "\n",
     scope
 
-/// The text without each RETIRE that may follow a PUBLISH of a type with a companion (MOM2409). That depends on where PROCEDUREs are
-/// called, which the type checker knows best.
-let private withoutLateRetires (text: string) : string =
-    let lines = text.Split '\n'
-
-    let offset (line: int) (column: int) : int =
-        (lines |> Seq.take (line - 1) |> Seq.sumBy (fun l -> l.Length + 1)) + column - 1
-
-    let remove (span: Span) (current: string) : string =
-        let start =
-            current.LastIndexOf("RETIRE", offset span.StartLine span.StartColumn, System.StringComparison.Ordinal)
-
-        current.Remove(start, current.IndexOf(';', offset span.EndLine span.EndColumn) + 1 - start)
-
-    match
-        (if text.Contains "RETIRE" then
-             fst (Syntax.Parser.parseProgram "T.mommie" text)
-         else
-             None)
-    with
-    | Some parsed ->
-        snd (Typing.Typing.check parsed)
-        |> List.filter (fun d -> d.Code = "MOM2409")
-        |> List.map _.Span
-        |> List.distinctBy (fun span -> span.StartLine, span.StartColumn)
-        |> fun spans -> List.foldBack remove spans text
-    | None -> text
-
 /// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
 /// A few seeds give a text that does not type-check.
 let generate (seed: int) : string =
@@ -526,8 +498,8 @@ let generate (seed: int) : string =
     |> Disruptions.withAccomplices themes schema
     |> Features.weighFaults choices schema
     |> Disruptions.add seed schema
-    |> (if schema.Has Feature.Unions then withoutLateRetires else id)
     |> Scenarios.extend scope
+    |> Lapses.add seed
 
 /// The typed program of a text, or its first error.
 let typed (text: string) : Result<Tree.Program, string> =

@@ -33,9 +33,9 @@ let private simplerPatterns (p: Pattern) : Pattern list =
         { p with Issuer = AnyIssuer }
         { p with Auditor = NoAuditor }
         match p.Issuer with
-        | AtLeast(binder, issuers, size, Some _) ->
+        | AtLeast(binder, issuers, Threshold.Weight(size, _)) ->
             { p with
-                Issuer = AtLeast(binder, issuers, size, None)
+                Issuer = AtLeast(binder, issuers, Threshold.Members size)
             }
         | _ -> ()
         for i in 0 .. p.Fields.Length - 1 do
@@ -109,9 +109,8 @@ let private simplerModels (m: Model) : Model list =
         { m with Lies = [] }
         { m with Timely = None }
         { m with Opening = None }
-        { m with MostRestarts = None }
-        { m with MostDuplicates = None }
-        { m with MostLosses = None }
+        for budget in Mommie.Core.Syntax.RunBudgets.all do
+            Budgets.without budget m
         { m with Faulty = None }
         { m with Inputs = [] }
         for externs in omissions m.Externs do

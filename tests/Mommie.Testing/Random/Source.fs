@@ -9,6 +9,11 @@ open Mommie.Core.Semantics
 
 let private commas (items: string list) : string = String.concat ", " items
 
+/// Whether the type is that of a binder of `(A | B)`, or contains it. Such a type has no name in a program.
+let private isView (program: Program) (t: Types.Type) : bool =
+    program.Records
+    |> List.exists (fun r -> r.Origin.IsUnion && (Types.show t).Contains r.Name)
+
 let private declared (b: Binder) : string = $"{Types.show b.Type} {b.Name}"
 
 let private signature (name: string) (parameters: Binder list) : string =
@@ -90,7 +95,10 @@ let private transition (program: Program) (extracts: bool) (t: Transition) : str
     let names =
         instanceBinders t @ List.collect patternBinders t.When |> List.distinctBy _.Name
 
-    if extracts && not (names |> List.exists _.Type.IsTPart) then
+    if
+        extracts
+        && not (names |> List.exists (fun b -> b.Type.IsTPart || isView program b.Type))
+    then
         [
             $"""  PROCEDURE {signature ("body" + t.Name) names} @@{{ {block program t.Body} @@}}"""
             $"{head} @@{{ body{t.Name}({commas (List.map (fun (b: Binder) -> b.Name) names)}); @@}}"
@@ -149,9 +157,7 @@ let private model (program: Program) (m: Model) : string =
         for input, only, e in m.InputsOf -> $"INPUT {input} AT MOST {show e} FOR {show only};"
         for e in Option.toList m.Longest -> $"SEQ AT MOST {show e};"
         for o in Option.toList m.Opening -> $"START {o.Scenario.Title};"
-        for e in Option.toList m.MostRestarts -> $"RESTARTS AT MOST {show e};"
-        for e in Option.toList m.MostDuplicates -> $"DUPLICATES AT MOST {show e};"
-        for e in Option.toList m.MostLosses -> $"LOSSES AT MOST {show e};"
+        for KeyValue(budget, e) in m.Budgets -> Mommie.Core.Syntax.RunBudgets.item budget (show e)
         for e in Option.toList m.Deepest -> $"DEPTH {show e};"
         for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds -> $"BOUND {show e};"
         for l in m.Lies do
@@ -208,10 +214,15 @@ let private isImplicit (assumption: Expr) : bool =
     assumption
     |> Walk.exists (fun part -> part.Node.IsConstant && part.Type.IsTMap && Span.same part.Span assumption.Span)
 
-/// The program as if its derived records, and the statements that maintain them, had been written by hand.
-let private spelledOut (program: Program) : Program =
+/// The program without the enums of its views, and without the assumptions that the type checker adds.
+let private withoutImplicit (program: Program) : Program =
+    let kinds =
+        [ for _, original in Views.ofProgram program -> original.ViewedKind.Type ]
+
     { program with
-        Records = [ for r in program.Records -> { r with Origin = Origin.Declared } ]
+        Enums =
+            program.Enums
+            |> List.filter (fun e -> not (List.contains (Types.TEnum e.Name) kinds))
         Assumptions = program.Assumptions |> List.filter (isImplicit >> not)
     }
 
@@ -260,17 +271,21 @@ let private withWrittenDeadlines (states: Enum) (program: Program) : Program =
             Enums = program.Enums |> List.filter (fun e -> e.Name <> states.Name)
         }
 
-/// Whether the printed program can be read again. The carrier of a relay may hold the state of a deadline, whose type has no name.
+/// Whether the printed program can be read again. The carrier of a relay may hold the state of a deadline or a view, whose types have
+/// no name.
 let isReadable (program: Program) : bool =
-    program.Clock.States
-    |> Option.forall (fun states ->
-        program.Records
-        |> List.collect _.Fields
-        |> List.forall (fun field -> field.Type <> Types.TEnum states.Name))
+    let isUnnamed (t: Types.Type) : bool =
+        isView program t
+        || program.Clock.States
+           |> Option.exists (fun states -> t = Types.TEnum states.Name)
+
+    program.Records
+    |> List.filter _.Origin.IsCarrier
+    |> List.forall (_.Fields >> List.forall (fun field -> not (isUnnamed field.Type)))
 
 let private write (extracts: bool) (typed: Program) : string =
     let program =
-        Option.foldBack withWrittenDeadlines typed.Clock.States (spelledOut typed)
+        Option.foldBack withWrittenDeadlines typed.Clock.States (withoutImplicit typed)
 
     [
         yield $"PROGRAM {program.Name}"
@@ -288,7 +303,7 @@ let private write (extracts: bool) (typed: Program) : string =
         for name in program.Durations -> $"DURATION {name};"
         for o in program.Clock.Assumed -> $"ASSUME {o.Shorter} < {o.Longer};"
         yield! List.map externOf program.Externs
-        for r in program.Records do
+        for r in program.Records |> List.filter (fun r -> not r.Origin.IsUnion) do
             yield $"""RECORD {r.Name} {{ {r.Fields |> List.map (fun f -> declared f + "; ") |> String.concat ""}}}"""
         yield! List.map (func program) program.Functions
         yield! List.collect (node program extracts) program.Nodes
@@ -299,7 +314,7 @@ let private write (extracts: bool) (typed: Program) : string =
     ]
     |> String.concat "\n"
 
-/// The text of a program. Its PROCEDUREs are inlined, and its MODELs check every property. RELAY, GOSSIP and `(A | B)` appear as
+/// The text of a program. Its PROCEDUREs are inlined, and its MODELs check every property. RELAY and GOSSIP appear as
 /// the records and statements that they stand for.
 let print (program: Program) : string = write false program
 

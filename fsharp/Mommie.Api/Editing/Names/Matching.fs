@@ -39,7 +39,7 @@ let private issuers (slot: M.IssuerSlot) : Type =
     | M.AnyIssuer -> TPrincipal
     | M.ThePrincipal e -> e.Type
     | M.OneOf(_, set)
-    | M.AtLeast(_, set, _, _)
+    | M.AtLeast(_, set, _)
     | M.ExactlyMany(_, set, _)
     | M.AllOf set ->
         match set.Type with

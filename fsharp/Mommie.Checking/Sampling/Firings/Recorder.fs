@@ -181,7 +181,7 @@ type Watcher(started: Start.Started, title: string, selectionOf: string * string
                 IsAfterRestart =
                     transition.IsNone
                     && node.Plan.MayRestart
-                    && before[world.Counters.Restarts].Number > 0L
+                    && before[(world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Restarts).At].Number > 0L
             }
 
         let selection = selectionOf (node.Plan.Node.Role, nameOf transition)

@@ -12,9 +12,13 @@ open Mommie.Core.Semantics.Value
 let private isA (definition: Type) (t: Type) : bool =
     t.IsGenericType && t.GetGenericTypeDefinition() = definition
 
-/// How to take a value of the type apart. Spans name paths, which a search does not read. A lazy value derives from the rest.
+/// How to take a value of the type apart. A search reads neither spans, which name paths, nor its log. A lazy value derives from the rest.
 let private partsOf (t: Type) : obj -> (obj | null)[] =
-    if t = typeof<Span> || isA typedefof<Lazy<_>> t then
+    if
+        t = typeof<Span>
+        || t = typeof<Mommie.Core.Semantics.WantedIntegers.Log>
+        || isA typedefof<Lazy<_>> t
+    then
         fun _ -> [||]
     elif typeof<IEnumerable>.IsAssignableFrom t then
         fun items -> Array.ofSeq (Seq.cast<obj | null>(items :?> IEnumerable))

@@ -50,7 +50,7 @@ let private emit
     (select: Context -> (string * CsDeclaration list) list -> (string * CsDeclaration list) list)
     : Result<(string * string) list, Diagnostic list> =
     let cx =
-        Context(Mommie.Core.Semantics.IssuerSets.inProgram p, options.SourceFile, options.Namespace, false)
+        Context(Mommie.Core.Semantics.Lowering.forAssertions p, options.SourceFile, options.Namespace, false)
 
     let parts = assertions cx options.Namespace
 

@@ -36,11 +36,11 @@ let private ofIssuers (env: Env) (p: Pattern) : CsExpr list =
 
     match p.Issuer with
     | OneOf(b, set) -> [ call (asPrincipals env set) "Contains" [ local env b ] ]
-    | AtLeast(Some b, set, size, _) -> quorum ">=" b set size
+    | AtLeast(Some b, set, (Threshold.Members size | Threshold.Weight(size, _))) -> quorum ">=" b set size
     | ExactlyMany(b, set, size) -> quorum "==" b set size
     | AnyIssuer
     | ThePrincipal _
-    | AtLeast(None, _, _, _)
+    | AtLeast(None, _, _)
     | AllOf _ -> []
 
 let private ofRecord (env: Env) (p: Pattern) (b: Binder) : CsExpr list =
@@ -79,12 +79,12 @@ let private ofCondition (env: Env) (p: Pattern) (condition: Expr) : CsExpr optio
     | ThePrincipal e -> Some(ofIssuer env (own env e))
     | _ when readsMultivalent p condition -> None
     | _ when not (Walk.exists _.Node.IsIssuer condition) -> Some(translate env TBool condition)
-    | AtLeast(Some b, _, _, _)
+    | AtLeast(Some b, _, _)
     | ExactlyMany(b, _, _) ->
         let issuer = env.Context.Fresh("issuer", env.Depth)
         Some(call (local env b) "All" [ Lambda([ issuer ], ofIssuer env (Word issuer)) ])
     | AnyIssuer
-    | AtLeast(None, _, _, _)
+    | AtLeast(None, _, _)
     | AllOf _ -> None
 
 let private ofPattern (env: Env) (p: Pattern) : CsStatement list =

@@ -5,6 +5,7 @@ open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Names
 
@@ -57,7 +58,9 @@ let private digestedTypes (program: Program) (withProperties: bool) : string lis
 
 /// The translation of one program. Names are handed out as they are first asked for, always in the same order.
 /// `runs`: for code that runs a node, which has more names of its own than assertions have.
-type Context(program: Program, sourceFile: string, space: string, runs: bool) =
+type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, space: string, runs: bool) =
+    let program: Program = lowered.Program
+
     let fileName =
         OneLine.oneLine (sourceFile.Substring(sourceFile.LastIndexOfAny [| '/'; '\\' |] + 1))
 
@@ -91,7 +94,7 @@ type Context(program: Program, sourceFile: string, space: string, runs: bool) =
 
     let members = Dictionary<string, Scope>()
     let parts = List<string * string list>()
-    let errors = List<Diagnostic>()
+    let errors = List<Diagnostic>(lowered.Refusals)
 
     let key kind name = kind + " " + name
 

@@ -388,6 +388,7 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     | Builtin.Sort, [ keys ] ->
         call traversals "Sort" [ translate env (TMap(elementOf e.Type, TSeq TInt)) keys ]
         |> convert env e.Type own
+    | Builtin.Universe, _ -> cx.Unsupported(e.Span, "the values of a MODEL")
     | Builtin.Parts, _ -> cx.Unsupported(e.Span, "a search of a record that contains itself")
     | Builtin.Append, [ s; x ] -> call (translate env own s) "Append" [ translate env (elementOf own) x ]
     | Builtin.Concat, [ s; t ] -> sequences "Concat" [ translate env own s; translate env own t ]

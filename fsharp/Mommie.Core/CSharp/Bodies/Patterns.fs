@@ -80,7 +80,7 @@ let internal conditions (env: Env) (said: CsExpr) (p: Pattern) : (Expr list * Cs
         | AnyIssuer -> []
         | ThePrincipal e -> [ [ e ], Infix("==", issuer, sub e) ]
         | OneOf(_, set)
-        | AtLeast(_, set, _, _)
+        | AtLeast(_, set, _)
         | ExactlyMany(_, set, _)
         | AllOf set -> [ [ set ], call (sub set) "Contains" [ issuer ] ]
 
@@ -253,7 +253,7 @@ let matchesIn (statements: CsExpr) (env: Env) (p: Pattern) : CsExpr =
     | AnyIssuer
     | ThePrincipal _
     | OneOf _ -> call (Invoke(Member(source, "Known"), [ record ], [ saidLambda env p ])) "Any" []
-    | AtLeast(_, _, count, _)
+    | AtLeast(_, _, (Threshold.Members count | Threshold.Weight(count, _)))
     | ExactlyMany(_, _, count) -> quorum (countOf env p count)
     | AllOf set ->
         let members = translate env set.Type set
@@ -350,7 +350,7 @@ let knownClauses (statements: CsExpr) (env: Env) (p: Pattern) : CsClause list * 
     | AnyIssuer
     | ThePrincipal _
     | OneOf _ -> single (), inner
-    | AtLeast(b, _, count, _) -> quorum b count, inner
+    | AtLeast(b, _, (Threshold.Members count | Threshold.Weight(count, _))) -> quorum b count, inner
     | ExactlyMany(b, _, count) -> quorum (Some b) count, inner
     | AllOf _ ->
         cx.Unsupported(p.Span, "ALL outside CITING") |> ignore

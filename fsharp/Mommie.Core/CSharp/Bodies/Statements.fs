@@ -55,9 +55,13 @@ let private withPositiveSize (p: Pattern) : Pattern =
             }
 
     match p.Issuer with
-    | AtLeast(name, set, size, weights) ->
+    | AtLeast(name, set, Threshold.Members count) ->
         { p with
-            Issuer = AtLeast(name, set, positive size, weights)
+            Issuer = AtLeast(name, set, Threshold.Members(positive count))
+        }
+    | AtLeast(name, set, Threshold.Weight(total, weights)) ->
+        { p with
+            Issuer = AtLeast(name, set, Threshold.Weight(positive total, weights))
         }
     | ExactlyMany(name, set, size) ->
         { p with
@@ -304,3 +308,4 @@ let internal statementWith
 /// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
 let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
     statementWith (statement env ghosts) env ghosts s
+    |> Derived.ifPlanned env.Context env.Scope s

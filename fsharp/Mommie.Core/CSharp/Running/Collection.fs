@@ -39,9 +39,17 @@ let private ofStatements (cx: Context) (n: Node) (record: string) (condition: Ex
 
 /// Statements for the core's constructor.
 let declarations (cx: Context) (n: Node) (rules: Rules) : CsStatement list =
+    let collecting (dead: Map<string, Expr>) : CsStatement list =
+        [
+            for KeyValue(record, condition) in dead -> ofStatements cx n record condition
+        ]
+
     [
-        for KeyValue(record, condition) in rules.Statements do
-            ofStatements cx n record condition
+        match rules.WithCompanions with
+        | Some others when others <> rules.Statements ->
+            CsStatement.If(Derived.sendsCompanions (Word "this"), collecting others, collecting rules.Statements)
+        | _ -> yield! collecting rules.Statements
+
         for t in n.Transitions do
             if rules.Instances.ContainsKey t.Name then
                 ofInstances cx n t rules.Instances[t.Name]

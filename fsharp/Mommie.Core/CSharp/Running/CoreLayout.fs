@@ -26,6 +26,8 @@ type Layout =
         Tables: (int * Record) list
         /// the record types that the node matches, cites or retires
         Queried: Set<string>
+        /// those, and the types that its triggers match together with others
+        Received: Set<string>
         /// the record types whose absence the node tests
         Negated: Set<string>
         /// the record types of which a RETIRE may match own publications that the node cannot verify
@@ -90,7 +92,11 @@ let private retiredOwn (program: Program) (n: Node) : Set<string> =
 /// The layout of a node whose transitions have been translated into `store` and `arrivals`.
 let layoutOf (cx: Context) (n: Node) (store: Store) (arrivals: Arrival list) : Layout =
     let queried = asked n
-    let stored = Set.union queried (published n)
+
+    let received =
+        queried + set [ for _, original in Viewing.ofTriggers cx n -> original.Viewed ]
+
+    let stored = Set.union received (published n)
 
     {
         Store = store
@@ -99,6 +105,7 @@ let layoutOf (cx: Context) (n: Node) (store: Store) (arrivals: Arrival list) : L
             |> List.indexed
             |> List.filter (fun (_, r) -> stored.Contains r.Name)
         Queried = queried
+        Received = received
         Negated = Growth.Retirement.negated n
         RetiredOwn = retiredOwn cx.Program n
         Queues = n.Inputs |> List.map (fun i -> i, store.Calls i.Name)

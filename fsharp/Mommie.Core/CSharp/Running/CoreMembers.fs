@@ -108,7 +108,10 @@ let private makeTable (cx: Context) (n: Node) (layout: Layout) (i: int, r: Recor
                 "RetiresOwn = true"
             if isRelayed cx r.Name then
                 "IsRelayed = true"
-            if layout.Queried.Contains r.Name then
+            if r.Origin.IsCompanion then
+                "IsUnion = true"
+
+            if layout.Received.Contains r.Name then
                 if not (hasUnordered cx (TRecord r.Name)) then
                     "SharesOwnRecords = true"
 
@@ -116,7 +119,8 @@ let private makeTable (cx: Context) (n: Node) (layout: Layout) (i: int, r: Recor
                     "KeepsOnlyOwn = true"
 
                 "CanBeSaid = " + canBeSaid cx n r
-            else
+
+            if not (layout.Queried.Contains r.Name) then
                 "IsWriteOnly = true"
         ]
 
@@ -410,10 +414,10 @@ let tableOf (cx: Context) (n: Node) (layout: Layout) : CsMember =
         + "            _ => null,\n        };"
     )
 
-/// For each queried record type, the filter that rejects statements which no PUBLISH can have produced.
+/// For each received record type, the filter that rejects statements which no PUBLISH can have produced.
 let filters (cx: Context) (n: Node) (layout: Layout) : CsMember list =
     layout.Tables
-    |> List.filter (fun (_, r) -> layout.Queried.Contains r.Name)
+    |> List.filter (fun (_, r) -> layout.Received.Contains r.Name)
     |> List.map (fun (_, r) ->
         Arrow(
             simple (

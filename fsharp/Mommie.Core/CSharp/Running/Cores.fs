@@ -123,6 +123,7 @@ let internal declarations
 
     let constructor =
         CoreMembers.constructorBody cx n layout
+        @ Viewing.declarations cx n
         @ Collection.declarations cx n rules
         @ Snapshots.declarations cx n layout (not byHand.IsEmpty)
         @ UntilSites.declarations cx n

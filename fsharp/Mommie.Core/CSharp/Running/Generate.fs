@@ -35,21 +35,20 @@ let private analyse (p: Program) (isByHand: Node -> Transition -> bool) : Stabil
 
 /// What is bounded, and what may grow, in generated nodes. `byHand` is as in `Options`.
 let growth (byHand: string list) (p: Program) : Report.Finding list =
-    let p = IssuerSets.inProgram p
+    let p = (Lowering.forNodes false p).Program
     Report.findings p (analyse p (isWrittenByHand false byHand))
 
 /// The matching plan of each transition in generated nodes, with its scans. `byHand` is as in `Options`.
 let plans (byHand: string list) (p: Program) : Explaining.Entries.TransitionPlan list =
-    let p = IssuerSets.inProgram p
-    Explaining.Explain.plans p (analyse p (isWrittenByHand false byHand))
+    let lowered = Lowering.forNodes false p
+    Explaining.Explain.plans lowered (analyse lowered.Program (isWrittenByHand false byHand))
 
 /// The quorum patterns whose guards have a part that does not prune the search for a quorum.
 let unprunedQuorums (p: Program) : (Transition * Pattern) list =
-    let p = IssuerSets.inProgram p
-    let cx = Context(p, "", "", true)
+    let cx = Context(Lowering.forNodes false p, "", "", true)
 
     [
-        for n in p.Nodes do
+        for n in cx.Program.Nodes do
             for t in n.Transitions do
                 for choice, rest in QuorumPlans.choices cx n t do
                     match choice.Origin with
@@ -62,24 +61,12 @@ let unprunedQuorums (p: Program) : (Transition * Pattern) list =
 
 /// The files by name, ready to write, and warnings (MOM5105); line ends are `\n`. Errors: MOM5101, something cannot run at a node; MOM5102,
 /// the namespace is none.
-let files (options: Options) (p: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
-    let p =
-        if options.Simulates then
-            Mommie.Core.Model.Outputs.record (p.Properties |> List.filter _.IsInvariant |> List.map _.Formula) p
-        else
-            p
-
-    let ghosts: Set<string * string> =
-        set
-            [
-                for n in p.Nodes do
-                    for name in Bodies.ghosts n -> n.Role, name
-            ]
-
-    let p = IssuerSets.inProgram (if options.Simulates then Judges.withGhosts p else p)
+let files (options: Options) (written: Program) : Result<(string * string) list * Diagnostic list, Diagnostic list> =
+    let lowered = Lowering.forNodeText options.Simulates written
+    let p = lowered.Program
 
     let cx =
-        Context(p, options.SourceFile, options.Namespace, true, KeptGhosts = ghosts, Simulates = options.Simulates)
+        Context(lowered, options.SourceFile, options.Namespace, true, KeptGhosts = lowered.Ghosts, Simulates = options.Simulates)
 
     if not (Names.isNamespace options.Namespace) then
         cx.Errors.Add(Emit.badNamespace options.Namespace)
@@ -102,7 +89,14 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
     cx.Errors.AddRange(List.collect EndlessLoops.errors p.Nodes)
 
     let isByHand = isWrittenByHand options.PlaysBodies options.ByHand
-    let analyses = analyse p isByHand
+    let viewing = (Lowering.forNodes options.Simulates written).Program
+    let analyses = analyse viewing isByHand
+
+    let accompanied (n: Node) : Stability.Firings option =
+        if Mommie.Core.Typing.Companions.hasViews written then
+            Some(Stability.Firings(Inlining.Inliner(p, n), isByHand n))
+        else
+            None
 
     let anyByHand =
         p.Nodes |> List.exists (fun n -> List.exists (isByHand n) n.Transitions)
@@ -119,14 +113,14 @@ let files (options: Options) (p: Program) : Result<(string * string) list * Diag
             Names.pascal n.Role,
             [ Nodes.interfaceDeclaration cx n; Nodes.stateDeclaration cx n ]
             @ Declarations.nodeFunctions cx n
-            @ Cores.declarations cx n (isByHand n) (Deadness.rules analysis))
+            @ Cores.declarations cx n (isByHand n) (Deadness.rules analysis (accompanied n)))
 
     let formats = Formats.declarations cx
     let standIn = StandIns.declarations cx
 
     let mayGrow =
         [
-            for f in Report.findings p analyses do
+            for f in Report.findings viewing analyses do
                 if f.Verdict.IsMayGrow then
                     f.Role + "." + f.Name
         ]

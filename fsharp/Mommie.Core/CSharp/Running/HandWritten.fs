@@ -44,7 +44,8 @@ let private publication (firing: CsExpr) (env: Env) (p: Publish) : CsExpr =
 
     match (cx.Record p.RecordType).Origin with
     | Origin.Carrier _ -> derive "Relay"
-    | Origin.Union _ -> derive "Accompany"
+    | Origin.Union _
+    | Origin.Companion _ -> derive "Accompany"
     | Origin.Declared when List.exists (Derived.isCitation cx) p.Citing ->
         call firing "Publish" (arguments @ [ Statements.evidence core env (Derived.isCitation cx) p ])
     | Origin.Declared -> call firing "Publish" arguments
@@ -67,6 +68,7 @@ let rec private follow (firing: CsExpr) (env: Env) (ghosts: Set<string>) (s: Sta
 
         [ place; Do(call firing "Emit" [ Word(Names.quote output); arguments ]) ]
     | _ -> Statements.statementWith (follow firing env ghosts) env ghosts s
+    |> Derived.ifPlanned env.Context core s
 
 let private assertions (cx: Context) (n: Node) : CsExpr =
     if

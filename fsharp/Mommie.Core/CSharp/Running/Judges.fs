@@ -15,19 +15,15 @@ open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Expressions
 open Mommie.Core.CSharp.Records
 
-/// The program with its ghost variables as variables: properties speak of them.
-let withGhosts (p: Program) : Program =
-    { p with
-        Nodes =
-            p.Nodes
-            |> List.map (fun n ->
-                { n with
-                    Variables = n.Variables |> List.map (fun v -> { v with Ghost = false })
-                })
-    }
-
 /// What the truth of a formula depends on: variables as `Replica.log`, and the record types of statements.
-let private readsOf (e: Expr) =
+let private readsOf (program: Program) (e: Expr) =
+    let typesOf (record: string) : string list =
+        match (program.Records |> List.find (fun r -> r.Name = record)).Origin with
+        | Origin.Union members
+        | Origin.Companion members -> members
+        | Origin.Declared
+        | Origin.Carrier _ -> [ record ]
+
     let variables = SortedSet<string>()
     let records = SortedSet<string>()
 
@@ -39,7 +35,7 @@ let private readsOf (e: Expr) =
                     match e.Node with
                     | NodeVariable(_, role, name) -> variables.Add(role + "." + name) |> ignore
                     | _ -> ()
-            Pattern = fun p -> records.Add p.Record |> ignore
+            Pattern = fun p -> records.UnionWith(typesOf p.Record)
         }
 
     List.ofSeq variables, List.ofSeq records
@@ -71,7 +67,7 @@ let declaration (cx: Context) : CsDeclaration =
     let added =
         invariants
         |> List.map (fun (property, name, formula) ->
-            let variables, records = readsOf property.Formula
+            let variables, records = readsOf p property.Formula
 
             let holds =
                 match formula with
@@ -178,6 +174,7 @@ let declaration (cx: Context) : CsDeclaration =
                     @ added
                     @ faults
                     @ says
+                    @ Viewing.forJudge cx
                 )
                 Plain([ "<inheritdoc/>" ], "public " + cx.ConstantsType + " Constants { get; }")
                 if hasExterns then

@@ -138,6 +138,8 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) : CsDeclarat
                         "public override " + list "string" + " DeadlineDurations",
                         texts durations
                     )
+                if p.Records |> List.exists _.Origin.IsCompanion then
+                    Plain([ "<inheritdoc/>" ], "public override bool DerivesViews => true;")
                 if Mommie.Core.Semantics.Untils.existsIn p then
                     Plain([ "<inheritdoc/>" ], "public override bool EvaluatesUntil => true;")
                 match

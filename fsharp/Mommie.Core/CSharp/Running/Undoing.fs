@@ -147,11 +147,11 @@ type private Finder(program: Program, node: Node) =
             | ThePrincipal _
             | OneOf _
             | AllOf _ -> known
-            | AtLeast(None, _, _, _) ->
+            | AtLeast(None, _, _) ->
                 { known with
                     Filled = Set.union known.Filled names
                 }
-            | AtLeast(Some quorum, _, _, _)
+            | AtLeast(Some quorum, _, _)
             | ExactlyMany(quorum, _, _) ->
                 let addMap (domains: Map<string, string>) (field: FieldConstraint) : Map<string, string> =
                     match field with

@@ -72,7 +72,7 @@ let private matches (env: Env) (p: Pattern) : CsExpr =
 
 let private quorum (env: Env) (p: Pattern) (site: CsExpr) : CsExpr =
     match p.Issuer with
-    | AtLeast(_, _, count, _)
+    | AtLeast(_, _, (Threshold.Members count | Threshold.Weight(count, _)))
     | ExactlyMany(_, _, count) ->
         let partType, part = Patterns.partOf env p
         let size = Lambda([ captured env.Context ], Patterns.countOf env p count)

@@ -91,7 +91,7 @@ let private matters (program: Program) (model: Model) (retire: RetirePlan) (reco
 
     let mayEnd =
         program.Faults |> List.exists _.Kind.IsCrash
-        || Restarts.allowsLosses model
+        || Budgets.applies program model Mommie.Core.Syntax.Tree.RunBudget.Losses
         || retire.Retires record
         || publishesOf program record |> List.exists _.Until.IsSome
 

@@ -58,7 +58,7 @@ let private cites (record: string) (body: Statement list) : bool =
 /// the transition's own, or one by a transition that has to rely on what the node has seen before.
 let remembers (plan: Plan) (node: Node) (firing: Transition) (record: string) : bool =
     let citesFromMemory (t: Transition) : bool =
-        cites record t.Body && t.When |> List.forall (fun p -> p.Record <> record)
+        cites record t.Body && not (List.exists (Views.matches record) t.When)
 
     not (isCoarse plan)
     || plan.Live.Value.Cite.Pairs |> List.exists (snd >> (=) record)

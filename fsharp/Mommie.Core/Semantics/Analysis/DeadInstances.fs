@@ -41,9 +41,9 @@ let private ofNode (program: Program) (node: NodePlan) : Rule list =
                     }
     ]
 
-/// The rules for the transitions that keep `fired`. The machine of a temporal property has none.
+/// The rules for the transitions that keep `fired`.
 let rules (plan: Plan) : Rule list =
-    if plan.Reductions.Contains Dead && plan.Live.IsNone then
+    if plan.Reductions.Contains Dead && permits plan Dead then
         List.collect (ofNode plan.Program) plan.Nodes
     else
         []

@@ -12,7 +12,7 @@ open Mommie.Core.Model.Tree
 
 let private issuerSet (p: Pattern) : Binder option =
     match p.Issuer with
-    | AtLeast(binder, _, _, _) -> binder
+    | AtLeast(binder, _, _) -> binder
     | ExactlyMany(binder, _, _) -> Some binder
     | AnyIssuer
     | ThePrincipal _
@@ -133,15 +133,15 @@ let private patternsIn (program: Program) (model: Model) : Pattern list =
 
     List.ofSeq found
 
-/// The program and MODEL in which no KNOWN, PUBLISHED or UNLESS has an equality that needs its own issuer set.
-let normalize (program: Program) (model: Model) : Program * Model =
-    if List.exists isUsedIn (patternsIn program model) then
-        Editing.program (edit program) program, Editing.model (edit program) model
-    else
-        program, model
+/// Whether `inProgram` or `inModel` has anything to rewrite in a check of the MODEL.
+let isNeeded (program: Program) (model: Model) : bool =
+    List.exists isUsedIn (patternsIn program model)
 
-/// The same for the back ends that have no MODEL.
+/// The program in which no KNOWN, PUBLISHED or UNLESS has an equality that needs its own issuer set.
 let inProgram (program: Program) : Program = Editing.program (edit program) program
+
+/// The same for a MODEL.
+let inModel (program: Program) (model: Model) : Model = Editing.model (edit program) model
 
 /// Whether the auditor slot uses the pattern's own issuer set.
 let isUsedInAuditors (p: Pattern) : bool =

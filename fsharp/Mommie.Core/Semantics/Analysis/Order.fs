@@ -79,12 +79,12 @@ let ofTransition (t: Transition) : Step list * Span list =
     let afterCounting (p: Pattern) =
         let set =
             match p.Issuer with
-            | AtLeast(Some b, _, _, _)
+            | AtLeast(Some b, _, _)
             | ExactlyMany(b, _, _) -> Set.singleton b.Name
             | AnyIssuer
             | ThePrincipal _
             | OneOf _
-            | AtLeast(None, _, _, _)
+            | AtLeast(None, _, _)
             | AllOf _ -> Set.empty
 
         let maps =

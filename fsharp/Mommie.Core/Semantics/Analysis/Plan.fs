@@ -1,7 +1,7 @@
 /// What the state of a MODEL consists of, decided before the first state is made.
 ///
 /// docs/internals/semantics.md fixes the state space that the reference semantics, the embedded checker and the emitted TLA+ share. Every
-/// "present when" of that page is decided here, once; the three read this and decide nothing of it again.
+/// "present when" of that page is decided once, by `LayOut`; the three read this and decide nothing of it again.
 module Mommie.Core.Semantics.Plan
 
 open Mommie.Core.Text
@@ -47,6 +47,33 @@ let reductionNames =
 
 /// All reductions: the default.
 let allReductions = reductionNames |> List.map fst |> Set.ofList
+
+/// How a reduction answers for each feature.
+let respondent (reduction: Reduction) : Stances.Respondent =
+    match reduction with
+    | Deliver -> StateReductions.deliver
+    | Lies -> StateReductions.lies
+    | Refraction -> StateReductions.refraction
+    | Crash -> StateReductions.crash
+    | Sinks -> StateReductions.sinks
+    | Placements -> SearchReductions.placements
+    | Symmetry -> SearchReductions.symmetry
+    | Lazy -> SearchReductions.deferral
+    | Dead -> SearchReductions.dead
+
+/// The reductions on which this one's argument rests.
+let private prerequisites (reduction: Reduction) : Reduction list =
+    match reduction with
+    // Both need every positive read to see all that is available.
+    | Placements
+    | Lazy -> [ Deliver; Lies ]
+    | Deliver
+    | Lies
+    | Refraction
+    | Crash
+    | Sinks
+    | Symmetry
+    | Dead -> []
 
 /// How the answer of an EXTERN comes about in this MODEL.
 type Answer =
@@ -148,13 +175,16 @@ type Liveness =
 /// What is decided about one MODEL.
 type Plan =
     {
+        /// the reductions that are switched on; one that skips states is applied only if `permits` agrees
         Reductions: Set<Reduction>
+        /// what the machine uses, without what *sinks* leaves out
+        Features: Set<Features.Feature>
         /// the program without what *sinks* leaves out
         Program: Program
         /// what *sinks* left out of the program as written
         LeftOut: Sinks.LeftOut
         Model: Model
-        /// the universe of String: the literals of the program as written, in order
+        /// the universe of String: the literals of the program as written and of this MODEL, in order
         Strings: string list
         /// the values of the MODEL's items, or why one has none
         Settings: Result<Settings.Settings, Diagnostic list>
@@ -167,8 +197,8 @@ type Plan =
         Permuted: Type list
         /// the component `byz` is present: some BYZANTINE clause
         Byzantine: bool
-        /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant or BOUND reads CORRECT or
-        /// *crash* is switched off
+        /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant, BOUND or ghost code reads
+        /// CORRECT or *crash* is switched off
         Crashes: bool
         /// the component `externs` is present: some EXTERN that is called is answered `Interpreted`, and not EXTERN FREE
         Externs: bool
@@ -198,9 +228,15 @@ type Plan =
         Bounds: string list
         /// those of the bounds that a line of the MODEL widens, but for `Sizes`
         Limits: Restrictions.Limit list
+        /// the integers that triggers have asked of lies, in the searches with this plan
+        Wanted: WantedIntegers.Log
         /// triggers that cannot be matched in any order, and the like
         Problems: Diagnostic list
     }
+
+/// What the plan's program was lowered for.
+let adversary (plan: Plan) : Settings.Adversary =
+    Settings.adversary (Result.defaultValue Settings.blank plan.Settings) plan.Strings.Length
 
 /// The plan of the node of a role type.
 let nodeOf (plan: Plan) role =
@@ -212,490 +248,34 @@ let junkArguments (plan: Plan) (e: Extern) : Type list =
         let held =
             e.Parameters |> List.collect (_.Type >> Restrictions.typesIn plan.Program)
 
-        SeenDigests.inLies plan.Program |> List.filter (fun t -> List.contains t held)
+        Learnable.digestsInLies plan.Program |> List.filter (fun t -> List.contains t held)
     else
         []
 
+/// The budgets that have a counter in the state, in its order.
+let countedBudgets (plan: Plan) : RunBudget list =
+    Mommie.Core.Syntax.RunBudgets.all
+    |> List.filter (fun budget ->
+        Budgets.applies plan.Program plan.Model budget
+        && (plan.Live.IsSome || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties))
+
+/// The limit of a budget.
+let limitOf (plan: Plan) (budget: RunBudget) : int64 =
+    (Result.defaultValue Settings.blank plan.Settings).Budgets[budget]
+
 /// Whether DUPLICATES lets an instance of the transition fire again. Without `fired`, that is impossible or changes nothing.
 let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
-    Restarts.allowsDuplicates plan.Model
+    List.contains RunBudget.Duplicates (countedBudgets plan)
     && t.Memory.IsKept
     && not t.Transition.When.IsEmpty
 
-/// Whether the machine has loss steps. To an invariant, a loss is just a delay.
-let hasLosses (plan: Plan) : bool =
-    plan.Live.IsSome && Restarts.allowsLosses plan.Model
+/// Whether the machine has loss steps.
+let hasLosses (plan: Plan) : bool = List.contains RunBudget.Losses (countedBudgets plan)
 
-/// Whether the state has counters that several nodes change. The reductions that need independent nodes are then off.
-let sharesCounters (plan: Plan) : bool =
-    not plan.Program.Restarts.IsEmpty
-    || Restarts.allowsDuplicates plan.Model
-    || plan.Model.Opening.IsSome
-
-let private calls (n: Node) =
-    Walk.nodeStatements n
-    |> List.choose (fun s ->
-        match s.Node with
-        | LocalExtern(_, f, _)
-        | CallExtern(f, _) -> Some f
-        | _ -> None)
-    |> Set.ofList
-
-let private expressionCalls (e: Expr) : Set<string> = Reads.externs (Reads.through [] [ e ])
-
-let private externsOf (n: Node) : Set<string> =
-    Set.unionMany (calls n :: List.map expressionCalls (Walk.nodeExprs n))
-
-/// The expressions of a statement's patterns that the machine evaluates. Only a temporal property depends on UNTIL and CITING.
-let private patternExprs (isLive: bool) (s: Statement) : Expr list =
-    match s.Node with
-    | PublishStatement p when isLive -> Walk.selectorExprs s @ List.collect Walk.patternExprs (Option.toList p.Until)
-    | Retire p -> Walk.patternExprs p
-    | _ -> []
-
-let private nodePlan
-    live
-    (retire: RetirePlan.RetirePlan)
-    (cite: CitePlan.CitePlan)
-    (reductions: Set<Reduction>)
-    isDefined
-    (model: Model)
-    (program: Program)
-    (kinds: Map<string, ExternKind>)
-    node
-    =
-    let ofInit, ofTransitions = Polarity.ofNode node
-
-    let looks =
-        ofInit
-        @ List.collect snd ofTransitions
-        @ (if live then
-               Polarity.ofUntil node @ CitePlan.looks program retire cite node
-           else
-               [])
-
-    let inOrder (names: Set<string>) =
-        program.Records |> List.map _.Name |> List.filter names.Contains
-
-    // In the machine for a temporal property nothing is taken in by a firing but what it uses.
-    let deliver = reductions.Contains Deliver && not live
-
-    let recordsOf condition =
-        looks
-        |> List.filter condition
-        |> List.map (fun (l: Polarity.Look) -> l.Pattern.Record)
-        |> Set.ofList
-
-    let tracked = recordsOf (fun l -> not deliver || l.Sense <> Polarity.Sense.Positive)
-
-    let explicitly =
-        if not (reductions.Contains Deliver) then
-            tracked
-        elif live then
-            recordsOf (fun l -> not l.IsTrigger || retire.Recurring.Contains l.Pattern.Record)
-        else
-            Set.empty
-
-    let intake (own: Polarity.Look list) =
-        if deliver then
-            own
-            |> List.filter (fun l ->
-                tracked.Contains l.Pattern.Record
-                && not l.IsTrigger
-                && l.Sense <> Polarity.Sense.NegatedGuard)
-            |> List.map (fun l -> l.Pattern.Record)
-            |> Set.ofList
-        else
-            Set.empty
-
-    let forms record =
-        looks
-        |> List.filter (fun l -> l.Pattern.Record = record)
-        |> List.map (fun l ->
-            {
-                Mine = (l.Pattern.Verifier = VerifierMe)
-                Auditors =
-                    match l.Pattern.Auditor with
-                    | AllAuditors e when not (Reads.isClosed e) -> UniversallyAuditable
-                    | other -> other
-            })
-        |> List.distinct
-
-    let plans =
-        ofTransitions
-        |> List.map (fun (t, own) ->
-            let steps, unordered = Order.ofTransition t
-
-            {
-                Transition = t
-                Memory =
-                    if reductions.Contains Refraction || t.On.IsSome || isPeriodic t then
-                        match Refraction.memory isDefined program node t with
-                        // Firing again changes nothing, but it would be enabled for ever, or match a step of a scenario.
-                        | Refraction.Memory.Idempotent when live || Openings.mayFire model node.Role t.Name ->
-                            Refraction.Memory.Kept
-                        | memory -> memory
-                    else
-                        Refraction.Memory.Kept
-                Steps = steps
-                Intake = intake own
-            },
-            unordered)
-
-    let reacting =
-        node.Transitions |> List.choose (fun t -> t.On |> Option.map fst) |> Set.ofList
-
-    let problems =
-        plans
-        |> List.collect (fun (t, unordered) ->
-            unordered
-            |> List.truncate 1
-            |> List.map (fun span ->
-                Diagnostic.error
-                    "MOM4001"
-                    span
-                    (sprintf
-                        "the conjuncts of transition %s cannot be matched in any order: each needs a name that another binds in its slots"
-                        t.Transition.Name)
-                |> Diagnostic.withMend "Move one of the conditions on these names into WHERE."))
-
-    {
-        Node = node
-        MayRestart = Restarts.mayRestart program node.Role
-        Started = node.Init.IsSome
-        History =
-            calls node
-            |> Set.exists (fun f ->
-                not (isDefined f)
-                && (match Map.tryFind f kinds with
-                    | Some(ExternKind.Stateful | ExternKind.Restores) -> true
-                    | Some(ExternKind.Pure | ExternKind.Reads)
-                    | None -> false))
-        Answered = Set.empty
-        Inputs =
-            node.Inputs
-            |> List.map (fun (p: Port) -> p.Name)
-            |> List.filter reacting.Contains
-        Tracked = inOrder tracked
-        Explicit = explicitly
-        Drops = tracked |> Set.filter (fun r -> retire.Dropping.Contains(node.Role, r))
-        Shelves = tracked |> Set.filter (fun r -> retire.Shelving.Contains(node.Role, r))
-        LieForms = tracked |> Set.toList |> List.map (fun r -> r, forms r) |> Map.ofList
-        InitIntake = intake ofInit
-        EarlyArrivals =
-            explicitly
-            |> Set.filter (fun r -> ofInit |> List.exists (fun l -> l.Pattern.Record = r))
-        Transitions = List.map fst plans
-    },
-    looks |> List.map (fun l -> l.Pattern.Record) |> Set.ofList,
-    problems
-
-let private liveness
-    (program: Program)
-    (retire: RetirePlan.RetirePlan)
-    (cite: CitePlan.CitePlan)
-    (property: Property)
-    : Liveness =
-    let statements = program.Nodes |> List.collect Walk.nodeStatements
-
-    {
-        Property = property
-        Until =
-            statements
-            |> List.choose (fun s ->
-                match s.Node with
-                | PublishStatement p when p.Until.IsSome -> Some p.RecordType
-                | _ -> None)
-            |> Set.ofList
-        Retire = retire
-        Cite = cite
-        Coarse = false
-        Unheeded = cite.Unheeded @ retire.Unheeded
-    }
-
-/// Records of which the bits for sets of fields do not suffice.
-let private tooWide (program: Program) byzantine (looked: string list) =
-    let quorums =
-        program.Nodes
-        |> List.collect (fun n ->
-            let ofInit, ofTransitions = Polarity.ofNode n
-            ofInit @ List.collect snd ofTransitions)
-        |> List.filter (fun l ->
-            match l.Pattern.Issuer with
-            | OneOf _
-            | ThePrincipal _ -> false
-            | _ -> true)
-        |> List.map _.Pattern.Record
-
-    program.Records
-    |> List.filter (fun r ->
-        r.Fields.Length > Walk.maxFields
-        && List.contains r.Name looked
-        && (byzantine || List.contains r.Name quorums))
-    |> List.map (fun r ->
-        Diagnostic.error
-            "MOM4015"
-            r.Span
-            $"{r.Name} has {r.Fields.Length} fields, and the checker takes {Walk.maxFields} at most if Byzantine nodes forge the record or a quorum matches it"
-        |> Diagnostic.withMend $"Put some of the fields into a RECORD of their own, and that into {r.Name}.")
-
-/// The end of a promise is no firing, so it cannot choose the result of an EXTERN.
-let private choosingUntils (program: Program) (chosen: Extern list) : Diagnostic list =
-    [
-        for node in program.Nodes do
-            for until in RetireCheck.publishes node |> List.choose _.Until do
-                let reads = Reads.atNode node (Walk.patternExprs until)
-
-                for e in chosen |> List.filter (fun e -> reads.Contains(Reads.Source.History e.Name)) ->
-                    Diagnostic.error
-                        "MOM4001"
-                        until.Span
-                        $"this UNTIL calls {e.Name}, whose result the MODEL leaves open"
-                    |> Diagnostic.withMend $"Read {e.Name} into a local before the PUBLISH, or define it in the MODEL."
-    ]
-
-/// The functions that the program, the checked properties and the MODEL call.
-let private calledIn (isLive: bool) (program: Program) (model: Model) (properties: Property list) : Set<string> =
-    let patterns =
-        program.Nodes
-        |> List.collect Walk.nodeStatements
-        |> List.collect (patternExprs isLive)
-
-    Set.unionMany (
-        (program.Nodes |> List.map calls)
-        @ (program.Nodes |> List.collect Walk.nodeExprs |> List.map expressionCalls)
-        @ (patterns |> List.map expressionCalls)
-        @ [ RetireCheck.pureExterns program ]
-        @ (program.Functions |> List.map (fun f -> expressionCalls f.Body))
-        @ (properties |> List.map (fun p -> expressionCalls p.Formula))
-        @ (model.Bounds |> List.map (snd >> expressionCalls))
-        @ (model.GlobalBounds @ Walk.openingExprs model |> List.map expressionCalls)
-        @ (model.Lies |> List.collect _.Conditions |> List.map expressionCalls)
-    )
-
-/// What a plan takes from its resolved MODEL.
-type internal Given =
-    {
-        Strings: string list
-        Settings: Result<Settings.Settings, Diagnostic list>
-        /// whether nodes record what EXTERNs return (see `Returned`)
-        Records: bool
-    }
-
-/// The plan for the invariants (None) or for one temporal property. Only `ResolvedModel` calls this, and it sets the `Sizes`.
-/// Works on any program that typing accepted; `Problems` says what checking cannot be done with.
-let internal layOut
-    (given: Given)
-    (live: Property option)
-    (reductions: Set<Reduction>)
-    (written: Program)
-    (model: Model)
-    : Plan =
-    let written = Deadlines.ordered written
-    let program, model = IssuerSets.normalize written model
-
-    // Ghost code may read and write what these reductions take to be private to a node, unread or unchanged.
-    let reductions =
-        if Proofs.isInstrumented program then
-            reductions - Set [ Sinks; Refraction; Placements; Symmetry; Lazy; Dead ]
-        else
-            reductions
-
-    let live =
-        live
-        |> Option.map (fun p ->
-            if obj.ReferenceEquals(program, written) then
-                p
-            else
-                IssuerSets.inProperty written p)
-
-    let checkedProperties =
-        program.Properties
-        |> List.filter (fun (p: Property) -> List.contains p.Name model.Check)
-
-    let invariants, temporal =
-        match live with
-        | None -> checkedProperties |> List.partition _.IsInvariant
-        | Some p -> [], [ p ]
-
-    let program =
-        (if given.Records then
-             Returned.record program model |> SeenDigests.record
-         else
-             program)
-        |> Outputs.record (
-            List.map (fun (p: Property) -> p.Formula) (invariants @ Option.toList live)
-            @ model.GlobalBounds
-            @ Walk.openingExprs model
-        )
-        |> Restarts.inModel model
-
-    let definitions = model.Externs |> List.map (fun d -> d.Name, d) |> Map.ofList
-
-    let isDefined f = definitions.ContainsKey f
-    let bound = model.Carriers |> List.map fst |> Set.ofList
-
-    let kinds =
-        program.Externs |> List.map (fun (e: Extern) -> e.Name, e.Kind) |> Map.ofList
-
-    let answer (e: Extern) =
-        match Map.tryFind e.Name definitions, e.Kind, e.Result with
-        | Some d, _, _ -> Defined d
-        | None, ExternKind.Restores, _ -> Restores
-        | None, ExternKind.Reads, Some(TOpaque _) -> Reads
-        | None, _, Some(TOpaque o) when not (bound.Contains o) -> Interpreted
-        | None, _, _ -> Choice
-
-    let answers = program.Externs |> List.map (fun e -> e.Name, answer e) |> Map.ofList
-
-    // Where nothing is checked, nothing would be left.
-    let program, leftOut =
-        if reductions.Contains Sinks && not invariants.IsEmpty then
-            Sinks.prune program model invariants
-        else
-            program, Sinks.nothing
-
-    let called = calledIn live.IsSome program model (invariants @ Option.toList live)
-
-    let answeredBy wanted =
-        program.Externs
-        |> List.filter (fun (e: Extern) -> called.Contains e.Name && answers[e.Name] = wanted)
-
-    let externs = not model.ExternFree && not (List.isEmpty (answeredBy Interpreted))
-    let chosen = answeredBy Choice @ (if externs then answeredBy Interpreted else [])
-
-    let retire, cite =
-        if live.IsSome then
-            let isChosen (name: string) : bool =
-                answers[name].IsChoice || answers[name].IsInterpreted
-
-            let retire = RetirePlan.make program model isChosen
-            retire, CitePlan.make program model retire isChosen (not (reductions.Contains Deliver))
-        else
-            RetirePlan.none, CitePlan.none
-
-    let nodes =
-        program.Nodes
-        |> List.map (nodePlan live.IsSome retire cite reductions isDefined model program kinds)
-
-    let looked = nodes |> List.map (fun (_, l, _) -> l) |> Set.unionMany
-
-    let published =
-        program.Nodes
-        |> List.collect Walk.nodeStatements
-        |> List.choose (fun s ->
-            match s.Node with
-            | PublishStatement p -> Some p.RecordType
-            | _ -> None)
-        |> Set.ofList
-
-    let inOrder (names: Set<string>) =
-        program.Records |> List.map _.Name |> List.filter names.Contains
-
-    let looked = inOrder looked
-
-    let junk =
-        let used = looked |> List.collect (TRecord >> Restrictions.typesIn program)
-
-        program.OpaqueTypes
-        |> List.filter (fun o -> List.contains (TOpaque o) used && not (bound.Contains o))
-
-    let byzantine =
-        program.Faults
-        |> List.exists (fun (f: Mommie.Core.Model.Tree.Fault) -> f.Kind = FaultKind.Byzantine)
-
-    // What a liar can name of a history: what the calls in it returned, and what READS returns after them.
-    let nameable answer =
-        program.Externs
-        |> List.filter (fun e ->
-            answers[e.Name] = answer
-            && (match e.Result with
-                | Some(TOpaque o) -> List.contains o junk
-                | _ -> false))
-
-    let remembered =
-        if not byzantine then
-            Set.empty
-        elif not (List.isEmpty (nameable Reads)) then
-            program.Externs
-            |> List.filter (fun e ->
-                not (isDefined e.Name)
-                && (e.Kind = ExternKind.Stateful || e.Kind = ExternKind.Restores))
-            |> List.map _.Name
-            |> Set.ofList
-        else
-            nameable Interpreted
-            |> List.filter (fun e -> e.Kind = ExternKind.Stateful)
-            |> List.map _.Name
-            |> Set.ofList
-
-    let remembering (n: NodePlan) =
-        if
-            n.MayRestart && n.History
-            || calls n.Node |> Set.exists (fun f -> answers[f] = Restores)
-        then
-            { n with Answered = remembered }
-        else
-            n
-
-    let readsCorrect =
-        (Reads.inProgram
-            program
-            (List.map (fun (p: Property) -> p.Formula) invariants
-             @ model.GlobalBounds
-             @ Walk.openingExprs model))
-            .Contains
-            Reads.Source.Correct
-
-    {
-        Reductions = reductions
-        Program = program
-        LeftOut = leftOut
-        Model = model
-        Strings = given.Strings
-        Settings = given.Settings
-        Sizes = Settings.small
-        Goal = None
-        Permuted = []
-        Byzantine = byzantine
-        Crashes =
-            (readsCorrect || Openings.crashes model || not (reductions.Contains Crash))
-            && program.Faults
-               |> List.exists (fun (f: Mommie.Core.Model.Tree.Fault) -> f.Kind = FaultKind.Crash)
-        Externs = externs
-        Oracle = not (List.isEmpty chosen)
-        Answers = answers
-        PureChoices =
-            program.Externs
-            |> List.filter (fun e -> e.Kind = ExternKind.Pure && List.contains e chosen)
-            |> List.map _.Name
-        Chosen = answeredBy Choice |> List.map _.Name
-        Published = inOrder published
-        Looked = looked
-        Junk = junk
-        Nodes = nodes |> List.map (fun (n, _, _) -> remembering n)
-        Live = live |> Option.map (liveness program retire cite)
-        Invariants = invariants
-        Temporal = temporal
-        Bounds =
-            Restrictions.bounds model byzantine externs junk (answeredBy Reads)
-            @ Restrictions.ofTime program.Clock
-            @ List.collect (externsOf >> Restrictions.ofDefinitions program model) program.Nodes
-        Limits =
-            Restrictions.limits
-                { program with
-                    Restarts = written.Restarts
-                }
-                model
-                byzantine
-                looked
-                (answeredBy Choice)
-        Problems =
-            (nodes |> List.collect (fun (_, _, p) -> p))
-            @ tooWide program byzantine looked
-            @ IssuerSets.problems live.IsSome program model
-            @ (if live.IsSome then choosingUntils program chosen else [])
-    }
+/// Whether the reduction supports every feature of the check, and those that it builds on are switched on.
+let permits (plan: Plan) (reduction: Reduction) : bool =
+    List.forall plan.Reductions.Contains (prerequisites reduction)
+    && Stances.supports (respondent reduction) plan.Features.Contains
 
 /// Why a plan with problems is not checked, in a few words.
 let hinders (plan: Plan) : string =
@@ -703,4 +283,7 @@ let hinders (plan: Plan) : string =
     // A temporal property is left undecided with this reason alone.
     | Some problem when plan.Live.IsSome -> problem.Message
     | Some _ -> "the triggers cannot be matched"
-    | None -> "a record has too many fields"
+    | None ->
+        plan.Problems
+        |> List.tryFind (fun d -> d.Code = Stances.RefusalCode)
+        |> Option.fold (fun _ refusal -> refusal.Message) "a record has too many fields"

@@ -19,7 +19,7 @@ type Sense =
     /// anything else
     | Mixed
 
-/// One occurrence of a pattern, by where it stands.
+/// One occurrence of a pattern, by where it stands. A pattern over several types has a look for each (`Views.parts`).
 type Look =
     {
         Pattern: Pattern
@@ -101,12 +101,15 @@ let private analyse (node: Node) =
     and pattern positive trigger (p: Pattern) =
         let sense = if positive then Sense.Positive else Sense.Mixed
 
-        {
-            Pattern = p
-            Sense = sense
-            IsTrigger = trigger
-        }
-        :: (List.collect
+        [
+            for part in Views.parts p ->
+                {
+                    Pattern = part
+                    Sense = sense
+                    IsTrigger = trigger
+                }
+        ]
+        @ (List.collect
                 (expr false)
                 (Walk.issuerExprs p.Issuer
                  @ Walk.auditorExprs p.Auditor

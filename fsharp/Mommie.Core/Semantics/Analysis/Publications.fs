@@ -56,9 +56,9 @@ let private issuersOf (patterns: Pattern list) : (string * bool) list =
     |> List.choose (fun p ->
         match p.Issuer with
         | OneOf(b, _)
-        | AtLeast(Some b, _, _, _)
+        | AtLeast(Some b, _, _)
         | ExactlyMany(b, _, _) -> Some(b.Name, true)
-        | AtLeast(None, _, _, _)
+        | AtLeast(None, _, _)
         | AnyIssuer
         | ThePrincipal _
         | AllOf _ -> None)

@@ -74,12 +74,14 @@ let private times (e: Expr) =
     | IntLiteral n -> $"called {n} times at most"
     | _ -> "called as often as its AT MOST says"
 
-let private perRun (program: Program) (noun: string) (most: Expr option) (item: string) : Limit =
-    let count = most |> Option.fold (fun _ e -> Show.expr program e) "1"
+let private perRun (program: Program) (model: Model) (budget: RunBudget) : Limit =
+    let row = Mommie.Core.Syntax.RunBudgets.row budget
+    let count = Show.expr program (Budgets.most model budget)
+    let scope = if row.IsForProperties then "for PROPERTYs, " else ""
 
     {
-        Text = $"""a run has at most {count} {noun}{(if count = "1" then "" else "s")}"""
-        Widen = item
+        Text = $"""{scope}a run has at most {count} {row.Noun}{(if count = "1" then "" else "s")}"""
+        Widen = Mommie.Core.Syntax.RunBudgets.item budget "n"
     }
 
 /// The bounds that a line of the MODEL widens. `looked`: the records that patterns read; `chosen`: the EXTERNs that the MODEL answers.
@@ -138,16 +140,9 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
                     Text = $"{input} is {times most} at each node{others}"
                     Widen = $"INPUT {input} AT MOST n;"
                 }
-        if not program.Restarts.IsEmpty then
-            perRun program "restart" model.MostRestarts "RESTARTS AT MOST n;"
-        if Restarts.allowsDuplicates model then
-            perRun program "duplicate" model.MostDuplicates "DUPLICATES AT MOST n;"
-        if Restarts.allowsLosses model then
-            let limit = perRun program "lost statement" model.MostLosses "LOSSES AT MOST n;"
-
-            { limit with
-                Text = "for PROPERTYs, " + limit.Text
-            }
+        for budget in Mommie.Core.Syntax.RunBudgets.all do
+            if Budgets.applies program model budget then
+                perRun program model budget
     ]
 
 /// What a verdict assumes about time: a sentence for each pair of DURATIONs that orders deadlines.
@@ -180,8 +175,8 @@ let bounds (model: Model) byzantine adversarial junk (reads: Extern list) =
             yield "FAULTY fixes who is faulty"
     ]
 
-/// A stateful EXTERN that the MODEL defines leaves no history. That is a restriction if its node calls one that reads the history.
-let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : string list =
+/// The stateful EXTERNs among `called` that the MODEL defines, and that therefore leave no history, with those that would read it.
+let unrecordedCalls (program: Program) (model: Model) (called: Set<string>) : (string * string list) list =
     let defined, others =
         program.Externs
         |> List.filter (_.Name >> called.Contains)
@@ -195,5 +190,12 @@ let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : stri
     [
         for e in defined do
             if e.Kind.IsStateful && not readers.IsEmpty then
-                $"""calls of {e.Name}, which the MODEL defines, do not change what {String.concat " or " readers} returns"""
+                e.Name, readers
+    ]
+
+/// The sentences for `unrecordedCalls`.
+let ofDefinitions (program: Program) (model: Model) (called: Set<string>) : string list =
+    [
+        for defined, readers in unrecordedCalls program model called ->
+            $"""calls of {defined}, which the MODEL defines, do not change what {String.concat " or " readers} returns"""
     ]

@@ -38,7 +38,10 @@ let cited (nodes: Node list) : Set<string> =
 /// The record types of which a citation may bring back a retired statement that a trigger uses.
 let recitable (nodes: Node list) : Set<string> =
     let used (node: Node) : Set<string> =
-        node.Transitions |> List.collect _.When |> List.map _.Record |> Set.ofList
+        node.Transitions
+        |> List.collect _.When
+        |> List.collect Views.typesOf
+        |> Set.ofList
 
     nodes
     |> List.map (fun node -> Set.intersect (retiredBy node) (used node))

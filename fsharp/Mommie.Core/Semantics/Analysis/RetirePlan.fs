@@ -125,7 +125,8 @@ let private mayMiss (program: Program) (node: Node) (record: string) : bool =
     let namesStatement (l: Polarity.Look) : bool =
         l.IsTrigger
         && (match l.Pattern.Issuer, l.Pattern.Binder with
-            | (OneOf _ | ThePrincipal _), Some { Type = TRecord _ } -> true
+            // The binder of `(A | B)` has another type, and may stand for several statements.
+            | (OneOf _ | ThePrincipal _), Some { Type = TRecord bound } -> bound = record
             | _ -> false)
 
     let looks = readsOf record node

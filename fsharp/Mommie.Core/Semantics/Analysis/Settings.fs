@@ -2,6 +2,8 @@
 module Mommie.Core.Semantics.Settings
 
 open Mommie.Core.Text
+open Mommie.Core.Syntax
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Semantics.Value
 
 /// The placements of faults, as the Byzantine principals and those that may crash; or why FAULTY is not among them.
@@ -17,9 +19,8 @@ type Settings =
         StatedLongest: int option
         /// DEPTH, if the MODEL states it
         StatedDeepest: int option
-        MostRestarts: int64
-        MostDuplicates: int64
-        MostLosses: int64
+        /// the limit of every per-run budget
+        Budgets: Map<RunBudget, int64>
         /// for a machine without crashes. A cluster has too many to list, and never asks; forcing them may raise `TooLarge`.
         Placements: Lazy<Placements>
         /// for a machine with crashes
@@ -33,9 +34,7 @@ let blank: Settings =
         Ints = [||]
         StatedLongest = None
         StatedDeepest = None
-        MostRestarts = 1L
-        MostDuplicates = 0L
-        MostLosses = 0L
+        Budgets = Map [ for budget in RunBudgets.all -> budget, (RunBudgets.row budget).Default ]
         Placements = lazy Ok []
         CrashPlacements = lazy Ok []
     }
@@ -62,4 +61,22 @@ let small: Sizes =
     {
         Longest = { Most = 1; Crowded = None }
         Deepest = { Most = 1; Crowded = None }
+    }
+
+/// What the lowering of a MODEL needs to know about its Byzantine nodes.
+type Adversary =
+    {
+        Integers: int
+        Strings: int
+        /// how many lies a node may build on before it stops giving away unpublished digests and tested results (see `Learning`)
+        MostLies: int
+    }
+
+/// The adversary of a MODEL with these settings and so many strings.
+let adversary (settings: Settings) (strings: int) : Adversary =
+    {
+        Integers = settings.Ints.Length
+        Strings = strings
+        // No default of DEPTH exceeds 2, so stating the default changes nothing.
+        MostLies = Option.fold max 2 settings.StatedDeepest
     }

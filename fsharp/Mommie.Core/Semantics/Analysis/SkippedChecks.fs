@@ -38,15 +38,7 @@ let internal perStatement (p: Pattern) : Expr list =
 
 /// Whether an evaluation may fail in some states and not in others. Arithmetic on constants is left out, such as a quorum's size.
 let internal mayFail (program: Program) (model: Model) : Expr -> bool =
-    Failures.exists program (fun e kind ->
-        match e.Node with
-        | CallPure(name, _)
-        | CallReads(name, _) -> not (Returned.isTotal program model name)
-        | _ when kind.IsEmptyQuorum ->
-            Failures.patternsOf e
-            |> List.choose Failures.quorumSize
-            |> List.exists (Reads.isClosed >> not)
-        | _ -> not (kind.IsOverflow && Reads.isClosed e))
+    Failures.exists program (Terms.isOccasional program model)
 
 /// Whether a KNOWN that finds a statement lets the guard skip something that may fail. A node that holds less would evaluate that.
 let rec private skipsFailure (program: Program) (model: Model) (node: Node) (e: Expr) : bool =
@@ -139,7 +131,7 @@ let private ofUnevaluated (program: Program) (model: Model) : string list =
 
 /// A lie is taken in with ANYONE for an auditor slot that is not closed, and then satisfies the type's other slots too. That
 /// can disable a step, and for the types in `heldWhileFair` it can make a step due that a real lie does not enable.
-let internal ofLies (heldWhileFair: string list) (node: Node) : string list =
+let internal widenedAuditors (heldWhileFair: string list) (node: Node) : Pattern list =
     let ofInit, ofTransitions = Polarity.ofNode node
 
     [
@@ -148,12 +140,21 @@ let internal ofLies (heldWhileFair: string list) (node: Node) : string list =
                 looks |> List.filter (fun look -> not look.Pattern.Auditor.IsNoAuditor)
 
             if
-                demanding
-                |> List.exists (fun look -> not (List.forall Reads.isClosed (Walk.auditorExprs look.Pattern.Auditor)))
-                && (List.contains record heldWhileFair
-                    || demanding |> List.exists (fun look -> not look.Sense.IsPositive))
+                List.contains record heldWhileFair
+                || demanding |> List.exists (fun look -> not look.Sense.IsPositive)
             then
-                $"a Byzantine {record} that passes an auditor slot with a variable or name is auditable by ANYONE"
+                yield!
+                    demanding
+                    |> List.map _.Pattern
+                    |> List.filter (_.Auditor >> Walk.auditorExprs >> List.forall Reads.isClosed >> not)
+                    |> List.truncate 1
+    ]
+
+/// The lines for `widenedAuditors`.
+let internal ofLies (heldWhileFair: string list) (node: Node) : string list =
+    [
+        for p in widenedAuditors heldWhileFair node ->
+            $"a Byzantine {p.Record} that passes an auditor slot with a variable or name is auditable by ANYONE"
     ]
 
 /// The lines for a program as it was written.

@@ -18,7 +18,7 @@ type Lines =
 
 /// What the checker leaves out about EXTERNs with opaque results, for arguments that it cannot enumerate.
 let private ofExterns (plan: Plan) : Limit list =
-    let isOpen: Extern -> bool = Returned.hasOpenArguments plan.Program plan.Model
+    let isOpen: Extern -> bool = Learnable.hasOpenArguments plan.Program plan.Model
 
     [
         for e in plan.Program.Externs do
@@ -38,13 +38,13 @@ let private ofExterns (plan: Plan) : Limit list =
 
 let private ofKnowledge (plan: Plan) : string list =
     [
-        for digest in SeenDigests.inLies plan.Program do
+        for digest in Learnable.digestsInLies plan.Program do
             $"Byzantine nodes use 1 junk {show digest} beside the digests of what they have seen or can invent"
-        for e, opaque in Returned.inLies plan.Program plan.Model do
+        for e, opaque in Learnable.externsInLies plan.Program plan.Model do
             if not (List.contains opaque plan.Junk) && e.Kind.IsReads then
                 $"Byzantine nodes use only those results of {e.Name} that honest nodes have computed"
-            elif Returned.hasOpenArguments plan.Program plan.Model e then
-                $"for arguments outside the universe of inputs, Byzantine nodes use only those results of {e.Name} that honest nodes have computed; some that only a condition uses may be missing"
+            elif Learnable.hasOpenArguments plan.Program plan.Model e then
+                $"for arguments outside the universe of inputs, Byzantine nodes use only those results of {e.Name} that honest nodes compute or test for"
     ]
 
 let private ofFairness (plan: Plan) : string list =

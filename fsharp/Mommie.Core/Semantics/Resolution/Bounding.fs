@@ -1,6 +1,6 @@
 /// The default limits on sequences and recursive records in what Byzantine nodes, inputs and EXTERNs supply.
 ///
-/// Each is 2 if everything that a check enumerates stays small with that, and otherwise 1. Values are counted, never listed.
+/// Each is 2 if everything that a check enumerates stays small with that, and otherwise 1, or 0 for a hashed DAG that could not be listed. Values are counted, never listed.
 module internal Mommie.Core.Semantics.Bounding
 
 open Mommie.Core.Model.Types
@@ -15,45 +15,8 @@ let private most: float = 10_000.0
 /// The wider default.
 let wide: int = 2
 
-/// Beyond this, counts are not told apart. A product with 0 is still 0.
-let private cap (count: float) : float = min count 1e100
-
-/// How many values a type has; at least so many, if those of an opaque type grow along a run.
-let private count (plan: Plan) (longest: int, deepest: int) (t: Type) : float =
-    let members (name: string) (sets: (string * string list) list) : float option =
-        sets
-        |> List.tryFind (fst >> (=) name)
-        |> Option.map (snd >> List.length >> float)
-
-    let product: float list -> float = List.fold (fun n factor -> cap (n * factor)) 1.0
-
-    let rec go (path: string list) (t: Type) : float =
-        match t with
-        | TBool -> 2.0
-        | TInt -> float (Result.defaultValue blank plan.Settings).Ints.Length
-        | TString -> float plan.Strings.Length
-        | TPrincipal -> float (plan.Model.Principals |> List.collect snd |> List.distinct).Length
-        | TRole role -> defaultArg (members role plan.Model.Principals) 0.0
-        | TEnum name -> float (plan.Program.Enums |> List.find (fun e -> e.Name = name)).Members.Length
-        | TOpaque name -> defaultArg (members name plan.Model.Carriers) 2.0
-        | TRecord name
-        | TPart(name, _) when (List.filter ((=) name) path).Length > deepest -> 0.0
-        | TRecord name
-        | TPart(name, _) ->
-            (plan.Program.Records |> List.find (fun r -> r.Name = name)).Fields
-            |> List.map (_.Type >> go (name :: path))
-            |> product
-        | TSet item -> cap (2.0 ** go path item)
-        | TDigest item
-        | TOption item -> cap (1.0 + go path item)
-        | TSeq item ->
-            let items = go path item
-            cap (List.sumBy (fun length -> cap (items ** float length)) [ 0..longest ])
-        | TTuple items -> product (List.map (go path) items)
-        | TMap(key, value) -> cap ((1.0 + go path value) ** go path key)
-        | TBottom -> 0.0
-
-    go [] t
+let private count (plan: Plan) : int * int -> Type -> float =
+    Counts.count (Counts.universes (Plan.adversary plan) plan.Program plan.Model)
 
 /// Something that a machine enumerates as a whole.
 type private Enumerated =
@@ -144,6 +107,23 @@ let affordable (plan: Plan) : Sizes =
     let deepest =
         decide settings.StatedDeepest (recursiveRecords plan.Program >> List.isEmpty >> not) (1, wide)
 
+    // Sets of digests of invented records cannot be listed at all. Without them, chains still grow from what nodes hold.
+    let unlistable =
+        plan.Looked
+        |> List.tryFind (fun record ->
+            plan.Byzantine
+            && settings.StatedDeepest.IsNone
+            && Narrowing.listsAll plan.Program record
+            && not (plan.Model.Lies |> List.exists (fun lies -> lies.Record = record))
+            && count plan (1, 1) (TRecord record) > Universe.limit
+            && count plan (1, 0) (TRecord record) <= Universe.limit)
+
+    let deepest: Size =
+        if unlistable.IsSome then
+            { Most = 0; Crowded = unlistable }
+        else
+            deepest
+
     {
         Longest = decide settings.StatedLongest (hasSequences plan.Program) (wide, deepest.Most)
         Deepest = deepest
@@ -158,14 +138,15 @@ let canList (plan: Plan) (sizes: Sizes) : bool =
 let describe (plan: Plan) : Limit list =
     // Byzantine nodes apply these EXTERNs to the universe of inputs.
     let applied =
-        Returned.inLies plan.Program plan.Model |> List.collect (fst >> parameterTypes)
+        Learnable.externsInLies plan.Program plan.Model
+        |> List.collect (fst >> parameterTypes)
 
     let types = List.collect _.Types (enumerated plan) @ applied
 
     let supplied (size: Size) : string =
         "in what Byzantine nodes, inputs and EXTERNs supply"
         + (size.Crowded
-           |> Option.fold (fun _ name -> $"; with {wide} there would be more than 10,000 values of {name}") "")
+           |> Option.fold (fun _ name -> $"; with {size.Most + 1} there would be more than 10,000 values of {name}") "")
 
     let longest, deepest = plan.Sizes.Longest, plan.Sizes.Deepest
 
@@ -176,6 +157,17 @@ let describe (plan: Plan) : Limit list =
             {
                 Text =
                     $"""{String.concat ", " names}: at most {deepest.Most} inside one of the same type {supplied deepest}"""
+                Widen = "DEPTH n;"
+            }
+        if
+            plan.Program.Nodes
+            |> List.exists (_.Variables >> List.exists (fun v -> v.Name = Learnable.acceptedLies))
+        then
+            let most = (Plan.adversary plan).MostLies
+
+            {
+                Text =
+                    $"once a node has built on more than {most} lies, Byzantine nodes learn its digests and expected results only from publications"
                 Widen = "DEPTH n;"
             }
         if hasSequences plan.Program types then

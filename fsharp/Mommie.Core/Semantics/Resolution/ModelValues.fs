@@ -29,14 +29,13 @@ let internal evaluator (program: Program) (model: Model) : Started =
             Opening = None
         }
 
-    let given: Plan.Given =
+    let given: LayOut.Given =
         {
             Strings = []
             Settings = Ok Settings.blank
-            Records = false
         }
 
-    again (Plan.layOut given None Set.empty declarations items)
+    again (LayOut.plan given Set.empty (Lowering.forMachine None None declarations items))
 
 /// Sets the constants, in an order in which each finds those that it needs. Returns an error for each that has no value.
 let rec private setConstants (started: Started) (waiting: (string * Expr) list) : Diagnostic list =
@@ -137,7 +136,7 @@ let private negativeBounds (started: Started) : Diagnostic list =
 
     (world.Program.Faults @ world.Program.Restarts |> List.choose _.AtMost)
     @ (world.Program.Faults |> List.choose _.ByWeight |> List.map _.Most)
-    @ List.choose id [ world.Model.MostRestarts; world.Model.MostDuplicates; world.Model.MostLosses ]
+    @ List.ofSeq world.Model.Budgets.Values
     @ (world.Model.Inputs |> List.map (fun (_, _, most) -> most))
     @ (world.Model.InputsOf |> List.map (fun (_, _, most) -> most))
     |> List.distinctBy (fun e -> e.Span.File, e.Span.StartLine, e.Span.StartColumn)
@@ -168,9 +167,12 @@ let private limits (started: Started) : Settings.Settings =
         Ints = (valueOf started model.Ints).Items
         StatedDeepest = Option.map (size "DEPTH") model.Deepest
         StatedLongest = Option.map (size "SEQ AT MOST") model.Longest
-        MostRestarts = model.MostRestarts |> Option.fold (fun _ -> atMost started) 1L
-        MostDuplicates = model.MostDuplicates |> Option.fold (fun _ -> atMost started) 0L
-        MostLosses = model.MostLosses |> Option.fold (fun _ -> atMost started) 0L
+        Budgets =
+            Map
+                [
+                    for budget in Mommie.Core.Syntax.RunBudgets.all ->
+                        budget, atMost started (Budgets.most model budget)
+                ]
         Placements = lazy (lock started.World (fun () -> placements started false))
         CrashPlacements = lazy (lock started.World (fun () -> placements started true))
     }

@@ -30,9 +30,11 @@ type Refusal =
         Errors: Diagnostic list
     }
 
-let private strings (program: Program) : string list =
+let private strings (program: Program) (model: Model) : string list =
     [
-        for e in Walk.visited (fun visitor -> Walk.declarations visitor program) do
+        for e in
+            Walk.visited (fun visitor -> Walk.declarations visitor program)
+            @ Walk.visited (fun visitor -> Walk.model visitor model) do
             match e.Node with
             | StringLiteral text -> text
             | _ -> ()
@@ -74,24 +76,30 @@ let private wider (a: Sizes) (b: Sizes) : Sizes =
 type ResolvedModel(program: Program, model: Model) =
     let evaluator: Start.Started = ModelValues.evaluator program model
     let settings: Result<Settings, Diagnostic list> = ModelValues.settings evaluator
-    let literals: string list = strings program
+    let literals: string list = strings program model
+
+    let adversary: Adversary =
+        Settings.adversary (Result.defaultValue blank settings) literals.Length
 
     let layOutFor (model: Model) (check: Check) (reductions: Set<Reduction>) : Plan =
-        let given: Given =
+        let given: LayOut.Given =
             {
                 Strings = literals
                 Settings = settings
-                Records = not check.IsRuns
             }
+
+        let layOut (reductions: Set<Reduction>) (property: Property option) (program: Program) (model: Model) : Plan =
+            LayOut.plan
+                given
+                reductions
+                (Lowering.forMachine (if check.IsRuns then None else Some adversary) property program model)
 
         match check with
         | Check.Invariants
-        | Check.Runs -> Plan.layOut given None reductions program model
-        | Check.Scenario scenario -> Plan.layOut given None reductions program (searching model scenario)
-        // Crashes are steps, nothing is left out, and lies are available.
-        | Check.Property property ->
-            let kept = Set.intersect reductions (set [ Deliver; Refraction ])
-            Plan.layOut given (Some property) (kept.Add Lies) program model
+        | Check.Runs -> layOut reductions None program model
+        | Check.Scenario scenario -> layOut reductions None program (searching model scenario)
+        // This machine has no steps that publish lies.
+        | Check.Property property -> layOut (reductions.Add Lies) (Some property) program model
         | Check.Reachable goal ->
             let negated =
                 { program with
@@ -104,7 +112,7 @@ type ResolvedModel(program: Program, model: Model) =
                     Reaches = []
                 }
 
-            { Plan.layOut given None reductions negated checking with
+            { layOut reductions None negated checking with
                 Goal = Some goal
             }
 
@@ -172,6 +180,10 @@ type ResolvedModel(program: Program, model: Model) =
 
     /// The MODEL as written, with its START if that has been resolved.
     member _.Model: Model = model
+
+    /// The sizes of the universes, for the program as written.
+    member internal _.Universes: Counts.Universes =
+        Counts.universes adversary program model
 
     /// The errors that stop every check, if there are any.
     member _.Refusal: Refusal option = refusal.Value

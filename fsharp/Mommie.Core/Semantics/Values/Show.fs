@@ -224,12 +224,13 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
         | AnyIssuer -> "_"
         | ThePrincipal e -> show e
         | OneOf(b, e) -> b.Name + " IN " + show e + " == 1"
-        | AtLeast(binder, s, n, weights) ->
+        | AtLeast(binder, s, threshold) ->
             (binder |> Option.fold (fun _ b -> b.Name + " IN ") "")
             + show s
             + " >= "
-            + show n
-            + (weights |> Option.fold (fun _ w -> " BY " + show w) "")
+            + match threshold with
+              | Threshold.Members count -> show count
+              | Threshold.Weight(total, weights) -> show total + " BY " + show weights
         | ExactlyMany(b, s, n) -> b.Name + " IN " + show s + " == " + show n
         | AllOf e -> "ALL " + at program 10 e
 
@@ -251,7 +252,7 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
     // The last field of a union's record cannot be written.
     let subject, fields =
         match declared with
-        | Some { Origin = Origin.Union members } when not (List.last p.Fields).IsEquals ->
+        | Some { Origin = Origin.Union members | Origin.Companion members } when not (List.last p.Fields).IsEquals ->
             "(" + String.concat " | " members + ")", List.take (names.Length - 1) names
         | _ -> p.Record, names
 

@@ -298,9 +298,8 @@ let private modelItem (item: ModelItem) : Doc =
                 Text ";"
             ]
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
-    | RestartsAtMost(e, _) -> Concat [ Text "RESTARTS AT MOST "; expr e; Text ";" ]
-    | DuplicatesAtMost(e, _) -> Concat [ Text "DUPLICATES AT MOST "; expr e; Text ";" ]
-    | LossesAtMost(e, _) -> Concat [ Text "LOSSES AT MOST "; expr e; Text ";" ]
+    | BudgetAtMost(budget, e, _) ->
+        Concat [ Text((Mommie.Core.Syntax.RunBudgets.row budget).Keyword + " AT MOST "); expr e; Text ";" ]
     | StartAt(n, _) -> Text("START " + n.Text + ";")
     | Depth(e, _) -> Concat [ Text "DEPTH "; expr e; Text ";" ]
     | IntRange(e, _) -> Concat [ Text "INT "; setExpr e; Text ";" ]

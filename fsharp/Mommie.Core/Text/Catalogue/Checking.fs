@@ -242,6 +242,43 @@ let entries: CatalogueEntry list =
             "mommie verify --no-reduce symmetry --no-reduce lazy Program.mommie"
             "model-checking.md, Reading a counterexample"
         entry
+            "MOM4036"
+            "two equal statements count as one"
+            "A node publishes a statement that it has already published to the same receiver, and a second use of it would \
+             change that receiver. But an instance fires once, in the checker and in generated nodes, so the second is \
+             ignored. If both should count, give the record a field that tells them apart. If the second is only a copy, \
+             add DUPLICATES to a MODEL, which checks what it would do. The search for such cases is heuristic."
+            "TRANSITION Ask ON withdraw() @@{ PUBLISH [ME, B, NOONE] Withdraw(); @@}"
+            "language.md, Duplicates"
+        entry
+            "MOM4037"
+            "a set-valued KNOWN makes the search large"
+            "A KNOWN that collects statements can tell which of them its node holds, so each subset is another state. \
+             If the guard only needs enough issuers, a quorum pattern says the same and needs no such state."
+            "WHERE COUNT({ p | KNOWN [p V == 1, ME, NOONE] Vote(x) }) >= 3   instead of   WHERE KNOWN [V >= 3, ME, NOONE] Vote(x)"
+            "model-checking.md, State explosion"
+        entry
+            "MOM4040"
+            "unsupported feature"
+            "The program uses a feature that this check or generator cannot handle, so it gives no result instead of a \
+             wrong one. The message names the feature and the reason."
+            "GHOST Int sent;  // of a proof file, in a program that is emitted as TLA+"
+            "internals/features.md"
+        entry
+            "MOM4033"
+            "a MODEL leaves out behaviour at any size"
+            "No larger INT, SEQ or DEPTH would add what the message names, so a verdict of holds says nothing about it. \
+             With --strict, the result is undecided."
+            "WHEN [_, ME, _] Entry e WHERE e.hash == link(e.previous, e.op)"
+            "model-checking.md, What a MODEL leaves out"
+        entry
+            "MOM4034"
+            "no lie passes a trigger"
+            "The trigger is open to a Byzantine issuer, but waits for an integer outside the default INT 0 .. 1. The search \
+             therefore never tried a lie there. With --strict, the result is undecided, unless the MODEL states its INT."
+            "WHEN [leader, ME, _] Block b {{ height == 5; }}"
+            "model-checking.md, What a MODEL leaves out"
+        entry
             "MOM4101"
             "malformed trace"
             "A trace is JSON Lines: a header, then one line per step. This line is not JSON, or has a missing or \

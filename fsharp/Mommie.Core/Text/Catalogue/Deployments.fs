@@ -237,6 +237,21 @@ let entries: CatalogueEntry list =
             "notary = z; with z : TRUSTED; and VAR PRINCIPAL last <- notary;"
             "deployment.md, Constants and principals"
         entry
+            "MOM3041"
+            "line for a pattern over several types"
+            "`(A | B)` matches the statements of A and B, which follow their own lines. Release 0.5.0 also sent a record \
+             `A_or_B`. A line for that record applies only under keys of that release, or with `--companions`."
+            "[Authentication]\nR -> R : Ed25519 FOR Skip_or_Vote"
+            "upgrading.md, Patterns over several types"
+        entry
+            "MOM3042"
+            "nodes send companions"
+            "Under keys of release 0.5.0, or with `--companions`, each statement of a type in `(A | B)` is followed by a \
+             second one, and the pattern matches only those. A node can then hold one without the other, which no MODEL \
+             checks. The meaning is fixed for the life of the keys."
+            "mommie keys P.mommie P.deploy --companions"
+            "upgrading.md, Patterns over several types"
+        entry
             "MOM3101"
             "COVER is refuted"
             "No line covers a possible issuer-verifier pair or an auditor, or a trusted party is unreachable. The \

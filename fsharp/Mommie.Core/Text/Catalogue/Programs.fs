@@ -71,9 +71,15 @@ let private patterns =
             "PROGRAM P\nROLE Node N;\nCONST Int w;\nFAULTS { N CRASH AT MOST 1 BY w; }"
             "MOM2316",
             "misplaced pattern over several types",
-            "`(A | B)` names different record types, after WHEN, ANDWHEN or UNTIL. PUBLISHED can use a combination that a \
-             NODE uses. Elsewhere, write a pattern for each type.",
+            "`(A | B)` names different record types, after WHEN, ANDWHEN, UNTIL, CITING or RELAY. The last two \
+             test single fields. PUBLISHED can use a combination that a trigger or an UNTIL has. Elsewhere, write a pattern for each type.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nRECORD Y { Int n; }\nNODE Node IN N {\n  TRANSITION T @@{ RETIRE [_, _, _] (X | Y); @@}\n}"
+            "MOM2317",
+            "ambiguous positions in a pattern over several types",
+            "The types declare their shared fields in different orders, so a position means a different field in each. \
+             Name the fields. Release 0.5.0 used the first type's order, and its keys and traces name the program by its \
+             hash, so `generate`, `replay` and plans with companions only warn.",
+            "PROGRAM P\nROLE Node N;\nRECORD X { Int m; Int n; }\nRECORD Y { Int n; Int m; }\nNODE Node IN N {\n  TRANSITION T WHEN [N >= 1, ME, _] (X | Y)(1, 2) @@{ PUBLISH [ME, N, N] X(1, 2); @@}\n}"
         ]
 
 let private bodies =
@@ -115,12 +121,13 @@ let private bodies =
             "A relay lasts until a RETIRE covers it, so what it selects must follow from values that are fixed when it \
              runs. Its conditions can use names and variables, but not KNOWN, an EXTERN READS or a FUNCTION of the NODE.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  FUNCTION Int low() = 0;\n  INIT @@{ RELAY [_, _, N] X x {{ WHERE x.n > low(); }} TO N; @@}\n}"
-            "MOM2409",
-            "RETIRE after a PUBLISH, with a pattern over several types",
-            "A pattern over several types sees only the shared fields. A RETIRE spares a new statement, but if an older one has \
-             the same shared fields, such a pattern need not see either. With the RETIRE first, it must see the new one. In a loop, a RETIRE also follows \
-             the PUBLISH of the previous iteration.",
-            "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nRECORD Y { }\nNODE Node IN N {\n  TRANSITION T WHEN [N >= 1, ME, _] (X | Y) @@{ PUBLISH [ME, N, N] X(1); RETIRE [ME, _, _] X; @@}\n}"
+            "MOM2909",
+            "another file changes the meaning of an imported name",
+            "A name in a slot of `FORALL [...]` or `EXISTS [...]`, or after `*` in a pattern, is a binder only if it is \
+             undeclared. A name such as SUM likewise means the built-in function. Here an importing file, or another \
+             import, has added or removed a declaration of that name, so the imported text means something else than \
+             it does by itself. With `--strict`, the program is undecided.",
+            "mommie verify Variant.mommie"
         ]
 
 let private properties =
@@ -242,9 +249,8 @@ let private warnings =
              node finds in another way are not relayed, and liveness cannot rely on others receiving them.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  GOSSIP X TO N;\n}"
             "MOM2908",
-            "RETIRE leaves derived statements",
-            "A relay ends when one RETIRE covers all that its pattern can match. A pattern over several types forgets a \
-             statement when a RETIRE tests only the shared fields. This NODE retires the type in neither way, so its \
+            "no RETIRE ends a relay",
+            "A relay ends when one RETIRE covers all that its pattern can match. No RETIRE of this NODE does, so its \
              memory grows.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  INIT @@{ RELAY [_, _, N] X(1) TO N; @@}\n  TRANSITION T @@{ RETIRE [ME, _, _] X; @@}\n}"
         ]

@@ -21,7 +21,7 @@ let private mayBeByzantine (program: Program) (role: string) : bool =
     |> List.exists (fun f -> f.Kind = FaultKind.Byzantine && root f.Role = root role)
 
 /// Whether TLC must be made to raise the error.
-let private isRaised (program: Program) (e: MExpr) (kind: ErrorKind) : bool =
+let internal isRaised (program: Program) (e: MExpr) (kind: ErrorKind) : bool =
     match kind with
     // Deliberate differences: TLC's integers have 32 bits, and it has its own limit on the size of a set.
     | ErrorKind.Overflow

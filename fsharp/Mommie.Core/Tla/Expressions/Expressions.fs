@@ -65,6 +65,8 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
     // Without faults, these ignore a single principal.
     | BuiltinCall((Builtin.Honest | Builtin.Correct) as builtin, args) when e.Type = TBool && not em.Plan.Byzantine ->
         strictly args (builtinCall em builtin e.Type args)
+    | BuiltinCall(Builtin.Universe, _) ->
+        Universes.ofType em Universes.Inputs [] (List.head (Digests.components (fun _ -> []) e.Type))
     | BuiltinCall(builtin, args) -> builtinCall em builtin e.Type args (List.map sub args)
     | Unary(UnaryOp.Not, a) -> negate (sub a)
     | Unary(UnaryOp.Negate, a) ->

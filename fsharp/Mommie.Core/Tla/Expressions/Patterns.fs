@@ -76,8 +76,28 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
     let verifier =
         p.Verifier, Walk.verifierExprs p.Verifier |> List.tryHead |> Option.map (expr s)
 
+    let uses (record: string) (issuer: Expr) (x: Expr) : Expr =
+        let slot = if p.Verifier = VerifierMe then Bool true else Bool false
+
+        Apply(
+            em.Demand("uses " + record, "Uses" + record),
+            [ s.Self; issuer; slot; auditors |> Option.defaultValue (Set []); x ]
+        )
+
+    let types =
+        Viewing.Types(expr, s, m, p, (fun source record -> shown s source record verifier auditors), uses)
+
     let show issuer =
-        shown s m.Source p.Record verifier auditors issuer
+        types.Seen(fun source record -> shown s source record verifier auditors issuer)
+
+    let agreeing (agreed: (int * Expr) list) (exposed: int list) (issuer: Expr) : Expr =
+        let request: Candidates.Request =
+            {
+                Agreed = Map.ofList agreed
+                Exposed = Set.ofList exposed
+            }
+
+        types.Tried(request, issuer)
 
     let binderName = p.Binder |> Option.map _.Name
 
@@ -91,7 +111,7 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
         List.exists mentionsOwn (Walk.issuerExprs p.Issuer @ Walk.auditorExprs p.Auditor)
 
     let showAnything () =
-        shown s m.Source p.Record verifier (if recordFirst then None else auditors) None
+        types.Seen(fun source record -> shown s source record verifier (if recordFirst then None else auditors) None)
 
     /// The records of one issuer that have to be tried, where it matches alone.
     let tried (issuer: Expr) : Expr =
@@ -99,13 +119,7 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
             fields
             |> List.filter (fun (i, (_, f)) -> p.Binder.IsSome || f.IsMultivalentBind || m.LaterFields.Contains i)
 
-        let request: Candidates.Request =
-            {
-                Agreed = Map.empty
-                Exposed = exposed |> List.map fst |> Set.ofList
-            }
-
-        Candidates.candidates expr s m p request issuer (show (Some issuer))
+        agreeing [] (List.map fst exposed) issuer
 
     let later i = m.LaterFields.Contains i
 
@@ -221,14 +235,6 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
             let x = Name n
             [ Bind(n, candidates ()) ] @ guards (equalities x), x
 
-    let usedOne issuer x =
-        let slot = if p.Verifier = VerifierMe then Bool true else Bool false
-
-        Apply(
-            em.Demand("uses " + p.Record, "Uses" + p.Record),
-            [ s.Self; issuer; slot; auditors |> Option.defaultValue (Set []); x ]
-        )
-
     {
         Declaration = record
         RecordFirst = recordFirst
@@ -237,10 +243,13 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
         Show = show
         ShowAnything = showAnything
         Tried = tried
+        Agreeing = agreeing
         Take = takeRecord
         Equalities = equalities
         ByIssuer = byIssuer
-        UsedOne = usedOne
+        UsedOne = fun issuer x -> types.Uses(issuer, x)
+        RecordOfUse = types.RecordOf
+        StatementsOf = types.StatementsOf
     }
 
 let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pattern) : Matched =
@@ -267,7 +276,7 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
             {
                 Clauses = clauses @ [ Bind(stm, reader.UsedOne issuer x) ]
                 Record = x
-                Uses = [ Set [ Name stm ] ]
+                Uses = reader.StatementsOf(Set [ Name stm ])
             }
         else
             {
@@ -340,7 +349,7 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
         { matched with
             Clauses = Bind(i, principals em) :: matched.Clauses
         }
-    | AtLeast(binder, set, count, _) -> Quorum(expr, s, m, p, reader, binder, set, count, exact = false).Match()
+    | AtLeast(binder, set, (Threshold.Members count | Threshold.Weight(count, _))) -> Quorum(expr, s, m, p, reader, binder, set, count, exact = false).Match()
     | ExactlyMany(binder, set, count) -> Quorum(expr, s, m, p, reader, Some binder, set, count, exact = true).Match()
 
 /// A pattern: clauses that hold exactly when it matches and bind what it binds. `expr` translates the expressions in it. What it asks of no record in particular is

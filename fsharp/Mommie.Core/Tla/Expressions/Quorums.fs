@@ -26,14 +26,20 @@ type RecordReader =
         ShowAnything: unit -> Expr
         /// the candidate records of an issuer that matches alone
         Tried: Expr -> Expr
+        /// the candidate records of an issuer, given the values of some fields and the fields that the match exposes, by index
+        Agreeing: (int * Expr) list -> int list -> Expr -> Expr
         /// binds the record: as the pattern gives it, or to one of the candidates
         Take: (unit -> Expr) -> Clause list * Expr
         /// the conditions on a record of any issuer
         Equalities: Expr -> Expr list
         /// the conditions on a record and its issuer
         ByIssuer: Expr -> Expr -> Expr list
-        /// the statements that a match of an issuer and a record may use
+        /// the ways in which a match may use an issuer's record
         UsedOne: Expr -> Expr -> Expr
+        /// the record of one such use
+        RecordOfUse: Expr -> Expr
+        /// the statements in a set of such uses, by record type
+        StatementsOf: Expr -> (string * Expr) list
     }
 
 /// A pattern that several issuers match. `expr` translates the expressions in it.
@@ -114,14 +120,7 @@ type Quorum
     let i = em.Names.Fresh "by"
 
     /// the records of the issuer `i` that have to be tried
-    let tried (agreed: (int * Expr) list) (exposed: int list) : Expr =
-        let request: Candidates.Request =
-            {
-                Agreed = Map.ofList agreed
-                Exposed = Set.ofList exposed
-            }
-
-        Candidates.candidates expr s m p request (Name i) (reader.Show(Some(Name i)))
+    let tried (agreed: (int * Expr) list) (exposed: int list) : Expr = reader.Agreeing agreed exposed (Name i)
 
     /// Those among which the record is sought. Until it is bound, an auditor slot that reads it cannot be evaluated.
     let listed (exposed: int list) : Expr =
@@ -159,7 +158,7 @@ type Quorum
                         sized take
                         @ [ chosen; Bind(used, Apply(em.Demand("product", "Product"), [ each ])) ]
                     Record = x
-                    Uses = [ Image(At(Name used, Name i), [ bound i (Name q) ]) ]
+                    Uses = reader.StatementsOf(Image(At(Name used, Name i), [ bound i (Name q) ]))
                 }
             else
                 {
@@ -301,10 +300,10 @@ type Quorum
                            |> List.map (fun (name, f) ->
                                Define(
                                    name,
-                                   Function([ bound i (Name q) ], Field(Field(At(Name used, Name i), "rec"), f))
+                                   Function([ bound i (Name q) ], Field(reader.RecordOfUse(At(Name used, Name i)), f))
                                )))
                     Record = part
-                    Uses = [ Image(At(Name used, Name i), [ bound i (Name q) ]) ]
+                    Uses = reader.StatementsOf(Image(At(Name used, Name i), [ bound i (Name q) ]))
                 }
             else
                 let clauses =

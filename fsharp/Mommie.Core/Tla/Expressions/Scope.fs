@@ -25,9 +25,6 @@ type Emission =
         /// how long sequences are, and how many records of a type stand inside one of that type, in what liars and inputs say
         Longest: int
         Deepest: int
-        MostRestarts: int64
-        MostDuplicates: int64
-        MostLosses: int64
         /// generated operators asked for so far, by key; those that are asked for are defined
         Demands: HashSet<string>
         /// the operators for the records that patterns try, by the number in their key

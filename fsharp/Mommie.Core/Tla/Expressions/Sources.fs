@@ -22,8 +22,8 @@ type Matched =
         Clauses: Clause list
         /// the record that was matched, or its univalent part
         Record: Expr
-        /// the statements that the match uses, where the caller asked for them
-        Uses: Expr list
+        /// the statements that the match uses, by record type, where the caller asked for them
+        Uses: (string * Expr) list
     }
 
 /// How a pattern is matched.
@@ -35,6 +35,9 @@ type Matching =
         LaterWhole: Set<int>
         /// the caller wants to know which statements are used
         Track: bool
+        /// `Source` and `Track` for each type of the pattern, if they may differ. Those two then say whether any type is `Available`,
+        /// and whether any is tracked.
+        Ways: (Source * bool) list
     }
 
 /// Everything checked at once, nothing remembered.
@@ -44,6 +47,17 @@ let plainly source =
         LaterFields = Set.empty
         LaterWhole = Set.empty
         Track = false
+        Ways = []
+    }
+
+/// Everything checked at once. `way`: where the part for one record type looks, and whether what it uses is wanted.
+let byType (way: Pattern -> Source * bool) (p: Pattern) : Matching =
+    let ways = List.map way (Mommie.Core.Model.Views.parts p)
+    let sources = List.map fst ways
+
+    { plainly (sources |> List.tryFind _.IsAvailable |> Option.defaultValue sources.Head) with
+        Track = List.exists snd ways
+        Ways = ways
     }
 
 /// An expression that may be written twice.

@@ -22,7 +22,7 @@ type Whose =
 let isBound (e: Emission) (opaque: string) =
     e.Plan.Model.Carriers |> List.exists (fun (t, _) -> t = opaque)
 
-/// The roles whose nodes have this variable of `Returned` or `SeenDigests`.
+/// The roles whose nodes have this variable of `Learning`.
 let private recorders (e: Emission) (variable: string) : string list =
     [
         for n in e.Program.Nodes do
@@ -97,7 +97,7 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
         )
     | TOpaque o ->
         match whose with
-        | Liars when not (isBound e o && (recorders e (Returned.variableFor o)).IsEmpty) ->
+        | Liars when not (isBound e o && (recorders e (Learnable.variableFor (TOpaque o))).IsEmpty) ->
             Name(e.Demand("values " + o, legal o + "Lies"))
         | _ when isBound e o -> Name(e.Names.Global(Key.opaque o, o))
         | _ -> Set []
@@ -130,10 +130,10 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
         let invented = DigestTerms.terms (inner named)
 
         match whose with
-        | Arguments when List.contains t (SeenDigests.inLies e.Program) -> union (Set [ DigestTerms.junk ]) invented
+        | Arguments when List.contains t (Learnable.digestsInLies e.Program) -> union (Set [ DigestTerms.junk ]) invented
         | Arguments
         | Inputs -> invented
-        | Liars when (recorders e (Digests.seenVariable t)).IsEmpty -> union (Set [ DigestTerms.junk ]) invented
+        | Liars when (recorders e (Learnable.variableFor t)).IsEmpty -> union (Set [ DigestTerms.junk ]) invented
         | Liars -> union (Name(e.Demand("revealed " + show named, "Revealed" + legal (show named)))) invented
     | TSet t -> Prefix("SUBSET", inner t)
     | TSeq t when e.Longest <> 1 -> Apply(e.Demand("sequences", "Sequences"), [ inner t; Int(int64 e.Longest) ])
@@ -313,7 +313,7 @@ let private withRecorded (e: Emission) (variable: string) (listed: Expr) : Expr 
 
 /// The digests of a record type that a liar can name in a state without inventing a record.
 let revealedDefinition (e: Emission) (record: string) (name: string) : Definition =
-    define name [] (withRecorded e (Digests.seenVariable (TDigest(TRecord record))) (Set [ DigestTerms.junk ]))
+    define name [] (withRecorded e (Learnable.variableFor (TDigest(TRecord record))) (Set [ DigestTerms.junk ]))
 
 /// The values of an opaque type that a liar can name in a state.
 let opaqueDefinition (e: Emission) (opaque: string) (name: string) : Definition =
@@ -323,4 +323,4 @@ let opaqueDefinition (e: Emission) (opaque: string) (name: string) : Definition 
         else
             unboundLies e opaque
 
-    define name [] (withRecorded e (Returned.variableFor opaque) listed)
+    define name [] (withRecorded e (Learnable.variableFor (TOpaque opaque)) listed)

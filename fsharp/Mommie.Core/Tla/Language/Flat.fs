@@ -1,42 +1,10 @@
-/// TLA+ expressions on one line. Parentheses stand where the precedence table of TLA+ asks for them.
+/// TLA+ expressions on one line. An operand has parentheses unless `mayHold` allows it without.
 module Mommie.Core.Tla.Flat
 
 open System
 open System.Text
 open System.Text.RegularExpressions
 open Mommie.Core.Tla.Tree
-
-/// How tightly an infix operator binds; higher is tighter. From the table of the TLA+ operators, the low end of each range.
-let private tightness operator =
-    match operator with
-    | "=>" -> 1
-    | "<=>"
-    | "~>" -> 2
-    | "/\\"
-    | "\\/" -> 3
-    | "="
-    | "#"
-    | "<"
-    | "<="
-    | ">"
-    | ">="
-    | "\\in"
-    | "\\notin"
-    | "\\subseteq" -> 5
-    | "@@" -> 6
-    | ":>" -> 7
-    | "\\cup"
-    | "\\cap"
-    | "\\" -> 8
-    | ".." -> 9
-    | "+" -> 10
-    | "\\X"
-    | "%" -> 11
-    | "-" -> 11
-    | "*"
-    | "\\div" -> 13
-    | "\\o" -> 13
-    | other -> invalidArg (nameof operator) $"no precedence is known for {other}"
 
 /// Operators that may follow themselves without parentheses.
 let private associative operator =

@@ -219,7 +219,7 @@ let private loss (e: Emission) (all: string list) (node: Plan.NodePlan) (record:
     let action =
         [
             yield! alive e node self true
-            Infix("<", Name(stateName e Losses.CounterKey), Int e.MostLosses)
+            Counters.allows e Mommie.Core.Syntax.Tree.RunBudget.Losses
             Exists([ bound stm (Infix("\\", Sure.sure e role record self, held)) ], conj effects)
         ]
 
@@ -333,33 +333,24 @@ let ends (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =
         let self = Name selfName
         let p = e.Names.Fresh "promise"
         let promised = stateName e site.Key
-        let known = stateName e (knownName role until.Record)
 
         let place =
             Promises.captured (place e node self (fun r -> at (stateName e (knownName role r)) self)) site (Name p)
 
-        let isExplicit = node.Explicit.Contains until.Record
-
-        let source =
-            if isExplicit then
-                Holding(Sure.unshelved e node until.Record self (at known self))
+        let way (part: Pattern) : Source * bool =
+            if node.Explicit.Contains part.Record then
+                Holding(Sure.unshelved e node part.Record self (known e node self part.Record)), false
             else
-                Available
+                Available, Sure.mayFade e role part.Record part.Verifier
 
-        let m =
-            matchPattern
-                place
-                { plainly source with
-                    Track = not isExplicit && Sure.mayFade e role until.Record until.Verifier
-                }
-                until
-
+        let m = matchPattern place (byType way until) until
         let ended = update promised self (Infix("\\", Name "@", Set [ Name p ]))
 
         let remembered =
             [
-                if not m.Uses.IsEmpty then
-                    let used = Sure.fading e role until.Record self (List.reduce union m.Uses)
+                for record, statements in m.Uses do
+                    let known = stateName e (knownName role record)
+                    let used = Sure.fading e role record self statements
                     known, update known self (Infix("\\cup", Name "@", used))
             ]
 

@@ -53,7 +53,7 @@ let private resets (e: Emission) (kind: FaultKind) (self: Expr) (node: Plan.Node
     [
         for variable, value in initial do
             global' variable, value
-        for v in node.Node.Variables |> List.filter Returned.isRecord do
+        for v in node.Node.Variables |> List.filter Learnable.isStore do
             global' v.Name, union (At(Name(global' v.Name), self)) (expr restarted v.Initial)
         if node.Started then
             stateName e ("started " + role), Bool false
@@ -109,10 +109,10 @@ let private counters (e: Emission) (kind: FaultKind) (self: Expr) : (Expr * (str
             ],
         (stateName e key, after)
 
-    let restarts = stateName e "restarts"
+    let restarts = stateName e (Counters.key RunBudget.Restarts)
 
     [
-        Infix("<", Name restarts, Int e.MostRestarts), (restarts, Infix("+", Name restarts, Int 1L))
+        Counters.allows e RunBudget.Restarts, (restarts, Infix("+", Name restarts, Int 1L))
         if Restarts.isBounded e.Program FaultKind.Restart then
             tally FaultKind.Restart "restarted"
         if kind.IsAmnesia && Restarts.isBounded e.Program kind then

@@ -102,7 +102,7 @@ let externDefinition (e: Emission) (x: Extern) : Definition option =
 
             match e.Plan.Answers[x.Name], x.Result with
             | Plan.Answer.Interpreted, Some(TOpaque o) when
-                e.Plan.Externs && Returned.hasOpenArguments e.Program e.Plan.Model x
+                e.Plan.Externs && Learnable.hasOpenArguments e.Program e.Plan.Model x
                 ->
                 If(isIn (argumentsKey args) (Prefix("DOMAIN", oracle ())), listed, List.head (twoValues e o))
             | _ -> listed

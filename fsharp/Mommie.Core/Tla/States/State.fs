@@ -202,20 +202,15 @@ let stateVariables (e: Emission) : StateVariable list =
         if Timeouts.allowsEarly e.Plan then
             yield variable "early" "how many TIMELY timeouts have expired early" (Int 0L)
 
-        if not e.Program.Restarts.IsEmpty then
-            yield variable "restarts" "how many restarts there have been" (Int 0L)
+        for budget in Plan.countedBudgets e.Plan do
+            yield variable (Counters.key budget) (Mommie.Core.Syntax.RunBudgets.row budget).Comment (Int 0L)
 
-        if Restarts.isBounded e.Program Mommie.Core.Syntax.Tree.FaultKind.Restart then
-            yield variable "restarted" "the principals that have restarted" (Set [])
+            if budget.IsRestarts then
+                if Restarts.isBounded e.Program Mommie.Core.Syntax.Tree.FaultKind.Restart then
+                    yield variable "restarted" "the principals that have restarted" (Set [])
 
-        if Restarts.isBounded e.Program Mommie.Core.Syntax.Tree.FaultKind.Amnesia then
-            yield variable "amnesic" "the principals that have lost their STABLE variables" (Set [])
-
-        if Restarts.allowsDuplicates e.Plan.Model then
-            yield variable "duplicates" "how often an instance has fired again" (Int 0L)
-
-        if Plan.hasLosses e.Plan then
-            yield variable Losses.CounterKey "how many statements have been lost" (Int 0L)
+                if Restarts.isBounded e.Program Mommie.Core.Syntax.Tree.FaultKind.Amnesia then
+                    yield variable "amnesic" "the principals that have lost their STABLE variables" (Set [])
 
         for record in Losses.records e do
             yield

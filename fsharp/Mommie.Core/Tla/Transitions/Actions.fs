@@ -179,9 +179,10 @@ let private action
     let refraction, counted =
         match notFired e role self plan with
         | [ Guard isFirst ] when Plan.mayDuplicate e.Plan plan ->
-            let name = stateName e "duplicates"
+            let budget = Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+            let name = stateName e (Counters.key budget)
 
-            [ Guard(disj [ isFirst; Infix("<", Name name, Int e.MostDuplicates) ]) ],
+            [ Guard(disj [ isFirst; Counters.allows e budget ]) ],
             [
                 name, equal (Prime(Name name)) (If(isFirst, Name name, Infix("+", Name name, Int 1L)))
             ]

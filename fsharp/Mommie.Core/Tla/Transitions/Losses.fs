@@ -7,10 +7,6 @@ open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Scope
 open Mommie.Core.Tla.Runs
 
-/// The key of the counter.
-[<Literal>]
-let CounterKey = "losses"
-
 /// The key of a record type's variable. Its members are those of `Retires.entry`.
 let key (record: string) : string = "lost " + record
 
@@ -72,7 +68,7 @@ let changes (e: Emission) (record: string) (verifier: Expr) (held: Expr) : (stri
         Filter(bound name cited, negate isLost)
 
     [
-        change CounterKey (fun count -> Infix("+", count, Int 1L))
+        change (Counters.key Mommie.Core.Syntax.Tree.RunBudget.Losses) (fun count -> Infix("+", count, Int 1L))
         if List.contains record (records e) then
             change (key record) noted
         for v in Cited.ofRecord e record do

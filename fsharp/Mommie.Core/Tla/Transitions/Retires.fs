@@ -252,7 +252,7 @@ let evaluate (p: Pattern) (r: Run) : Run =
 
     let singly =
         match p.Issuer with
-        | AtLeast(_, issuers, _, _)
+        | AtLeast(_, issuers, _)
         | ExactlyMany(_, issuers, _)
         | AllOf issuers ->
             let issuer: Binder =

@@ -49,7 +49,7 @@ let matches (outer: Scope) (p: Pattern) (statement: Expr) (mine: Expr) (passes: 
             match p.Issuer with
             | ThePrincipal e -> equal issuer (value e)
             | OneOf(_, e)
-            | AtLeast(_, e, _, _)
+            | AtLeast(_, e, _)
             | ExactlyMany(_, e, _)
             | AllOf e -> isIn issuer (value e)
             | AnyIssuer -> ()

@@ -29,7 +29,7 @@ let place (e: Emission) (node: Plan.NodePlan) (self: Expr) (held: string -> Expr
         Held = node.Tracked |> List.map (fun r -> r, held r) |> Map.ofList
     }
 
-/// WHEN, ANDWHEN and FOR as clauses, with the statements used by record type. `how`: where a pattern looks, and whether what it uses is wanted.
+/// WHEN, ANDWHEN and FOR as clauses, with the statements used by record type. `how`: where a pattern looks for each of its types, and whether what it uses is wanted.
 let matched
     (place: Scope)
     (plan: Plan.TransitionPlan)
@@ -51,26 +51,23 @@ let matched
                         [ Bind(e.Names.Local g.Binder.Name, expr place g.Source) ], records, []
                     | Order.MatchPattern(index, later) ->
                         let p = patterns[index]
-                        let source, track = how p
 
                         let matched =
                             matchPattern
                                 place
-                                {
-                                    Source = source
+                                { byType how p with
                                     LaterFields = later |> List.choose _.Field |> Set.ofList
                                     LaterWhole =
                                         later
                                         |> List.filter (fun d -> d.Field.IsNone)
                                         |> List.map _.Whole
                                         |> Set.ofList
-                                    Track = track
                                 }
                                 p
 
                         matched.Clauses,
                         Map.add index matched.Record records,
-                        (matched.Uses |> List.map (fun u -> p.Record, u))
+                        matched.Uses
 
                 let after =
                     step.After
@@ -103,7 +100,7 @@ let conditions (e: Emission) (t: Transition) : MExpr list * MExpr list =
                 if not (mayFail e.Program c) then
                     c
                 elif matchingMayFail || List.exists (mayFail e.Program) (List.take index leading) then
-                    yield! Option.toList (Definedness.unlessFalse e.Program c)
+                    yield! Option.toList (Definedness.unlessFalse e.Program (isRaised e.Program) c)
         ]
 
     // The condition for passing reads only honest nodes' deadlines, and so cannot fail.

@@ -34,13 +34,13 @@ let private asksFor (parents: Parents) (targets: Expr) (p: Pattern) : bool =
     | AllAuditors auditors -> covers parents auditors targets
 
 /// The patterns by which the NODE waits for the record, or tests for it.
-let private readers (ctx: Context) (record: string) (node: Node) : Pattern list =
+let private readers (record: string) (node: Node) : Pattern list =
     (node.Transitions |> List.collect (fun t -> t.When @ Option.toList t.Unless))
     @ (Walk.nodeExprs node
        |> Seq.collect Walk.all
        |> Seq.collect Failures.patternsOf
        |> List.ofSeq)
-    |> List.filter (fun p -> List.contains record (Declaring.typesOf ctx p.Record))
+    |> List.filter (Views.matches record)
 
 let private refuse (ctx: Context) (relay: Pattern) (at: Span) (message: string) (fix: string) : unit =
     Diagnostic.error "MOM2407" at message
@@ -66,8 +66,7 @@ let private checkAuditors (ctx: Context) (nodes: Node list) (relayer: Node) (rel
     let triggers = relayer.Transitions |> List.collect _.When
 
     let accepting =
-        readers ctx relay.Record relayer
-        |> List.filter (fun p -> List.contains p triggers)
+        readers relay.Record relayer |> List.filter (fun p -> List.contains p triggers)
 
     // The relay evaluates its own slot and its targets in one state.
     let own =
@@ -85,7 +84,7 @@ let private checkReceivers (ctx: Context) (nodes: Node list) (isGossip: bool) (r
 
     for node in List.filter isTarget nodes do
         let direct, open' =
-            readers ctx relay.Record node |> List.partition _.Verifier.IsVerifierMe
+            readers relay.Record node |> List.partition _.Verifier.IsVerifierMe
 
         if isGossip || open'.IsEmpty then
             for p in direct do

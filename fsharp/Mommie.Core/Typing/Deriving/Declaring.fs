@@ -74,6 +74,34 @@ let typesOf (ctx: Context) (record: string) : string list =
     | Some { Origin = M.Origin.Union members } -> members
     | _ -> [ record ]
 
+/// The same with their shared fields, if the record stands for `(A | B)`.
+let originals (ctx: Context) (record: string) : M.Original list =
+    let fieldsOf (name: string) : string list =
+        match ctx.Symbols.Globals.TryFind name with
+        | Some(RecordName fields, _) -> List.map fst fields
+        | _ -> []
+
+    Option.toList (ctx.Derived.TryFind record)
+    |> List.collect (Mommie.Core.Model.Views.originals fieldsOf ctx.Derived.Enums)
+
+/// The code of the diagnostic of `checkPositions`.
+[<Literal>]
+let AmbiguousPositions: string = "MOM2317"
+
+/// Reports a positional pattern over types that declare their shared fields in different orders. It is a warning here, because plans
+/// and traces of release 0.5.0 still need such a program. `Check.refusePositions` makes it an error everywhere else.
+let checkPositions (ctx: Context) (union: M.Record) (span: Span) : unit =
+    let isReordered (original: M.Original) : bool =
+        original.ViewedAt <> List.sort original.ViewedAt
+
+    for other in originals ctx union.Name |> List.filter isReordered |> List.truncate 1 do
+        warning
+            ctx
+            AmbiguousPositions
+            span
+            $"{(typesOf ctx union.Name).Head} and {other.Viewed} order their shared fields differently, so a position means a different field in each"
+            ("Name the fields instead, as in {{ " + union.Fields.Head.Name + " == ...; }}.")
+
 /// Whether the record stands for `(A | B)`.
 let isUnion (ctx: Context) (record: string) : bool = typesOf ctx record <> [ record ]
 
@@ -84,5 +112,5 @@ let refuseUnion (ctx: Context) (place: string) (p: M.Pattern) : unit =
             ctx
             "MOM2316"
             p.Span
-            $"{place} takes one record type; several may follow WHEN, ANDWHEN, UNTIL and PUBLISHED"
+            $"{place} takes one record type; several may follow WHEN, ANDWHEN, UNTIL, CITING, RELAY and PUBLISHED"
             "Write one pattern for each type."

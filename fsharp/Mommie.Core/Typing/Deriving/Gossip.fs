@@ -52,8 +52,8 @@ let private issuerOf (used: Use) : IssuerSlot =
 
     match used.Matched.Issuer with
     | OneOf(binder, _) when used.IsBound -> ThePrincipal(made span binder.Type (Local binder.Name))
-    | AtLeast(_, set, _, _)
-    | ExactlyMany(_, set, _) -> AtLeast(None, set, made span TInt (IntLiteral 1L), None)
+    | AtLeast(_, set, _)
+    | ExactlyMany(_, set, _) -> AtLeast(None, set, Threshold.Members(made span TInt (IntLiteral 1L)))
     | slot -> slot
 
 /// The constraint on each field, by name. If the body can name the record, the fields on which its issuers agree equal that.
@@ -118,6 +118,7 @@ let private citation (ctx: Context) (rule: Rule) (used: Use) : Pattern option =
         { p with
             Issuer = issuerOf used
             Record = record
+            Originals = []
             Binder =
                 p.Binder
                 |> Option.filter (fun _ -> not (used.IsBound && p.Where.IsEmpty))
@@ -188,8 +189,8 @@ let private relay (ctx: Context) (rule: Rule) (used: Use) : Statement option =
 
         None
 
-let private concerns (ctx: Context) (rule: Rule) (used: Use) : bool =
-    List.contains rule.Gossiped.Text (Declaring.typesOf ctx used.Matched.Record)
+let private concerns (rule: Rule) (used: Use) : bool =
+    Views.matches rule.Gossiped.Text used.Matched
 
 /// Warns of statements that the NODE reads and the rule does not relay.
 let private warnOfGaps (ctx: Context) (node: Node) (rule: Rule) : unit =
@@ -197,7 +198,7 @@ let private warnOfGaps (ctx: Context) (node: Node) (rule: Rule) : unit =
 
     let used =
         List.collect usesOf node.Transitions
-        |> List.filter (concerns ctx rule)
+        |> List.filter (concerns rule)
         |> List.map _.Matched
 
     let missed =
@@ -229,7 +230,7 @@ let apply (ctx: Context) (rules: Rule list) (node: Node) : Node =
             [
                 for used in usesOf t do
                     for rule in rules do
-                        if concerns ctx rule used then
+                        if concerns rule used then
                             yield! Option.toList (relay ctx rule used)
             ]
 

@@ -106,3 +106,45 @@ let pattern (ctx: Context) (target: Target) (rest: FieldConstraint list) (p: Pat
             }
     else
         None
+
+/// Restates a pattern that tests each statement on its own, once for each of its types. None if it is over several, and uses its record
+/// as a whole or gathers the values of a field.
+let originals (ctx: Context) (p: Pattern) : Pattern list option =
+    let part (whole: Pattern) : Pattern option =
+        let restated: Expr -> Expr option =
+            expr whole.Record (List.map fst (recordFields ctx whole.Record)) p.Binder
+
+        let field (wanted: FieldConstraint) : FieldConstraint option =
+            match wanted with
+            | Equals e -> restated e |> Option.map Equals
+            | Univalent
+            | Multivalent -> Some Univalent
+            | MultivalentBind _
+            | MultivalentSame _ -> None
+
+        let fields, wheres = List.map field whole.Fields, List.map restated p.Where
+
+        let isExact =
+            p.Is.IsEmpty
+            && List.forall Option.isSome fields
+            && List.forall Option.isSome wheres
+            && Walk.issuerExprs p.Issuer @ Walk.auditorExprs p.Auditor
+               |> List.forall (fun e -> restated e = Some e)
+
+        if isExact then
+            Some
+                { whole with
+                    Binder = p.Binder |> Option.map (fun b -> { b with Type = TRecord whole.Record })
+                    Fields = List.choose id fields
+                    Where = List.choose id wheres
+                }
+        else
+            None
+
+    if p.Originals.IsEmpty then
+        Some [ p ]
+    else
+        let parts = List.map part (Views.parts p)
+
+        Some(List.choose id parts)
+        |> Option.filter (fun _ -> List.forall Option.isSome parts)

@@ -87,6 +87,7 @@ let builtin
                 unexpected weights "a MAP to Int" "WEIGHT(S, w) adds w[x] for the members x of the set S."
         | S.Builtin.Closure
         | S.Builtin.Sort
+        | S.Builtin.Universe
         | S.Builtin.Parts -> invalidArg (nameof b) $"{name} cannot be written as a call"
         | S.Builtin.Len ->
             let s = infer scope None args.Head

@@ -47,19 +47,18 @@ let private expanded (ctx: Context) (scope: Scope) (name: S.Name) (call: M.Expr)
 
 let private builtins = Mommie.Core.Model.BuiltinTable.names @ [ "PASSED"; "!" ]
 
-/// Whether the program declares something callable under the name.
-let internal isCallable (ctx: Context) (scope: Scope) (name: string) : bool =
-    match scope.Node |> Option.bind (fun n -> n.Names.TryFind name), ctx.Symbols.Globals.TryFind name with
-    | Some(NodeFunctionName _, _), _
-    | _, Some((FunctionName _ | DefinitionName _ | ExternName _ | RecordName _), _) -> true
-    | _ -> false
+/// Whether a call of a built-in function's name means that function. It does unless the program declares something callable by it.
+let internal meansBuiltin (ctx: Context) (scope: Scope) (name: S.Name) : bool =
+    match scope.Node |> Option.bind (fun n -> n.Names.TryFind name.Text), ctx.Symbols.Globals.TryFind name.Text with
+    | Some(NodeFunctionName _ as f, at), _ -> Some(describeInNode f, at)
+    | _, Some((FunctionName _ | DefinitionName _ | ExternName _ | RecordName _) as g, at) -> Some(describe g, at)
+    | _ -> None
+    |> isOpen ctx name "calls the built-in function"
 
-/// The built-in function that a call of the name means, unless the program declares something callable under that name.
-let contextualBuiltin (ctx: Context) (scope: Scope) (name: string) : S.Builtin option =
-    if isCallable ctx scope name then
-        None
-    else
-        Mommie.Core.Syntax.Spelling.contextualBuiltins.TryFind name
+/// The built-in function that a call of the name means, if any.
+let contextualBuiltin (ctx: Context) (scope: Scope) (name: S.Name) : S.Builtin option =
+    Mommie.Core.Syntax.Spelling.contextualBuiltins.TryFind name.Text
+    |> Option.filter (fun _ -> meansBuiltin ctx scope name)
 
 /// Calls of FUNCTIONs, EXTERNs and record constructors.
 let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args: S.Expr list) : M.Expr =

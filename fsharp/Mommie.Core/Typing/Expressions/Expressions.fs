@@ -83,7 +83,7 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
         wrong span
     | S.Identifier x -> identifier ctx scope hint span x
     | S.Call(name, args) ->
-        match Calls.contextualBuiltin ctx inner name.Text with
+        match Calls.contextualBuiltin ctx inner name with
         | Some b -> Builtins.builtin ctx infer' inner hint span b args
         | None ->
             Timing.tryCall ctx infer' inner span name args

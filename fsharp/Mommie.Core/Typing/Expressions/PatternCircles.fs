@@ -12,9 +12,9 @@ module M = Mommie.Core.Model.Tree
 let private chosen (p: M.Pattern) : string list =
     let issuers =
         match p.Issuer with
-        | M.AtLeast(Some b, _, _, _)
+        | M.AtLeast(Some b, _, _)
         | M.ExactlyMany(b, _, _) -> [ b.Name ]
-        | M.AtLeast(None, _, _, _)
+        | M.AtLeast(None, _, _)
         | M.AnyIssuer
         | M.ThePrincipal _
         | M.OneOf _

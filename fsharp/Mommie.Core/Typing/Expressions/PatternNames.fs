@@ -160,6 +160,9 @@ let private subjectOf (ctx: Context) (p: S.Pattern) : string * Signature option 
         let union =
             Declaring.union ctx [ for name, fields in types -> name, fields.Value ] p.Record.Span
 
+        if p.Body.IsPositional then
+            Declaring.checkPositions ctx union (Span.join p.Record.Span (List.last written).Span)
+
         let fields = [ for f in union.Fields -> f.Name, f.Type ]
         union.Name, Some(List.take (fields.Length - 1) fields), Some(List.last fields)
 
@@ -387,7 +390,7 @@ let plan (ctx: Context) (infer: Infer) (place: Place) (scope: Scope ref) (p: S.P
 
     for field, t in made.Fields do
         match Map.tryFind field rights with
-        | Some(S.MultivalentAny(Some m, _)) when (declared ctx scope.Value m.Text).IsNone ->
+        | Some(S.MultivalentAny(Some m, _)) when binds ctx scope.Value m "a map from issuer to value" ->
             let find () =
                 TMap(issuerType ctx infer (ownSlot own scope.Value) p.Issuer, t)
 

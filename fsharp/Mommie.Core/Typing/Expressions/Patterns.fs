@@ -109,7 +109,11 @@ let private issuerSlot (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : 
             M.ThePrincipal who, errorType
     | S.AtLeast(name, set, n, by) ->
         let set, t = principalSet ctx infer inner set
-        M.AtLeast(Option.map binder name, set, size n, by |> Option.map (weights ctx infer scope t)), t
+        let named, least = Option.map binder name, size n
+
+        match by with
+        | None -> M.AtLeast(named, set, M.Threshold.Members least), t
+        | Some w -> M.AtLeast(named, set, M.Threshold.Weight(least, weights ctx infer scope t w)), t
     | S.ExactlyMany(name, set, n) ->
         let set, t = principalSet ctx infer inner set
 
@@ -277,6 +281,7 @@ let typed (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : M.Pattern =
                 M.Addressee(expectAs ctx infer outer TPrincipal " as the verifier" e)
         Auditor = auditorSlot ctx infer fieldScope source.Auditor
         Record = p.Record
+        Originals = Declaring.originals ctx p.Record
         Binder = p.Binder
         Fields = p.Fields |> List.map (field ctx infer fieldScope p issuer)
         Is = List.map whole p.Whole
@@ -285,14 +290,12 @@ let typed (ctx: Context) (infer: Infer) (scope: Scope) (p: Plan) : M.Pattern =
     }
 
 /// The pattern of a CITING, RELAY or RETIRE. These test each statement on its own, so weights mean nothing.
-let selector (ctx: Context) (place: string) (p: M.Pattern) : M.Pattern =
-    Declaring.refuseUnion ctx place p
-
+let selector (p: M.Pattern) : M.Pattern =
     match p.Issuer with
-    | M.AtLeast(binder, set, size, Some _) ->
+    | M.AtLeast(binder, set, M.Threshold.Weight(size, _)) ->
         // Assertions would take the weight for a number of issuers.
         { p with
-            Issuer = M.AtLeast(binder, set, { size with Node = M.IntLiteral 1L }, None)
+            Issuer = M.AtLeast(binder, set, M.Threshold.Members { size with Node = M.IntLiteral 1L })
         }
     | _ -> p
 

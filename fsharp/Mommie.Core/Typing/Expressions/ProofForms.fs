@@ -186,12 +186,13 @@ let overStatements
 
     let issuers, verifiers =
         p.Record :: p.Alternatives
-        |> List.collect (_.Text >> parties ctx.Proving.Nodes)
+        |> List.collect (_.Text >> Declaring.typesOf ctx)
+        |> List.collect (parties ctx.Proving.Nodes)
         |> List.unzip
 
-    let ranging (slot: S.Expr) (source: S.Expr) : S.Generator list =
+    let ranging (what: string) (slot: S.Expr) (source: S.Expr) : S.Generator list =
         match slot.Node with
-        | S.Identifier name when (declared ctx scope name).IsNone ->
+        | S.Identifier name when binds ctx scope { Text = name; Span = slot.Span } what ->
             [
                 {
                     Variable = { Text = name; Span = slot.Span }
@@ -204,10 +205,11 @@ let overStatements
         [
             match p.Issuer with
             | S.ThePrincipal e ->
-                yield! ranging e (at (S.BuiltinCall(S.Builtin.Honest, [ everybodyOf ctx issuers p.Span ])))
+                yield!
+                    ranging "each issuer" e (at (S.BuiltinCall(S.Builtin.Honest, [ everybodyOf ctx issuers p.Span ])))
             | _ -> ()
             match p.Verifier with
-            | S.Addressee e -> yield! ranging e (everybodyOf ctx verifiers p.Span)
+            | S.Addressee e -> yield! ranging "each verifier" e (everybodyOf ctx verifiers p.Span)
             | _ -> ()
         ]
         |> List.distinctBy _.Variable.Text

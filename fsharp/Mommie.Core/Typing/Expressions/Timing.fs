@@ -199,7 +199,7 @@ let tryCall
         || name.Text = "OUTLASTS"
         || name.Text = "RUNNING" && ctx.Proving.IsProofFile
 
-    if not isOfTime || Calls.isCallable ctx scope name.Text then
+    if not (isOfTime && Calls.meansBuiltin ctx scope name) then
         None
     elif name.Text = "RUNNING" then
         Some(runningWith ctx infer scope span args)

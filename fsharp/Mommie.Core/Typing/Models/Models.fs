@@ -9,6 +9,7 @@ open Mommie.Core.Typing.Symbols
 open Mommie.Core.Typing.Names
 open Mommie.Core.Typing.Expect
 
+module RunBudgets = Mommie.Core.Syntax.RunBudgets
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
@@ -405,23 +406,23 @@ let model
                 match i with
                 | S.Depth(e, at) -> Some(e, at)
                 | _ -> None)
-        MostRestarts =
-            number "RESTARTS" (function
-                | S.RestartsAtMost(e, at) -> Some(e, at)
-                | _ -> None)
-        MostDuplicates =
-            number "DUPLICATES" (function
-                | S.DuplicatesAtMost(e, at) -> Some(e, at)
-                | _ -> None)
-        MostLosses =
-            number "LOSSES" (function
-                | S.LossesAtMost(e, at) -> Some(e, at)
-                | _ -> None)
+        Budgets =
+            Map
+                [
+                    for budget in RunBudgets.all do
+                        let stated =
+                            number (RunBudgets.row budget).Keyword (function
+                                | S.BudgetAtMost(which, e, at) when which = budget -> Some(e, at)
+                                | _ -> None)
+
+                        for most in Option.toList stated -> budget, most
+                ]
         Bounds = List.collect fst bounds
         GlobalBounds = List.collect snd bounds
         Lies = List.map snd restrictions
         Externs = List.map snd definitions
         ExternFree = free.IsSome
+        SampledTables = None
         Timely =
             items
             |> List.choose (fun i ->

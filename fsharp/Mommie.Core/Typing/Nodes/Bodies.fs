@@ -81,15 +81,26 @@ let private externOf (ctx: Context) (name: S.Name) =
     | Some(ExternName(kind, result, signature), _) -> Some(kind, result, signature)
     | _ -> None
 
-let rec private citation (ctx: Context) (place: string) (scope: Scope) (c: S.Citation) : M.Citation =
+/// A pattern over several types gives a citation for each.
+let rec private citations (ctx: Context) (place: string) (scope: Scope) (c: S.Citation) : M.Citation list =
     match c with
     | S.CitePattern p ->
-        fst (Patterns.single ctx (infer ctx) PatternNames.Place.Citing scope p)
-        |> Patterns.selector ctx place
-        |> M.CitePattern
+        let typed = fst (Patterns.single ctx (infer ctx) PatternNames.Place.Citing scope p)
+
+        match Projection.originals ctx typed with
+        | Some patterns -> List.map (Patterns.selector >> M.CitePattern) patterns
+        | None ->
+            error
+                ctx
+                "MOM2316"
+                typed.Span
+                $"over several types, {place} can only test the shared fields one by one"
+                "Write one pattern for each type."
+
+            []
     | S.CiteForall(gs, inner, _) ->
         let scope, gs = Expressions.generators ctx scope "FORALL" gs
-        M.CiteForall(gs, citation ctx place scope inner)
+        [ for one in citations ctx place scope inner -> M.CiteForall(gs, one) ]
 
 let private publish (ctx: Context) (scope: Scope) (span: Span) (p: S.Publish) : M.StatementNode =
     ctx.Sites <- ctx.Sites + 1
@@ -144,7 +155,7 @@ let private publish (ctx: Context) (scope: Scope) (span: Span) (p: S.Publish) : 
             Until =
                 p.Until
                 |> Option.map (Patterns.single ctx infer PatternNames.Place.Node scope >> fst)
-            Citing = p.Citing |> List.map (citation ctx "CITING" scope)
+            Citing = p.Citing |> List.collect (citations ctx "CITING" scope)
             Span = span
             Site = site
         }
@@ -315,10 +326,17 @@ and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M
     | S.Assert e -> stay (M.Assert(expectAs scope TBool " after ASSERT" e))
     | S.Retire p ->
         let retired = fst (Patterns.single ctx infer PatternNames.Place.Node scope p)
-        stay (M.Retire(Patterns.selector ctx "RETIRE" retired))
+        Declaring.refuseUnion ctx "RETIRE" retired
+        stay (M.Retire(Patterns.selector retired))
     | S.Relay(relayed, targets) ->
-        let typed = citation ctx "RELAY" scope relayed
-        stay (Relays.statement ctx s.Span typed (Patterns.principals ctx infer scope "the targets" targets))
+        let typed = citations ctx "RELAY" scope relayed
+        let receivers = Patterns.principals ctx infer scope "the targets" targets
+
+        match [ for one in typed -> Relays.statement ctx s.Span one receivers ] with
+        | [ relay ] -> stay relay
+        | relays ->
+            let always = References.made s.Span TBool (M.BoolLiteral true)
+            stay (M.If(always, [ for relay in relays -> { Node = relay; Span = s.Span } ], []))
     | S.CallStatement(name, args) -> stay (callStatement ctx scope name args)
 
 /// Types the body of the transition, PROCEDURE or INIT with this name.

@@ -72,7 +72,7 @@ let private issuerType (slot: M.IssuerSlot) =
     | M.ThePrincipal e -> e.Type
     | M.OneOf(_, e)
     | M.AllOf e
-    | M.AtLeast(_, e, _, _)
+    | M.AtLeast(_, e, _)
     | M.ExactlyMany(_, e, _) -> element e
 
 /// PUBLISHED counts honest issuers only: a property that nowhere says HONEST may not have meant that.

@@ -313,9 +313,9 @@ let private withStartedVariable (program: M.Program) (node: M.Node) : M.Program 
     else
         program
 
-/// Lets a proof name the program's companions and their kinds. A pattern over several types cannot say which type a companion stands
-/// for, and a lemma that ties it to its original has to.
-let private withCompanions (derived: Derived) (program: M.Program) (symbols: Symbols) : Symbols =
+/// Lets a proof name the program's views and their kinds. A pattern over several types cannot say which type it has matched, and a
+/// lemma about one of them has to.
+let private withViews (derived: Derived) (program: M.Program) (symbols: Symbols) : Symbols =
     let declareUnion (globals: Map<string, Global * Span>) (union: M.Record) : Map<string, Global * Span> =
         let kinds =
             program.Enums
@@ -347,7 +347,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
     own.Derived.DeadlineStates <- program.Clock.States
     Check.functions own written |> ignore
 
-    let visible = withHistories symbols |> withCompanions own.Derived program
+    let visible = withHistories symbols |> withViews own.Derived program
 
     let ctx =
         { own with
@@ -423,30 +423,29 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
 
     annotator.ReportUnknownSites()
 
-    let combined =
-        { program with
-            Nodes = nodes
-            Properties = program.Properties @ propertiesOf ctx program proof
-            Proof = Some parts
-        }
-        |> Deadlines.ordered
+    let complete (combined: M.Program) : M.Program =
+        Check.refuseUnordered ctx combined
+        Timing.checkOutlasts ctx combined (fun v -> Walk.program v combined)
+        Expansion.checkClaims ctx program (fun v -> Walk.program v combined)
 
-    Check.refuseUnordered ctx combined
-    Timing.checkOutlasts ctx combined (fun v -> Walk.program v combined)
-    Expansion.checkClaims ctx program (fun v -> Walk.program v combined)
+        let extended =
+            if usesHistories combined then
+                withHistoryVariables combined parts
+            else
+                combined
 
-    let extended =
-        if usesHistories combined then
-            withHistoryVariables combined parts
-        else
-            combined
+        List.fold withStartedVariable extended extended.Nodes
 
-    // Ghost code may read OUTPUTs, and runs in every check.
-    List.fold withStartedVariable extended extended.Nodes
-    |> Outputs.record (
+    let ghostReads =
         Walk.visited (fun v -> List.iter (Walk.node v) nodes)
         |> List.filter _.Node.IsNodeVariable
-    )
+
+    { program with
+        Nodes = nodes
+        Properties = program.Properties @ propertiesOf ctx program proof
+        Proof = Some parts
+    }
+    |> Mommie.Core.Semantics.Lowering.withProof complete ghostReads
 
 /// The combined program, which is there exactly if no diagnostic is an error. `program` is `written`, typed.
 let check (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program option * Diagnostic list =
@@ -463,7 +462,7 @@ let check (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Progr
         ]
     else
         let combined = combine reporter written program proof
-        let diagnostics = Check.tidy reporter.Found
+        let diagnostics = Check.tidy (Seq.map Check.refusePositions reporter.Found)
 
         (if List.exists Diagnostic.isError diagnostics then
              None

@@ -23,6 +23,22 @@ let declared (ctx: Context) (scope: Scope) (name: string) : (string * Span) opti
                 Map.tryFind name ctx.Symbols.Globals
                 |> Option.map (fun (g, at) -> describe g, at)
 
+/// Whether a name has its own meaning here, for want of a declaration. Every such decision goes through this function, so that
+/// `Captures` can tell when another file has changed it.
+let isOpen (ctx: Context) (name: S.Name) (undeclared: string) (declaration: (string * Span) option) : bool =
+    ctx.Reporter.OpenNames.Add
+        {
+            Written = name
+            Undeclared = undeclared
+            Declaration = declaration
+        }
+
+    declaration.IsNone
+
+/// Whether a name that is a binder only if it is new is one. `what` is what it would bind.
+let binds (ctx: Context) (scope: Scope) (name: S.Name) (what: string) : bool =
+    isOpen ctx name $"binds {what}" (declared ctx scope name.Text)
+
 /// Adds a local name; one that is declared already is reported and then stands for the new thing.
 let introduce (ctx: Context) (name: S.Name) (what: string) (localType: LocalType) (scope: Scope) : Scope =
     match declared ctx scope name.Text with

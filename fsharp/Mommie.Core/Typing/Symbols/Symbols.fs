@@ -198,6 +198,17 @@ type Listener(asked: string) =
     /// The names that could stand there.
     member val Candidates = ResizeArray<string>()
 
+/// A name in a place where it needs no declaration, and means something else without one.
+[<NoEquality; NoComparison>]
+type OpenName =
+    {
+        Written: S.Name
+        /// what it does without a declaration, as in "binds the issuer"
+        Undeclared: string
+        /// what it is declared as, and where
+        Declaration: (string * Span) option
+    }
+
 /// What collects diagnostics. Looking for the nearest name compares with all of them, which a text with thousands of
 /// unknown names has no use for: after the first ones no more suggestions are made.
 type Reporter() =
@@ -206,6 +217,12 @@ type Reporter() =
 
     /// How many more names may be suggested.
     member val Suggestions = 20 with get, set
+
+    /// The names whose meaning depends on whether they are declared, in the order of typing.
+    member val OpenNames: ResizeArray<OpenName> = ResizeArray()
+
+    /// The names that needed a declaration and had none.
+    member val Missing: System.Collections.Generic.HashSet<string> = System.Collections.Generic.HashSet()
 
     /// Who wants to know what names stand for; nobody but editors does.
     member val Listener: Listener option = None with get, set
@@ -354,6 +371,8 @@ type Misnamed =
 
 /// "did you mean x?", or what to do where nothing is near.
 let mendName (reporter: Reporter) (candidates: string seq) (name: string) (otherwise: string) : Misnamed =
+    reporter.Missing.Add name |> ignore
+
     match reporter.Listener with
     | Some listener when listener.Asked = name -> listener.Candidates.AddRange candidates
     | _ -> ()

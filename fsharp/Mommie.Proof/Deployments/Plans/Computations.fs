@@ -161,11 +161,11 @@ let quorums (program: Program) (cluster: Cluster) (number: Expr -> int64 option)
                                Until = Some until
                            } ->
             match until.Issuer with
-            | AtLeast(_, set, size, Some weights) ->
+            | AtLeast(_, set, Threshold.Weight(size, weights)) ->
                 HeadCounts.candidates cluster.Members set
                 |> HeadCounts.anyQuorum number (size, weights)
                 |> Option.iter (fun n -> found.Add(record, n))
-            | AtLeast(_, _, count, None)
+            | AtLeast(_, _, Threshold.Members count)
             | ExactlyMany(_, _, count) -> number count |> Option.iter (fun n -> found.Add(record, n))
             | AnyIssuer
             | ThePrincipal _

@@ -24,8 +24,9 @@ let private unions (program: Program) : (string * string list) list =
     [
         for record in program.Records do
             match record.Origin with
-            | Origin.Union members -> record.Name, members
+            | Origin.Companion members -> record.Name, members
             | Origin.Declared
+            | Origin.Union _
             | Origin.Carrier _ -> ()
     ]
 
@@ -58,7 +59,8 @@ let private carriers (program: Program) : Heir list =
                     Fallbacks = [ isFor [ relayed ]; (fun (line: Line) -> line.Record.IsSome) ]
                 }
             | Origin.Declared
-            | Origin.Union _ -> ()
+            | Origin.Union _
+            | Origin.Companion _ -> ()
     ]
 
 /// A stage that suits one type may fail for another, so a companion takes only the routes on which all its types agree.
@@ -130,8 +132,10 @@ let forFields (program: Program) (named: (string * string) list) (references: Re
     let inherited (record: Record) : Reference list =
         let originals, fields =
             match record.Origin with
-            | Origin.Declared -> [], []
-            | Origin.Union members -> members, record.Fields |> List.take (record.Fields.Length - 1) |> List.map _.Name
+            | Origin.Declared
+            | Origin.Union _ -> [], []
+            | Origin.Companion members ->
+                members, record.Fields |> List.take (record.Fields.Length - 1) |> List.map _.Name
             | Origin.Carrier(relayed, kept) -> [ relayed ], kept
 
         references

@@ -295,18 +295,50 @@ let private digestOf (scope: Scope) (program: Mommie.Core.Model.Tree.Program) (e
         | None -> None
     | _ -> None
 
+/// The types of `(A | B)`, if the entry is for the record that stands for them. Nothing of that type is sent, so the entry is left out:
+/// applied to those types instead, it could take the place of a stronger line of theirs.
+let private viewOf (program: Mommie.Core.Model.Tree.Program) (e: Entry) : (Name * string list) option =
+    let named =
+        match e with
+        | Channel(arrow, _, _)
+        | Authentication(arrow, _, _)
+        | NonRepudiation(arrow, _, _)
+        | Dissemination(arrow, _, _)
+        | Batching(arrow, _, _, _) -> arrow.Record
+        | Reference(record, _, _, _) -> Some record
+        | _ -> None
+
+    named
+    |> Option.bind (fun name ->
+        program.Records
+        |> List.tryPick (fun r ->
+            match r.Origin with
+            | Mommie.Core.Model.Tree.Origin.Union members when r.Name = name.Text -> Some(name, members)
+            | _ -> None))
+
 /// The deployment resolved against its program. With an error among the diagnostics there is no deployment.
 let resolve
-    (program: Mommie.Core.Model.Tree.Program)
+    (lowered: Mommie.Core.Semantics.Lowering.Lowered<Mommie.Core.Semantics.Lowering.ForDeployment>)
     (file: string)
     (tree: DeploymentTree.Deployment)
     (builtIn: DeploymentTree.Mechanism list)
     =
-    let problems = List<Diagnostic>()
+    let program = lowered.Program
+    let problems = List<Diagnostic>(lowered.Refusals)
     let scope = Scope(program, problems)
 
     let entriesOf kind =
-        tree.Sections |> List.filter (fun s -> s.Kind = kind) |> List.collect _.Entries
+        tree.Sections
+        |> List.filter (fun s -> s.Kind = kind)
+        |> List.collect _.Entries
+        |> List.filter (viewOf program >> Option.isNone)
+
+    for name, members in tree.Sections |> List.collect _.Entries |> List.choose (viewOf program) do
+        let types = String.concat " and " members
+
+        Diagnostic.info "MOM3041" name.Span $"this line has no effect: no {name.Text} is sent, and the lines for {types} apply"
+        |> Diagnostic.withMend "Remove it, unless you have keys of release 0.5.0 or use --companions."
+        |> problems.Add
 
     checkOutline scope problems program tree
     let catalogue, catalogueProblems = extend Map.empty builtIn

@@ -228,7 +228,7 @@ let private withSlots (program: Program) (publication: Publications.Publication)
             | AnyIssuer -> EveryPrincipal
             | ThePrincipal e
             | OneOf(_, e)
-            | AtLeast(_, e, _, _)
+            | AtLeast(_, e, _)
             | ExactlyMany(_, e, _)
             | AllOf e -> slots.Set e)
 

@@ -100,10 +100,8 @@ let uncovered (line: UntilLine) (checks: Check list) : string list list =
 
 /// The warning that liveness is not known beyond the first call. `reason` says why not.
 let unsupported (line: UntilLine) (reason: string) (mend: string) : Diagnostic =
-    Diagnostic.warning
-        "MOM3031"
-        line.Span
-        $"{reason}: a verifier that this line stops serving may block later calls forever"
+    Diagnostic.warning "MOM3031" line.Span reason
+    |> Diagnostic.withConsequence "a verifier that this line stops serving may block later calls forever"
     |> Diagnostic.withMend $"{mend}, or remove UNTIL from the line."
 
 let private withoutSecondCall (line: UntilLine) : Diagnostic list =
@@ -136,7 +134,8 @@ let private withoutSecondCall (line: UntilLine) : Diagnostic list =
 let private withoutEffect (line: UntilLine) : Diagnostic list =
     [
         if List.isEmpty line.Sites then
-            Diagnostic.warning "MOM3029" line.Span "UNTIL has no effect here: no PUBLISH that this line matches has one"
+            Diagnostic.warning "MOM3029" line.Span "UNTIL has no effect here"
+            |> Diagnostic.withConsequence "no PUBLISH that this line matches has one"
             |> Diagnostic.withMend "Remove UNTIL from the line, or add an UNTIL to the PUBLISH."
         for site in line.Sites do
             match site.Watch with
@@ -145,7 +144,8 @@ let private withoutEffect (line: UntilLine) : Diagnostic list =
                 Diagnostic.warning
                     "MOM3029"
                     line.Span
-                    $"nodes cannot evaluate the UNTIL of {site.Publish.RecordType}, because {reason}: its delivery goes on"
+                    $"nodes cannot evaluate the UNTIL of {site.Publish.RecordType}, because {reason}"
+                |> Diagnostic.withConsequence "its delivery goes on"
                 |> Diagnostic.withRelated site.Until.Span "the UNTIL"
                 |> Diagnostic.withMend "Compute that part before the PUBLISH, and name the result in the UNTIL."
     ]

@@ -26,18 +26,11 @@ internal sealed record KeysRequest(
     }
 
     /// <summary>The same request with default sizes for role sets. Those on the command line take precedence.</summary>
-    internal KeysRequest WithDefaultSizes(Dictionary<string, int> sizes)
-    {
-        var asked = Options.Plan;
-        var sized = new PlanOptions
-        {
-            Members = asked.Members.UnionBy(sizes, size => size.Key).ToDictionary(),
-            Timeouts = asked.Timeouts,
-            AllowUnproved = asked.AllowUnproved,
-            Solver = asked.Solver,
-        };
-        return this with { Options = Options with { Plan = sized } };
-    }
+    internal KeysRequest WithDefaultSizes(Dictionary<string, int> sizes) =>
+        With(Options.Plan.Members.UnionBy(sizes, size => size.Key).ToDictionary(), Options.Plan.Companions);
+
+    /// <summary>The same request with <c>--companions</c>.</summary>
+    internal KeysRequest WithCompanions() => With(Options.Plan.Members, companions: true);
 
     /// <summary>Applies <see cref="Limits"/> to those of a plan; null if none is left.</summary>
     internal Dictionary<string, long>? LimitsOver(IReadOnlyDictionary<string, long>? current)
@@ -52,5 +45,18 @@ internal sealed record KeysRequest(
         }
 
         return limits.Count > 0 ? limits : null;
+    }
+
+    private KeysRequest With(IReadOnlyDictionary<string, int> members, bool companions)
+    {
+        var changed = new PlanOptions
+        {
+            Members = members,
+            Timeouts = Options.Plan.Timeouts,
+            AllowUnproved = Options.Plan.AllowUnproved,
+            Companions = companions,
+            Solver = Options.Plan.Solver,
+        };
+        return this with { Options = Options with { Plan = changed } };
     }
 }

@@ -24,7 +24,8 @@ internal static class KeysUpdate
         var latest = files.MaxBy(file => PlanRevisions.NumberOf(file.Plan))!.Plan;
         if (keepsAddresses)
             request = request with { Options = request.Options with { FirstAddress = null } };
-        var prepared = Prepare(session, request, latest);
+        // Logs depend on what a pattern over several types matches, so the revision is proved with the meaning that the keys have.
+        var prepared = Prepare(session, latest.Views ? request : request.WithCompanions(), latest);
         if (prepared.Plan is { } plan)
         {
             var proposed = plan with

@@ -10,6 +10,7 @@ namespace Mommie.Runtime.Nodes.Promises;
 internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
 {
     private readonly List<IUntilSite> sites = [];
+    private readonly List<(int Original, int View, Func<WireStatement, WireStatement?> Of)> views = [];
     private readonly Dictionary<WireStatement, LinkedListNode<List<Promise>>> byStatement = [];
     private readonly LinkedList<List<Promise>> oldestFirst = [];
     private long bytes;
@@ -43,6 +44,10 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
     }
 
     internal void Register(IUntilSite site) => sites.Add(site);
+
+    /// <summary>Counts the statements of a type as those of a view too. No statement that arrives is one of the view.</summary>
+    internal void AddView(int originalType, int viewType, Func<WireStatement, WireStatement?> viewOf) =>
+        views.Add((originalType, viewType, viewOf));
 
     internal void Clear() => byStatement.Keys.ToList().ForEach(Forget);
 
@@ -136,6 +141,22 @@ internal sealed class PromiseTracker(NodeCore core, INodeHost host) : INodeHost
             : null;
 
     private bool Observe(WireStatement statement)
+    {
+        var isCounted = false;
+        foreach (var (original, view, viewOf) in views)
+        {
+            if (view == statement.RecordType)
+            {
+                return false;
+            }
+
+            isCounted |= original == statement.RecordType && viewOf(statement) is { } seen && Offer(seen);
+        }
+
+        return Offer(statement) || isCounted;
+    }
+
+    private bool Offer(WireStatement statement)
     {
         var isCounted = false;
         foreach (var site in sites)

@@ -115,8 +115,12 @@ let private ofTransitionAt (outer: Scope) (isByHand: bool) (t: Transition) : Tra
                 @ distinct (Guards.entries scope t plan @ ofPeriod scope t @ body)
     }
 
-let plans (program: Program) (nodes: Stability.Firings list) : TransitionPlan list =
-    let cx = Context(program, "", "", true)
+let plans
+    (lowered: Mommie.Core.Semantics.Lowering.Lowered<Mommie.Core.Semantics.Lowering.ForCSharp>)
+    (nodes: Stability.Firings list)
+    : TransitionPlan list =
+    let program = lowered.Program
+    let cx = Context(lowered, "", "", true)
     let findings = Report.findings program nodes
 
     [

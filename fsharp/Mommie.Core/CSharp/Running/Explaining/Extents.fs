@@ -39,12 +39,20 @@ type NodeExtents(program: Program, node: Node, nodes: Stability.Firings list, fi
         else
             Extent.MayGrow
 
+    /// The types whose statements fill the table of a record.
+    let typesOf (record: string) : string list =
+        match (program.Records |> List.find (fun r -> r.Name = record)).Origin with
+        | Origin.Union members -> members
+        | Origin.Declared
+        | Origin.Companion _
+        | Origin.Carrier _ -> [ record ]
+
     /// The statements of a type that the node holds.
     member _.Table(record: string) : Extent =
         if Sizes.isFinite program (TRecord record) then
             Extent.Fixed
         else
-            verdict Report.Kind.Record record
+            typesOf record |> List.map (verdict Report.Kind.Record) |> List.max
 
     /// Whether honest nodes say finitely many values of `fields` for each value of those among them that are `pinned`.
     member _.Determines(record: string, fields: Binder list, pinned: string list) : bool =
@@ -54,7 +62,8 @@ type NodeExtents(program: Program, node: Node, nodes: Stability.Firings list, fi
            |> List.exists (fun f ->
                f.Type = TInt
                && List.contains f.Name pinned
-               && Progress.isNumberedBy nodes record f.Name)
+               && typesOf record
+                  |> List.forall (fun one -> Progress.isNumberedBy nodes one f.Name))
 
     /// The FUNCTION that an expression calls, with its arguments.
     member _.Callee(e: Expr) : (Function * Expr list) option =

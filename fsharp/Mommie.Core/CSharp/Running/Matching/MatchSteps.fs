@@ -132,7 +132,7 @@ let private ofQuorum (cx: Context) (env: Env) (n: Node) (e: Element) (p: Pattern
 
     let set, count =
         match p.Issuer with
-        | AtLeast(_, set, count, _)
+        | AtLeast(_, set, (Threshold.Members count | Threshold.Weight(count, _)))
         | ExactlyMany(_, set, count) -> set, count
         | slot -> failwith ("no quorum: " + string slot)
 

@@ -188,11 +188,14 @@ type Rules =
         Instances: Map<string, Expr>
         /// by record type
         Statements: Map<string, Expr>
+        /// the same under a plan with companions, if the program has a pattern over several types
+        WithCompanions: Map<string, Expr> option
         /// by hand-written transition: what the node checks after its body
         Checks: Map<string, (Variable * Check) list>
     }
 
-let rules (firings: Firings) : Rules =
+/// `accompanied`: the same node in the program with companions, if that is another.
+let rules (firings: Firings) (accompanied: Firings option) : Rules =
     let node = firings.Inliner.Node
 
     let found (all: (string * Dead) list) =
@@ -205,15 +208,19 @@ let rules (firings: Firings) : Rules =
 
     let instances = found [ for t in node.Transitions -> t.Name, ofInstance firings t ]
 
-    let statements =
+    let statementsOf (meaning: Firings) : Map<string, Expr> =
         found
             [
-                for record, uses in Uses.ofNode firings.Inliner |> List.groupBy _.Record ->
-                    record, ofStatement (List.map (ofUse firings) uses)
+                for record, uses in Uses.ofNode meaning.Inliner |> List.groupBy _.Record ->
+                    record, ofStatement (List.map (ofUse meaning) uses)
             ]
 
+    let statements, withCompanions =
+        statementsOf firings, Option.map statementsOf accompanied
+
     let read =
-        Seq.append instances.Values statements.Values
+        instances :: statements :: Option.toList withCompanions
+        |> Seq.collect _.Values
         |> Seq.map variablesOf
         |> Set.unionMany
 
@@ -225,5 +232,6 @@ let rules (firings: Firings) : Rules =
     {
         Instances = instances
         Statements = statements
+        WithCompanions = withCompanions
         Checks = Map [ for t in List.filter firings.IsByHand node.Transitions -> t.Name, checks t ]
     }

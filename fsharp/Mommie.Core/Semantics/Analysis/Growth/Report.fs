@@ -203,25 +203,7 @@ let private cumulative (analysis: Analysis) (retires: Pattern list) : Pattern op
             || not (fields.IsSubsetOf analysis.Epochs.Value)
             || List.isEmpty (unpinned analysis fields (p.Record, TRecord p.Record))
 
-    // Each RETIRE of a union's record is for one of its types, which the last field names.
-    let coversUnion (members: string list) : bool =
-        let ofAnyType (p: Pattern) : Pattern =
-            { p with
-                Fields = List.updateAt (p.Fields.Length - 1) Univalent p.Fields
-            }
-
-        let typeOf (p: Pattern) : ExprNode list =
-            Walk.fieldExprs (List.last p.Fields) |> List.map _.Node
-
-        (retires |> List.filter (ofAnyType >> isCumulative) |> List.distinctBy typeOf).Length = members.Length
-
-    match retires with
-    | [] -> None
-    | first :: _ ->
-        match (analysis.Program.Records |> List.find (fun r -> r.Name = first.Record)).Origin with
-        | Origin.Union members -> Some first |> Option.filter (fun _ -> coversUnion members)
-        | Origin.Declared
-        | Origin.Carrier _ -> List.tryFind isCumulative retires
+    List.tryFind isCumulative retires
 
 let private declaredFix (analysis: Analysis) (issuer: string) (record: string) : string =
     let parts = infiniteParts analysis.Program [ record ] (TRecord record)
@@ -236,7 +218,7 @@ let private declaredFix (analysis: Analysis) (issuer: string) (record: string) :
         + " <= ...; }};"
     | None -> $"Give {record} a sequence number, and RETIRE all statements up to a number that rises."
 
-/// A program cannot name a derived record. That goes with the RETIREs of its originals, if they test only the fields that it has.
+/// A program cannot name a carrier. That goes with the RETIREs of its originals, if they test only the fields that it has.
 let private retireFix (analysis: Analysis) (issuer: string) (record: string) : string =
     let declared: Record =
         analysis.Program.Records |> List.find (fun r -> r.Name = record)
@@ -248,14 +230,11 @@ let private retireFix (analysis: Analysis) (issuer: string) (record: string) : s
             "only " + listed fields
 
     match declared.Origin with
-    | Origin.Declared -> declaredFix analysis issuer record
+    | Origin.Declared
+    | Origin.Union _
+    | Origin.Companion _ -> declaredFix analysis issuer record
     | Origin.Carrier(relayed, fields) ->
         $"Retire every old {relayed} at once, with a RETIRE [_, _, _] that tests {testing fields}."
-    | Origin.Union members ->
-        let shared =
-            [ for f in List.take (declared.Fields.Length - 1) declared.Fields -> f.Name ]
-
-        $"Retire every old {listed members} at once, with RETIREs that test {testing shared}."
 
 let private ofReceived (analysis: Analysis) (record: string) : Verdict =
     let uses = analysis.Uses.Value.TryFind record |> Option.defaultValue []
@@ -359,7 +338,8 @@ let rec private withDerived (program: Program) (paths: Set<string list>) : Set<s
             for r in program.Records do
                 match r.Origin with
                 | Origin.Declared -> ()
-                | Origin.Union members -> yield! [ for one in members -> one, r.Name ]
+                | Origin.Union members
+                | Origin.Companion members -> yield! [ for one in members -> one, r.Name ]
                 | Origin.Carrier(relayed, _) -> yield relayed, r.Name
         ]
 

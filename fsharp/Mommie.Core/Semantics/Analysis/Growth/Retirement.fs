@@ -57,9 +57,7 @@ let ofReceived (program: Program) (node: Node) (record: string) : Pattern list =
     // One fixed issuer is enough if the node listens to no other.
     let isSoleIssuer (p: Pattern) =
         let heard =
-            node.Transitions
-            |> List.collect _.When
-            |> List.filter (fun w -> w.Record = record)
+            node.Transitions |> List.collect _.When |> List.filter (Views.matches record)
 
         not heard.IsEmpty && heard |> List.forall (fun w -> w.Issuer = p.Issuer)
 

@@ -162,7 +162,17 @@ let private flowsOf (program: Program) (node: Node) (t: Transition) : Flow list 
         | ForEach(b, source, body) -> ofBody (names.Add(b.Name, source)) body, names
         | _ -> [], names
 
-    ofBody (Map [ for g in t.Picks -> g.Binder.Name, g.Source ]) t.Body
+    [
+        for p in t.When do
+            for original in p.Originals ->
+                {
+                    Target = Origin.Record p.Record
+                    Sources = Set.singleton (Origin.Record original.Viewed)
+                    Extends = false
+                    Span = p.Span
+                }
+        yield! ofBody (Map [ for g in t.Picks -> g.Binder.Name, g.Source ]) t.Body
+    ]
 
 /// Whether the value drops the oldest part of the variable: a prefix, or what lies below a bound that can move.
 let rec private truncates (variable: string) (e: Expr) : bool =

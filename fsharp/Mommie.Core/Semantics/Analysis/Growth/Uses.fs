@@ -301,7 +301,7 @@ let private inTransition (inliner: Inliner) (t: Transition) : Use list =
     let cx = enabled chosen t
 
     // The statements of a quorum live and die together: dropping some of them could change the order of firings.
-    let asTrigger (m: Matched) : Use =
+    let asTrigger (m: Matched) : Use list =
         let identity =
             match m.Pattern.Issuer with
             | AnyIssuer
@@ -309,15 +309,26 @@ let private inTransition (inliner: Inliner) (t: Transition) : Use list =
             | OneOf _ -> [ isIssuer m ]
             | _ -> []
 
-        {
-            Record = m.Pattern.Record
-            Conditions = identity @ identify inliner (subject m.Pattern.Record) m.Agreed @ cx.Holds
-            Span = m.Pattern.Span
-            Triggers = Some t
-        }
+        // A pattern over several types uses a statement of each, by the fields that they share. Its last field is in none of them.
+        let agreed =
+            if m.Pattern.Originals.IsEmpty then
+                m.Agreed
+            else
+                m.Agreed
+                |> List.filter (fun (f, _) -> f.Name <> (fst (List.last m.Fields)).Name)
+
+        [
+            for record in Views.typesOf m.Pattern ->
+                {
+                    Record = record
+                    Conditions = identity @ identify inliner (subject record) agreed @ cx.Holds
+                    Span = m.Pattern.Span
+                    Triggers = Some t
+                }
+        ]
 
     [
-        yield! List.map asTrigger patterns
+        yield! List.collect asTrigger patterns
         yield! List.collect (within named) patterns
         yield! t.Picks |> List.collect (fun g -> inExpr named g.Source)
         yield! t.Where |> Option.toList |> List.collect (inExpr chosen)

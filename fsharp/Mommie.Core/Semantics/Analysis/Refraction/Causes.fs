@@ -1,6 +1,7 @@
 /// What makes a transition fire: the records that its patterns match, and of patterns that are no quorums their issuers.
 module Mommie.Core.Semantics.Causes
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Determined
 
@@ -24,7 +25,7 @@ let private isMultivalent (p: Pattern) =
         | Univalent -> false)
 
 let private patterns record (t: Transition) =
-    t.When |> List.filter (fun p -> p.Record = record)
+    List.collect Views.parts t.When |> List.filter (fun p -> p.Record = record)
 
 /// Whether statements of the type are causes: not where the issuers of a quorum say different things.
 let isCause (t: Transition) record =
@@ -59,6 +60,6 @@ let areDetermined (t: Transition) =
                | MultivalentBind _
                | MultivalentSame _ -> false)
 
-    t.When
+    List.collect Views.parts t.When
     |> List.filter (fun p -> isCause t p.Record)
     |> List.forall (fun p -> sameRecord p && (not (countsIssuers t p.Record) || sameIssuer p))

@@ -3,6 +3,7 @@
 /// An instance fires at most once at a node. Remembering that is needless where firing the same instance again
 ///  (a) could not change the state: *idempotent bodies*, where the node retires nothing that the trigger uses; or
 ///  (b) is never enabled: *bodies that make their own trigger false for good*.
+/// In both cases its conditions are evaluated again, which must not fail (`Reevaluation`).
 /// Throughout, *determined* means: built from constants, ME and the names that make the instance
 /// (`Model.Tree.instanceBinders`), so that its value is the same whenever the same instance fires.
 /// INIT is left out of "every transition of the node": it runs once, before any of them.
@@ -381,6 +382,9 @@ let private falsifies (program: Program) (node: Node) (t: Transition) : string o
 
     join |> Option.orElse (first conjuncts)
 
+/// Whether the body makes the trigger false for good, although evaluating it again may fail.
+let falsifiesItself (program: Program) (node: Node) (t: Transition) : bool = (falsifies program node t).IsSome
+
 /// Whether the transition keeps `fired`. `isDefined f`: the MODEL defines the EXTERN f, so that calls leave no history.
 let memory (isDefined: string -> bool) (program: Program) (node: Node) (t: Transition) : Memory =
     if t.On.IsSome then
@@ -388,10 +392,17 @@ let memory (isDefined: string -> bool) (program: Program) (node: Node) (t: Trans
     elif isPeriodic t then
         Memory.Periodic
     else
-        match falsifies program node t with
+        let safe, isWhole = Reevaluation.safePart program node t
+
+        // Under rule (b), a conjunct of the safe part is false or the patterns do not match, so nothing else is evaluated.
+        match falsifies program node safe with
         | Some why -> Memory.FalsifiesItself why
-        | None ->
-            if idempotent isDefined node t then
-                Memory.Idempotent
-            else
-                Memory.Kept
+        | None when isWhole && idempotent isDefined node t -> Memory.Idempotent
+        | None -> Memory.Kept
+
+/// Whether the transition keeps `fired` only because its conditions may be undefined for an instance that has fired.
+let isKeptForConditions (program: Program) (node: Node) (t: Transition) : bool =
+    let noneDefined (_: string) : bool = false
+
+    (memory noneDefined program node t).IsKept
+    && (falsifiesItself program node t || idempotent noneDefined node t)

@@ -57,7 +57,7 @@ let private transitionReads (node: Node) (matters: string -> bool) (published: s
 
     let looked =
         trigger
-        |> Option.map (patternsOf >> List.map (fun (p: Pattern) -> p.Record) >> Set.ofList)
+        |> Option.map (patternsOf >> List.collect Views.typesOf >> Set.ofList)
         |> Option.defaultValue Set.empty
 
     // A RETIRE that may be undefined for some statement depends on which are published.
@@ -146,14 +146,12 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
                 for deadline in [ order.Later; order.Earlier ] -> deadline.Owner, deadline.DeadlineName
         ]
 
-    // Lies read the digests that were made public.
+    // Lies read what nodes have recorded, and a restart evaluates its initial value again.
     let fromLies =
         [
             for n in program.Nodes do
-                for v in n.Variables do
-                    match v.Type with
-                    | TSet digest when v.Name = Digests.seenVariable digest -> n.Role, v.Name
-                    | _ -> ()
+                for v in List.filter Learnable.isStore n.Variables do
+                    for name in Set.add v.Name (fst (reads n [ v.Initial ])) -> n.Role, name
         ]
 
     // An assignment whose right side can fail is kept, and its variable with it.

@@ -83,6 +83,9 @@ type Compiler(world: World) =
     /// What PURE functions answer, where a trace of a real run tells it, by `pureCall`; none where no such trace is looked at.
     member val Functions: Dictionary<Value, Value> voption = ValueNone with get, set
 
+    /// Of the results that a PURE call may have before the first step, those that a replay has to try. It leaves at least one.
+    member val Narrowed: Value -> Value[] -> Value[] = (fun _ results -> results) with get, set
+
     /// Who is told the values of an expression; asked when it is compiled.
     member val Observe: Expr -> (Value -> unit) option = (fun _ -> None) with get, set
 
@@ -531,6 +534,9 @@ type Compiler(world: World) =
                 List.head (Digests.components (fun _ -> []) e.Type), compile whole
 
             fun ctx -> Operators.parts world target whole.Type (value ctx)
+        | BuiltinCall(Builtin.Universe, _) ->
+            let values = lazy set (Universe.inputs world (List.head (Digests.components (fun _ -> []) e.Type)))
+            fun _ -> values.Value
         | BuiltinCall(Builtin.Digest, [ named ]) ->
             let value = compile named
             fun ctx -> world.Hashes.Digest(named.Type, value ctx)

@@ -49,6 +49,8 @@ type Members =
         /// the fields of the record that the condition reads
         Reads: int64
         Whole: Code
+        /// `S`, if the condition is `x IN S`
+        Among: Code option
     }
 
 /// A condition on a record that is not whole yet.
@@ -194,6 +196,13 @@ let compile
                     Condition = compiler.Expr home.Scope body
                     Reads = Walk.fieldsRead name body
                     Whole = compiler.Expr home.Scope e
+                    Among =
+                        match body.Node with
+                        | Binary(BinaryOp.In, { Node = Local item }, set) when
+                            item = x.Name && set.Type.IsTSet && not ((Walk.localNames set).Contains item)
+                            ->
+                            Some(compiler.Expr home.Scope set)
+                        | _ -> None
                 }
         | _ -> leaf home name e
 
@@ -274,7 +283,7 @@ type private Search
         frames[home.Index]
 
     // Evaluates in a home, with the record as far as it is there.
-    let run (home: Home) (code: Code) : bool =
+    let valueIn (home: Home) (code: Code) : Value =
         let frame = frame home
 
         if home.Record >= 0 then
@@ -282,10 +291,12 @@ type private Search
 
         ctx.Frame <- frame
         ctx.Issuer <- issuer
-        let result = isTrue (code ctx)
+        let result = code ctx
         ctx.Frame <- own
         ctx.Issuer <- outerIssuer
         result
+
+    let run (home: Home) (code: Code) : bool = isTrue (valueIn home code)
 
     let lowest (mask: int64) =
         System.Numerics.BitOperations.TrailingZeroCount mask
@@ -376,6 +387,20 @@ type private Search
             ctx.Issuer <- outerIssuer
             None
 
+    // The elements that may satisfy the body of the FORALL. Those of `x IN S` come from `S`, since the others may be too many to list.
+    let elementsFor (m: Members) : Value[] =
+        let among =
+            try
+                m.Among |> Option.map (valueIn m.Home)
+            with NoValue _ ->
+                ctx.Frame <- own
+                ctx.Issuer <- outerIssuer
+                None
+
+        match among with
+        | Some set -> set.Items |> Array.filter (fun x -> liar.IsField(state, name, m.Field, sortedSet [| x |]))
+        | None -> liar.Elements(state, name, m.Field)
+
     let tryEach i (values: Value[]) (action: unit -> bool) : bool =
         let mutable stop = false
         let mutable k = 0
@@ -395,7 +420,7 @@ type private Search
         let i = m.Field
 
         let outcomes =
-            liar.Elements(state, name, i) |> Array.map (fun x -> x, satisfies m x)
+            elementsFor m |> Array.map (fun x -> x, satisfies m x)
 
         let having (outcome: bool option) : Value[] =
             outcomes |> Array.filter (fun (_, o) -> o = outcome) |> Array.map fst

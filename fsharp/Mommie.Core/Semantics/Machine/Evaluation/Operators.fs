@@ -171,6 +171,7 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
             closure start (steps ctx)
     | Builtin.Sort -> fun ctx -> sorted span (a ctx)
     | Builtin.Digest
+    | Builtin.Universe
     | Builtin.Parts -> invalidArg (nameof b) "the types of the call are needed"
     | Builtin.Append ->
         let item = args[1]

@@ -19,7 +19,7 @@ type Search = Context -> (unit -> bool) -> bool
 let private isPermuted (plan: Plan) (t: Type) : bool =
     let moves (inner: Type) : bool =
         match inner with
-        | TOpaque opaque when Returned.hasOtherValues plan.Program plan.Model opaque -> true
+        | TOpaque opaque when Learnable.hasOtherValues plan.Program plan.Model opaque -> true
         | _ -> List.contains inner plan.Permuted
 
     not plan.Permuted.IsEmpty

@@ -48,7 +48,7 @@ let private otherOrders (most: int) (items: Value[]) : Value[] list =
 /// A RETIRE's pattern as a test of single statements: running nodes ignore the size of a quorum.
 let private singly (p: Pattern) : Pattern =
     match p.Issuer with
-    | AtLeast(_, issuers, _, _)
+    | AtLeast(_, issuers, _)
     | ExactlyMany(_, issuers, _) -> { p with Issuer = AllOf issuers }
     | _ -> p
 
@@ -414,7 +414,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         let p = singly p
 
         let matching source =
-            Matching.compile compiler scope source Use.None retireIndex [] everyLie p
+            Matching.compile compiler scope (fun _ -> source, Use.None) retireIndex [] everyLie p
 
         // It covers every available statement, held or not, since it might have arrived. What this body publishes is not yet available.
         let available = matching (retirable scope.Node.Value.Node p)

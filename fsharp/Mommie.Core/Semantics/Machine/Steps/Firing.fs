@@ -198,15 +198,15 @@ type Firing(started: Started) =
                         (Show.value world.Program u.Value)
                         u.Issuer.Text))
 
-    let duplicates: int = world.Counters.Duplicates
+    let duplicates: Counter = world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates
     let mutable duplicate: bool = false
 
     /// A duplicate is never due.
     let mayRepeat (state: View) (t: Trigger) : bool =
-        duplicates >= 0
+        duplicates.IsPresent
         && not ctx.AsksDue
         && mayDuplicate world.Plan t.Plan
-        && state[duplicates].Number < world.MostDuplicates
+        && state[duplicates.At].Number < duplicates.Most
 
     member _.Context = ctx
 
@@ -285,7 +285,7 @@ type Firing(started: Started) =
                     && (isDuplicate || mayUse instance t)
                     && fire (fun next ->
                         if isDuplicate then
-                            next[duplicates] <- ofInt (state[duplicates].Number + 1L)
+                            next[duplicates.At] <- ofInt (state[duplicates.At].Number + 1L)
                         elif fired >= 0 then
                             next[fired] <- add next[fired] key)
 

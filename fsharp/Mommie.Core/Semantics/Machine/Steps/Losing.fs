@@ -26,10 +26,14 @@ let lostBy (world: World) (state: State) (record: string) (principal: Value) : V
         |> set
     | _ -> emptySet
 
+/// The counter of losses.
+let counter (world: World) : Counter =
+    world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Losses
+
 /// Whether the MODEL allows another loss.
 let mayLose (world: World) (state: State) : bool =
-    world.Counters.Losses >= 0
-    && state[world.Counters.Losses].Number < world.MostLosses
+    let losses = counter world
+    losses.IsPresent && state[losses.At].Number < losses.Most
 
 /// The state after the principal has lost a statement, given as it would hold it.
 ///
@@ -37,7 +41,8 @@ let mayLose (world: World) (state: State) : bool =
 /// then outlive the issuer's crash although nobody has sent it again.
 let lose (world: World) (state: State) (record: string) (principal: Value) (held: Value) : State =
     let next = Array.copy state
-    next[world.Counters.Losses] <- ofInt (state[world.Counters.Losses].Number + 1L)
+    let losses = (counter world).At
+    next[losses] <- ofInt (state[losses].Number + 1L)
 
     match world.LostAt.TryGetValue record with
     | true, place when Pool.isMine held ->

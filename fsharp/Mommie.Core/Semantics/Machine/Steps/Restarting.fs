@@ -42,6 +42,7 @@ let private resetPromises (world: World) (state: View) (principal: Value) : unit
 type Restarter(started: Started) =
     let world: World = started.World
     let places: CounterPlaces = world.Counters
+    let restarts: Counter = places.Of RunBudget.Restarts
     let ctx: Context = context started
 
     let members (role: string) : Value =
@@ -81,7 +82,7 @@ type Restarter(started: Started) =
                 bounded <> tallied
                 || int64 (intersect (add state[place] principal) among).Items.Length <= most)
 
-        state[places.Restarts].Number < world.MostRestarts
+        state[restarts.At].Number < restarts.Most
         && nodesOf principal
            |> Array.forall (fun i -> i.Started < 0 || isTrue state[i.Started])
         && List.forall isWithin (tallies kind)
@@ -105,7 +106,7 @@ type Restarter(started: Started) =
         for k, (variable, code) in List.indexed (List.zip node.Plan.Node.Variables codes) do
             if Restarts.resets kind variable then
                 state[node.Base + k] <- code ctx
-            elif Returned.isRecord variable then
+            elif Learnable.isStore variable then
                 state[node.Base + k] <- union state[node.Base + k] (code ctx)
 
     /// The restart moves of a node. A principal with several nodes restarts them together, by the moves of the first.
@@ -132,7 +133,7 @@ type Restarter(started: Started) =
 
         if isAllowed kind principal state then
             let next = state.Copy()
-            next[places.Restarts] <- ofInt (state[places.Restarts].Number + 1L)
+            next[restarts.At] <- ofInt (state[restarts.At].Number + 1L)
 
             for _, place in tallies kind do
                 next[place] <- add state[place] principal

@@ -37,7 +37,7 @@ let compile (compiler: Compiler) (scope: Scope) (liesPass: bool) (p: Pattern) : 
             match p.Issuer with
             | ThePrincipal e -> test e (fun issuer held -> Value.Same(issuer, Pool.issuer held))
             | OneOf(_, e)
-            | AtLeast(_, e, _, _)
+            | AtLeast(_, e, _)
             | ExactlyMany(_, e, _)
             | AllOf e -> test e (fun issuers held -> contains issuers (Pool.issuer held))
             | AnyIssuer -> ()

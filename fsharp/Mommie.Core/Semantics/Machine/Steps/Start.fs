@@ -66,13 +66,7 @@ let private blank (world: World) : State =
     s[Place.adversarial] <- no
     s[Place.oracle] <- emptyMap
 
-    for place in
-        [
-            world.EarlyAt
-            world.Counters.Restarts
-            world.Counters.Duplicates
-            world.Counters.Losses
-        ] do
+    for place in world.EarlyAt :: [ for counter in world.Counters.Budgets.Values -> counter.At ] do
         if place >= 0 then
             s[place] <- ofInt 0L
 
@@ -281,54 +275,24 @@ let initialIn (ctx: Context) (started: Started) (placements: (Value * Value) lis
                 world.SharedAt[ghost.Name], scope, started.Compiler.Expr scope ghost.Initial
         ]
 
-    let pures =
-        plan.PureChoices
-        |> List.map (fun name ->
-            let e = world.Program.Externs |> List.find (fun (e: Extern) -> e.Name = name)
-            e, Universe.tabulated world e)
-
-    let answers adversarial (e: Extern) =
-        match plan.Answers[e.Name], e.Result with
-        | Choice, Some t -> Universe.inputs world t
-        | Interpreted, Some(TOpaque o) when isTrue adversarial -> Universe.twoValues o
-        | _ -> [||]
-
     let isOpening = opens started
-    let interpretations = if plan.Externs then [ no; yes ] else [ no ]
 
-    for adversarial in interpretations do
-        pures
-        |> List.fold
-            (fun ways (e, arguments) ->
-                let ways =
-                    ways
-                    * System.Math.Pow(float (max 1 (answers adversarial e).Length), float arguments.Length)
-
-                Universe.check $"what PURE EXTERNs up to {e.Name} answer to all their arguments" (min ways 1e100)
-                ways)
-            1.0
-        |> ignore
+    let interpretations: (Value * PureTables.Entry[]) list =
+        [
+            for adversarial in (if plan.Externs then [ no; yes ] else [ no ]) ->
+                adversarial, PureTables.entries started.Compiler (isTrue adversarial)
+        ]
 
     try
         for byz, mayCrash in placements do
-            for adversarial in interpretations do
+            for adversarial, entries in interpretations do
                 ctx.EveryChoice(fun () ->
                     let s = blank world
                     s[Place.byz] <- byz
                     s[Place.adversarial] <- adversarial
                     s[Place.mayCrash] <- mayCrash
+                    s[Place.oracle] <- PureTables.choose ctx entries
                     ctx.State <- Plain s
-
-                    for e, arguments in pures do
-                        let values = answers adversarial e
-
-                        if values.Length > 0 then
-                            for args in arguments do
-                                s[Place.oracle] <-
-                                    put
-                                        s[Place.oracle]
-                                        (tuple [| ofString e.Name; tuple args |])
-                                        values[ctx.Choose values.Length]
 
                     for i, _, _ in variables do
                         let honest = not (contains byz i.Principal)

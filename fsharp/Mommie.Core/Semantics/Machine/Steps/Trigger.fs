@@ -142,6 +142,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
 
     {
         Guard = guard
+        Conjuncts = if isLast then conjuncts else []
         Shortcut = shortcut compiler scope t i
         Unread =
             if not compiler.OneLieForAll then
@@ -203,23 +204,23 @@ let private matcher
             | Order.MatchPattern(i, later) ->
                 let p = t.Transition.When[i]
 
-                let tracked =
-                    List.contains p.Record node.Tracked
-                    && CoarsePlan.remembers compiler.World.Plan node.Node t.Transition p.Record
+                let way (record: string) : Source * Use =
+                    let tracked =
+                        List.contains record node.Tracked
+                        && CoarsePlan.remembers compiler.World.Plan node.Node t.Transition record
 
-                let held =
-                    match reading with
-                    | Reading.Held -> true
-                    | Reading.Reduced -> t.Intake.Contains p.Record
-                    | Reading.Live -> node.Explicit.Contains p.Record
+                    let held =
+                        match reading with
+                        | Reading.Held -> true
+                        | Reading.Reduced -> t.Intake.Contains record
+                        | Reading.Live -> node.Explicit.Contains record
 
-                let source, useOf =
                     if held then Source.Held, Use.None
                     elif tracked then Source.Available, Use.Keep
                     else Source.Available, Use.None
 
                 let matches =
-                    Matching.compile compiler scope source useOf i later (demand compiler scope t i) p
+                    Matching.compile compiler scope way i later (demand compiler scope t i) p
 
                 match reading, p.Binder with
                 | Reading.Held, Some b -> sought b.Name (scope.Slot b.Name) matches

@@ -90,31 +90,44 @@ type CitationPlaces =
         | Some(attached, spent) -> [ this.Cited; attached; spent ]
         | None -> [ this.Cited ]
 
-/// The places of the components that bound restarts, duplicates and losses; -1 if absent.
+/// The component that counts how much of a per-run budget has been spent.
+[<Struct>]
+type Counter =
+    {
+        /// its place; -1 if absent
+        At: int
+        Most: int64
+    }
+
+    member this.IsPresent: bool = this.At >= 0
+
+/// The places of the components that enforce the per-run budgets.
 type CounterPlaces =
     {
-        /// the number of restarts so far
-        Restarts: int
-        /// the principals that have restarted, if a RESTART clause has an AT MOST
+        /// the counters that are present
+        Budgets: Map<Mommie.Core.Syntax.Tree.RunBudget, Counter>
+        /// the principals that have restarted, if a RESTART clause has an AT MOST; otherwise -1
         Restarted: int
         /// those that have lost their STABLE variables, if an AMNESIA clause has one
         Amnesic: int
-        /// the number of duplicate firings so far
-        Duplicates: int
-        /// the number of losses so far, in the machine for a temporal property
-        Losses: int
     }
 
-    /// The components that are present, by name.
+    /// The counter of a budget, which may be absent.
+    member this.Of(budget: Mommie.Core.Syntax.Tree.RunBudget) : Counter =
+        match this.Budgets.TryGetValue budget with
+        | true, counter -> counter
+        | _ -> { At = -1; Most = 0L }
+
+    /// The components that are present, by name, in the order of their places.
     member this.Named: (string * int) list =
         [
-            "restarts", this.Restarts
+            for KeyValue(budget, counter) in this.Budgets do
+                (Mommie.Core.Syntax.RunBudgets.row budget).Counter, counter.At
             "restarted", this.Restarted
             "amnesic", this.Amnesic
-            "duplicates", this.Duplicates
-            "losses", this.Losses
         ]
         |> List.filter (fun (_, place) -> place >= 0)
+        |> List.sortBy snd
 
 /// Everything about a MODEL that does not change along a run.
 type World =
@@ -144,9 +157,6 @@ type World =
         Longest: int
         /// how many records of one type stand inside another of that type at most, in what they say
         Deepest: int
-        MostRestarts: int64
-        MostDuplicates: int64
-        MostLosses: int64
         /// ends what is being listed, by `Interrupted`
         mutable Interrupt: System.Threading.CancellationToken
         /// how many more lies and matches may be tried before the same happens
@@ -172,7 +182,7 @@ type World =
         /// the place of the position in the scripts of a resolved START (see `Openings`), or -1
         StageAt: int
         /// by opaque or digest type, as `Types.show` writes it: the places of the variables that record what Byzantine nodes have learned
-        /// (see `Returned` and `SeenDigests`)
+        /// (see `Learning`)
         ReturnedAt: Map<string, int list>
         /// the places of the shared ghosts: a proof's, and those that order deadlines
         SharedAt: Map<string, int>
@@ -212,22 +222,42 @@ let private placeCitations (take: unit -> int) (live: Liveness) : CitationPlaces
     ]
 
 let private placeCounters (take: unit -> int) (plan: Plan) : CounterPlaces =
-    let placeIf (isPresent: bool) : int = if isPresent then take () else -1
+    let tally (kind: Mommie.Core.Syntax.Tree.FaultKind) : int =
+        if Restarts.isBounded plan.Program kind then take () else -1
 
-    {
-        Restarts = placeIf (not plan.Program.Restarts.IsEmpty)
-        Restarted = placeIf (Restarts.isBounded plan.Program Mommie.Core.Syntax.Tree.FaultKind.Restart)
-        Amnesic = placeIf (Restarts.isBounded plan.Program Mommie.Core.Syntax.Tree.FaultKind.Amnesia)
-        Duplicates = placeIf (Restarts.allowsDuplicates plan.Model)
-        Losses = placeIf (hasLosses plan)
-    }
+    let place (places: CounterPlaces) (budget: Mommie.Core.Syntax.Tree.RunBudget) : CounterPlaces =
+        let counter: Counter = { At = take (); Most = limitOf plan budget }
+
+        let counting =
+            { places with
+                Budgets = places.Budgets.Add(budget, counter)
+            }
+
+        if budget.IsRestarts then
+            let restarted = tally Mommie.Core.Syntax.Tree.FaultKind.Restart
+
+            { counting with
+                Restarted = restarted
+                Amnesic = tally Mommie.Core.Syntax.Tree.FaultKind.Amnesia
+            }
+        else
+            counting
+
+    let none: CounterPlaces =
+        {
+            Budgets = Map.empty
+            Restarted = -1
+            Amnesic = -1
+        }
+
+    List.fold place none (countedBudgets plan)
 
 let private returnedPlaces (instances: Instance seq) : Map<string, int list> =
     [
         for node in instances do
             for k, variable in List.indexed node.Plan.Node.Variables do
                 match variable.Type with
-                | Mommie.Core.Model.Types.TSet item when Returned.isRecord variable ->
+                | Mommie.Core.Model.Types.TSet item when Learnable.isStore variable ->
                     Mommie.Core.Model.Types.show item, node.Base + k
                 | _ -> ()
     ]
@@ -389,9 +419,6 @@ let make (plan: Plan) : World =
         Strings = plan.Strings |> List.map ofString |> Array.ofList
         Longest = plan.Sizes.Longest.Most
         Deepest = plan.Sizes.Deepest.Most
-        MostRestarts = settings.MostRestarts
-        MostDuplicates = settings.MostDuplicates
-        MostLosses = settings.MostLosses
         Interrupt = System.Threading.CancellationToken.None
         Left = System.Int64.MaxValue
         Reordered = 0L

@@ -4,6 +4,7 @@ module internal Mommie.Core.Syntax.Parsing.Declarations
 open FParsec
 open FParsec.Error
 open Mommie.Core.Text
+open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Syntax.Parsing.Tokens
 open Mommie.Core.Syntax.Parsing.Reading
@@ -392,9 +393,9 @@ let private modelItem: P<ModelItem> =
     let depth = spannedItem' (word "DEPTH") expr Depth
 
     let start = spannedItem' (word "START") name StartAt
-    let restarts = spannedItem' (word "RESTARTS") atMost RestartsAtMost
-    let duplicates = spannedItem' (word "DUPLICATES") atMost DuplicatesAtMost
-    let losses = spannedItem' (word "LOSSES") atMost LossesAtMost
+
+    let budget (which: RunBudget) : P<ModelItem> =
+        spannedItem' (word (RunBudgets.row which).Keyword) atMost (fun (most, span) -> BudgetAtMost(which, most, span))
 
     // Whether `=` stands behind the parenthesis that opens after the next token.
     let definesBehind (s: Stream) =
@@ -416,11 +417,11 @@ let private modelItem: P<ModelItem> =
             | '(' -> define s
             | '=' -> bind s
             | _ when peekText s = "DEPTH" -> depth s
-            | _ when peekText s = "RESTARTS" -> restarts s
-            | _ when peekText s = "DUPLICATES" -> duplicates s
-            | _ when peekText s = "LOSSES" -> losses s
             | kind when kind = Tokens.Identifier && peekText s = "START" -> start s
-            | _ -> bind s
+            | _ ->
+                match RunBudgets.tryOfKeyword (peekText s) with
+                | Some which -> budget which s
+                | None -> bind s
 
     let lies =
         spanned (keyword "LIES" >>. tuple3 name name constraints .>> opt (token ';'))

@@ -242,13 +242,14 @@ let private memberWords: string list =
     Mommie.Core.Syntax.ContextualWords.at Mommie.Core.Syntax.ContextualWords.Place.Member
 
 /// Whether `EVERY d` follows. EVERY is not reserved: in `X EVERY` and `X EVERY EVERY d` it is the binder of X. A name after `d` can
-/// only begin the next member.
+/// only begin the next member, unless `d` begins a declaration of that name.
 let beginsEvery (s: Stream) : bool =
     peekText s = "EVERY"
     && peekAt s 1 = Tokens.Identifier
     && (peekAt s 2 <> Tokens.Identifier
         || textAt s 1 <> "EVERY"
            && List.contains (textAt s 2) memberWords
+           && not (s.UserState.IsProof || peekAt s 3 = ':' || peekAt s 3 = kw "IN")
            && not (beginsLine s 1)
            && beginsLine s 2)
 
@@ -269,12 +270,23 @@ let beginsStable (s: Stream) : bool =
 /// The same at the start of a line. Elsewhere, STABLE after a record type is its binder, in a transition without a body.
 let private lineBeginsStable (s: Stream) : bool = beginsStable s && pairBeginsLine s
 
-/// Whether `GOSSIP X,` or `GOSSIP X TO` follows. GOSSIP is not reserved, and can be a binder.
+/// Whether `GOSSIP X,` or `GOSSIP X TO` follows. GOSSIP is not reserved, and can be a binder. TO is then the name in what follows, as in
+/// `EVERY TO` or `REACHABLE TO :`, and no set comes after it.
 let beginsGossip (s: Stream) : bool =
+    let endsName () : bool =
+        let next = peekAt s 3
+
+        List.contains next [ ':'; '*'; '}'; BodyOpen; kw "IN"; kw "BODY"; kw "ON"; kw "WHEN" ]
+        || Tokens.beginsMember next
+        || textAt s 3 = "STABLE" && peekAt s 4 = kw "VAR"
+
+    let isName () : bool =
+        List.contains (textAt s 1) [ "EVERY"; "REACHABLE"; "SCENARIO" ] && endsName ()
+
     peekText s = "GOSSIP"
+    && not s.UserState.IsProof
     && peekAt s 1 = Tokens.Identifier
-    && (peekAt s 2 = ','
-        || peekAt s 2 = Tokens.Identifier && textOf s.UserState.Source (index s + 2) = "TO")
+    && (peekAt s 2 = ',' || textAt s 2 = "TO" && not (isName ()))
 
 /// Whether `DEADLINE d;` or `STABLE DEADLINE d;` follows.
 let beginsDeadline (s: Stream) : bool =
@@ -288,7 +300,8 @@ let beginsDeadline (s: Stream) : bool =
 let beginsImport (s: Stream) : bool =
     peekText s = "IMPORT" && peekAt s 1 = Tokens.Text
 
-/// Whether an OVERRIDE begins a line, with its declaration or member. Elsewhere, OVERRIDE after a record type is its binder.
+/// Whether an OVERRIDE begins a line, with its declaration or member, in a MODULE or a file that imports. Elsewhere, OVERRIDE after a
+/// record type is its binder, as it was before there were imports.
 let beginsOverride (s: Stream) : bool =
     let next = peekAt s 1
 
@@ -298,6 +311,7 @@ let beginsOverride (s: Stream) : bool =
         || next = kw "EXTERN"
         || List.contains (textAt s 1) [ "REACHABLE"; "SCENARIO"; "STABLE"; "GOSSIP"; "DEADLINE" ])
     && pairBeginsLine s
+    && s.UserState.IsComposed
 
 /// Whether an item of a proof file, or of one of its NODEs, begins with a word that programs do not reserve.
 let beginsProofItem (s: Stream) : bool =

@@ -42,6 +42,15 @@ type Report() =
 
 /// The state of one run: nothing in it is ever taken back, since the grammar never reads a token twice.
 type State(source: Source, report: Report) =
+    let isComposed: Lazy<bool> =
+        let isWord (at: int) (word: string) : bool =
+            source.Tokens[at].Kind = Identifier && textOf source at = word
+
+        let beginsImport (at: int) : bool =
+            source.Tokens[at + 1].Kind = Tokens.Text && isWord at "IMPORT"
+
+        lazy (isWord 0 "MODULE" || Seq.exists beginsImport (seq { 0 .. source.Tokens.Length - 2 }))
+
     /// the text that is read
     member _.Source = source
     member _.Report(d: Diagnostic) = report.Add d
@@ -66,6 +75,8 @@ type State(source: Source, report: Report) =
     member val Whole = ResizeArray<Span>()
     /// whether the text is a proof file, which reserves further words
     member val IsProof: bool = false with get, set
+    /// whether the text is a MODULE or has an IMPORT
+    member _.IsComposed: bool = isComposed.Value
     /// whether the pattern being read may name a principal as its verifier
     member val AllowsAddressee: bool = false with get, set
     /// whether a RELAY's pattern is being read, which ends at TO

@@ -105,6 +105,28 @@ let private headerEnd (text: string) i =
     else
         -1
 
+/// Follows the tokens of a deployment, whose expressions are the values of constants and the arguments of mechanisms.
+[<Sealed>]
+type private ExpressionTracker(text: string) =
+    let mutable inConstants: bool = false
+    let mutable inValue: bool = false
+    let mutable depth: int = 0
+
+    member _.IsOpen: bool = inValue || depth > 0
+
+    member _.Pass(kind: Kind, start: int) : unit =
+        if kind = Header || kind = BadHeader then
+            inConstants <- text.AsSpan(start).StartsWith("[Constants]", StringComparison.Ordinal)
+
+        match kind with
+        | '(' -> depth <- depth + 1
+        | ')' -> depth <- max 0 (depth - 1)
+        | '=' -> inValue <- inConstants
+        | _ when kind = ';' || kind = Header || kind = BadHeader ->
+            inValue <- false
+            depth <- 0
+        | _ -> ()
+
 /// Whether somebody who reads a message would see the character, and know it from ours.
 let private isSeen (c: char) =
     c <= '\u007E'
@@ -176,7 +198,12 @@ type private Scanner(language: Language, file: string, text: string, report: Dia
             EndColumn = last - lineStart + 1
         }
 
+    let expressions = ExpressionTracker text
+
     let add kind last =
+        if language = Language.Deployment then
+            expressions.Pass(kind, i)
+
         tokens.Add
             {
                 Kind = kind
@@ -336,7 +363,10 @@ type private Scanner(language: Language, file: string, text: string, report: Dia
                 elif c = '[' && language = Language.Deployment then
                     let last = headerEnd text i
 
-                    if last > 0 && Array.contains (text.Substring(i + 1, last - i - 2)) headers then
+                    // Inside a line, `m[Clocks]` is an index. Otherwise each new section would take a name from older deployments.
+                    if expressions.IsOpen && lastTokenLine = line then
+                        add '[' (i + 1)
+                    elif last > 0 && Array.contains (text.Substring(i + 1, last - i - 2)) headers then
                         add Header last
                     elif last > 0 && lastTokenLine < line then
                         add BadHeader last

@@ -11,7 +11,10 @@ open Mommie.Core.Semantics.Evaluate
 type internal Candidate =
     {
         Issuer: Value
+        /// the record as the pattern sees it
         Value: Value
+        /// the record of the statement, which differs for a pattern over several types
+        Stated: Value
         Mine: bool
         Auditors: Value
         Lie: bool
@@ -41,6 +44,8 @@ type Demand =
     {
         /// conditions that it must meet: of others the trigger would not be satisfied
         Guard: Expr list
+        /// all conjuncts of WHERE, if the pattern is matched last
+        Conjuncts: Expr list
         /// names of the pattern that nothing reads: of the values that a lie can give them one is as good as another
         Unread: Set<string>
         Shortcut: Shortcut
@@ -50,6 +55,7 @@ type Demand =
 let everyLie =
     {
         Guard = []
+        Conjuncts = []
         Unread = Set.empty
         Shortcut = Shortcut.None
     }
@@ -66,8 +72,13 @@ type internal Request =
         Compiler: Compiler
         Scope: Scope
         Pattern: Pattern
+        /// for a pattern over several types: `Available` and `Keep` if that is so of any
         Source: Source
         Use: Use
+        /// the source and use for each type of such a pattern
+        Ways: (Source * Use) list
+        /// whether the RETIRE check covers a type of the pattern
+        IsRetirable: bool
         /// the place of the pattern in its trigger, -1 elsewhere
         Index: int
         /// equalities that are checked once their names are bound (triggers only)
@@ -93,15 +104,15 @@ type internal Request =
         | None -> -1
 
 /// The candidate as a statement that a trigger uses.
-let internal usedAs (record: string) (c: Candidate) : Used =
+let internal usedAs (c: Candidate) : Used =
     {
-        Record = record
+        Record = c.Stated.Text
         Issuer = c.Issuer
         Mine = c.Mine
         Auditors = c.Auditors
-        Value = c.Value
+        Value = c.Stated
         Lie = c.Lie
     }
 
 /// Adds the candidate to what the trigger used.
-let internal note (record: string) (ctx: Context) (c: Candidate) = ctx.Used.Add(usedAs record c)
+let internal note (ctx: Context) (c: Candidate) = ctx.Used.Add(usedAs c)

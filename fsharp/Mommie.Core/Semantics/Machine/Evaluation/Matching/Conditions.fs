@@ -185,4 +185,4 @@ let isNoted (request: Request) (ctx: Context) =
     request.Index >= 0
     && (request.Use = Use.Keep
         || ctx.Tracing
-        || ctx.World.Retires.Contains request.Pattern.Record)
+        || request.IsRetirable)

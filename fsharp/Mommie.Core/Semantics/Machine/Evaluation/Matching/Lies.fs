@@ -33,7 +33,7 @@ let private shown (request: Request) (conditions: Conditions) =
         -1L
     else
         match p.Issuer with
-        | AtLeast(_, set, count, _)
+        | AtLeast(_, set, (Threshold.Members count | Threshold.Weight(count, _)))
         | ExactlyMany(_, set, count) ->
             if conditions.DependsOnCandidate set || conditions.DependsOnCandidate count then
                 -1L
@@ -110,6 +110,8 @@ type Lies(request: Request, conditions: Conditions) =
     let shown = shown request conditions
     let searched = lazy (searched request conditions)
 
+    let watch = Wanting.Watch.For request
+
     let isListed =
         (request.Source = Source.Available || request.Source = Source.Retirable)
         && request.Compiler.World.Plan.Reductions.Contains Reduction.Lies
@@ -141,6 +143,7 @@ type Lies(request: Request, conditions: Conditions) =
             {
                 Issuer = liar
                 Value = said
+                Stated = said
                 Mine = mine
                 Auditors = auditors
                 Lie = true
@@ -211,17 +214,26 @@ type Lies(request: Request, conditions: Conditions) =
                 else
                     wanted.Whole
 
+            let repeats (v: Value) : bool =
+                watch |> Option.iter _.Pass()
+                told ctx liar v auditors next
+
+            match watch, whole with
+            | Some w, [] -> w.Ask(ctx, sought.Fields)
+            | Some w, v :: _ when not (isAbsent v) -> w.Ask(ctx, (exactly v).Fields)
+            | _ -> ()
+
             match whole with
             | v :: _ when isAbsent v -> false
             | v :: _ ->
                 sought.Fits v
                 && (ctx.Liar.Invents(state, record, v)
                     || ctx.Liar.Published(state, record, exactly v).Length > 0)
-                && told ctx liar v auditors next
+                && repeats v
             | [] ->
                 // What nobody could have made up is repeated as it was said.
                 (ctx.Liar.Published(state, record, sought)
-                 |> Array.exists (fun r -> not (ctx.Liar.Invents(state, record, r)) && told ctx liar r auditors next))
+                 |> Array.exists (fun r -> not (ctx.Liar.Invents(state, record, r)) && repeats r))
                 || Shortcuts.lies
                     request
                     ctx

@@ -12,8 +12,7 @@ open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Candidate
 open Mommie.Core.Semantics.Conditions
-open Mommie.Core.Semantics.Statements
-open Mommie.Core.Semantics.Lies
+open Mommie.Core.Semantics.Viewing
 
 /// Candidates by what they agree on, in the order in which that was first seen.
 [<Sealed>]
@@ -94,7 +93,7 @@ let private slotsOf (request: Request) : Slots =
         Binder = request.SlotOf p.Binder
         Issuers =
             match p.Issuer with
-            | AtLeast(Some b, _, _, _)
+            | AtLeast(Some b, _, _)
             | ExactlyMany(b, _, _) -> request.Scope.Slot b.Name
             | _ -> -1
         Hidden =
@@ -117,16 +116,14 @@ let private goOn (request: Request) (ctx: Context) (used: Candidate seq) (next: 
 
     if isNoted request ctx then
         for c in used do
-            note request.Pattern.Record ctx c
+            note ctx c
 
     let stop = next ()
     ctx.Used.RemoveRange(before, ctx.Used.Count - before)
     stop
 
 let private isLost (request: Request) (ctx: Context) (c: Candidate) : bool =
-    ctx.World.Retires.Contains request.Pattern.Record
-    && not (isAbsent ctx.Me)
-    && ctx.HasLost(usedAs request.Pattern.Record c)
+    request.IsRetirable && not (isAbsent ctx.Me) && ctx.HasLost(usedAs c)
 
 /// As many as are needed. Where others suffice, nobody is held to have used a retired statement.
 let private sufficient
@@ -173,7 +170,7 @@ let private choose
             own
             |> Array.distinctBy (fun c ->
                 if request.Use = Use.Keep then
-                    struct (false, Pool.held c.Issuer c.Mine c.Auditors c.Value)
+                    struct (false, Pool.held c.Issuer c.Mine c.Auditors c.Stated)
                 else
                     struct (own.Length > 1 && not ctx.Running && isLost request ctx c,
                             tuple (slots.Maps |> Array.map (fun (struct (f, _)) -> c.Value.Items[f])))))
@@ -229,9 +226,9 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
     let p = request.Pattern
     let fields = Array.ofList p.Fields
     let conditions = Conditions request
-    let statements = Statements(request, conditions)
-    let lies = Lies(request, conditions)
-    let isUnreduced = isUnreduced request
+    let statements = AllStatements(request, conditions)
+    let lies = AllLies(request, conditions)
+    let isUnreduced = List.forall isUnreduced (parts request)
     let auditorsPerCandidate = conditions.AuditorsPerCandidate
 
     let slotsPerCandidate =
@@ -292,7 +289,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         |> Array.filter (fun l -> isAbsent asked.Issuers || contains asked.Issuers l)
 
     /// All candidates that pass: the statements, and the lies that the liars can make up.
-    let collect (ctx: Context) (asked: Asked) (statements: Statements) (liars: Value[]) =
+    let collect (ctx: Context) (asked: Asked) (statements: AllStatements) (liars: Value[]) =
         let groups = Groups keyOf
 
         let take c =
@@ -363,9 +360,10 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             members.ToArray()
 
     let available =
-        Statements(
+        AllStatements(
             { request with
                 Source = Source.Available
+                Ways = [ for _, useOf in request.Ways -> Source.Available, useOf ]
             },
             conditions
         )

@@ -64,7 +64,7 @@ let firings
 
             // A statement that is noted is checked against the retired ones.
             if Conditions.isNoted request ctx then
-                items.Add c.Value
+                items.Add c.Stated
 
             for struct (field, _) in maps do
                 items.Add c.Value.Items[field]

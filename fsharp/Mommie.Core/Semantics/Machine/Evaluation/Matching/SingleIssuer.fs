@@ -8,8 +8,7 @@ open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Candidate
 open Mommie.Core.Semantics.Conditions
-open Mommie.Core.Semantics.Statements
-open Mommie.Core.Semantics.Lies
+open Mommie.Core.Semantics.Viewing
 
 /// What does not depend on the candidate.
 [<Struct>]
@@ -24,8 +23,8 @@ type private Asked =
 let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
     let p = request.Pattern
     let conditions = Conditions request
-    let statements = Statements(request, conditions)
-    let lies = Lies(request, conditions)
+    let statements = AllStatements(request, conditions)
+    let lies = AllLies(request, conditions)
     let auditorsPerCandidate = conditions.AuditorsPerCandidate
 
     let issuerSlot =
@@ -84,11 +83,11 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
             let mutable fresh = true
 
             for struct (i, v) in seen do
-                if Value.Same(i, c.Issuer) && Value.Same(v, c.Value) then
+                if Value.Same(i, c.Issuer) && Value.Same(v, c.Stated) then
                     fresh <- false
 
             if fresh && not c.Lie then
-                seen.Add(struct (c.Issuer, c.Value))
+                seen.Add(struct (c.Issuer, c.Stated))
 
             fresh
 
@@ -106,7 +105,7 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
 
                 let using (held: Candidate) : bool =
                     let before = ctx.Used.Count
-                    note p.Record ctx held
+                    note ctx held
                     let stop = next ()
                     ctx.Used.RemoveRange(before, ctx.Used.Count - before)
                     stop

@@ -58,6 +58,7 @@ type Statements(request: Request, conditions: Conditions) =
                 {
                     Issuer = Pool.issuer s
                     Value = Pool.record s
+                    Stated = Pool.record s
                     Mine = not (isAbsent ctx.Me) && contains (Pool.verifiers s) ctx.Me
                     Auditors = Pool.auditors s
                     Lie = ctx.State.IsByzantine(Pool.issuer s)
@@ -85,6 +86,7 @@ type Statements(request: Request, conditions: Conditions) =
                     {
                         Issuer = Pool.issuer h
                         Value = Pool.record h
+                        Stated = Pool.record h
                         Mine = Pool.isMine h
                         Auditors = Pool.auditors h
                         Lie = state.IsByzantine(Pool.issuer h)

@@ -9,6 +9,11 @@ public sealed partial class StatementTable<TRecord>
 {
     internal override Intake Take(WireStatement statement, bool cited, Principal payer)
     {
+        if (IsView)
+        {
+            return Intake.NotNeeded;
+        }
+
         if (firstGrouping is null)
         {
             envelopes.PrefetchOf(statement.Issuer);
@@ -28,7 +33,7 @@ public sealed partial class StatementTable<TRecord>
             return TakeAgain(known, cited);
         }
 
-        if (IsWriteOnly || KeepsOnlyOwn)
+        if (IsUnread || KeepsOnlyOwn)
         {
             return Intake.NotNeeded;
         }
@@ -86,7 +91,7 @@ public sealed partial class StatementTable<TRecord>
             Interned.Remember(statement.Record, record, ordered.Count);
         }
 
-        if (IsWriteOnly)
+        if (IsUnread)
         {
             return;
         }
@@ -256,6 +261,10 @@ public sealed partial class StatementTable<TRecord>
         }
 
         Arrived?.Invoke(held);
+        if (!held.IsRetired)
+        {
+            Show(held, wakes);
+        }
     }
 
     private void Revive(Held<TRecord> held)
@@ -263,6 +272,7 @@ public sealed partial class StatementTable<TRecord>
         held.IsRetired = false;
         retireIndices.Add(held);
         Arrived?.Invoke(held);
+        Show(held, wakes: true);
     }
 
     private void AddInvisible(Held<TRecord> held)

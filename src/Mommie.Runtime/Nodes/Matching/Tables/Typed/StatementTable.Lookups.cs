@@ -57,7 +57,7 @@ public sealed partial class StatementTable<TRecord>
     /// <param name="condition">The pattern, on one statement.</param>
     /// <returns>The statements as they travel.</returns>
     public IEnumerable<WireStatement> Cited(Func<Said<TRecord>, bool> condition) =>
-        All.Where(s => !s.IsRetired && core.Satisfies(condition, s)).Select(s => s.Wire);
+        IsView ? [] : All.Where(s => !s.IsRetired && core.Satisfies(condition, s)).Select(s => s.Wire);
 
     /// <summary>The statements held that satisfy a CITING pattern, looked for among those that say one value.</summary>
     /// <typeparam name="TKey">The type of the field.</typeparam>
@@ -74,6 +74,11 @@ public sealed partial class StatementTable<TRecord>
     )
         where TKey : notnull
     {
+        if (IsView)
+        {
+            return [];
+        }
+
         var cited = default(Bucket<WireStatement>);
         foreach (var held in With(field, read, value))
         {

@@ -268,6 +268,7 @@ public sealed partial class StatementTable<TRecord>
         statement.IsRetired = true;
         retireIndices.Remove(statement);
         core.JoinQuotas.Refund(statement);
+        Hide(statement);
         if (!statement.Envelope.IsVisible)
         {
             invisible.Remove(statement.Wire);

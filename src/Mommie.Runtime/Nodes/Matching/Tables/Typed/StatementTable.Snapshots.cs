@@ -34,6 +34,8 @@ public sealed partial class StatementTable<TRecord>
         ordered.Clear();
         invisible.Clear();
         retireIndices.Clear();
+        originalCounts = null;
+        Array.ForEach(views, view => view.Clear());
         Array.ForEach(followers, follower => follower.Clear());
     }
 

@@ -20,6 +20,7 @@ public sealed partial class StatementTable<TRecord>
         firstGrouping is not null
         && followers.Length == 1
         && Arrived is null
+        && views.Length == 0
         && SharesOwnRecords
         && !KeepsRetired
         && retireIndices.IsEmpty

@@ -57,7 +57,7 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
     /// <summary>Whether the program looks at the type also to see that something was not said: then nothing is forgotten.</summary>
     public bool KeepsRetired { get; init; }
 
-    /// <summary>Whether no pattern of the node asks for the type: statements are published, and not kept.</summary>
+    /// <summary>Whether no pattern of the node names the type alone: its statements are kept only for a view.</summary>
     public bool IsWriteOnly { get; init; }
 
     /// <summary>Whether the type is the carrier of a relay. No node reads those, and each keeps its own to retire them.</summary>
@@ -92,9 +92,9 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
 
     int ICollectable.Count => ordered.Count;
 
-    internal override int Count => ordered.Count + invisible.Count;
+    internal override int Count => IsView ? 0 : ordered.Count + invisible.Count;
 
-    internal override IEnumerable<IHeldStatement> Entries => InArrivalOrder().Concat(invisible.Values);
+    internal override IEnumerable<IHeldStatement> Entries => IsView ? [] : InArrivalOrder().Concat(invisible.Values);
 
     internal override IEnumerable<Statement> Statements => All.Select(held => StatementOf(held.Said));
 

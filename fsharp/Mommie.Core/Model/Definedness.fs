@@ -1,11 +1,14 @@
-/// Well-definedness conditions. TLC cannot recover from an error, so it has to test in advance where the reference semantics does recover.
-module internal Mommie.Core.Tla.Definedness
+/// Well-definedness conditions, for expressions that are evaluated where the program would not evaluate them. TLC cannot recover from an
+/// error, so it has to test in advance.
+module internal Mommie.Core.Model.Definedness
 
 open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
-open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+
+/// The failures that a condition must exclude.
+type Counted = Expr -> ErrorKind -> bool
 
 let private typed (t: Type) (node: ExprNode) : Expr =
     {
@@ -76,6 +79,23 @@ let private hasDistinctValues (map: Expr) : Expr =
     let values = SetComprehension(value, [ Generate { Binder = key; Source = keys } ])
     test BinaryOp.Equal (count (typed (TSet TBottom) values)) (count keys)
 
+/// That arithmetic stays within TLC's 32 bits, and so within 64.
+let private cannotOverflow (e: Expr) : Expr =
+    let below (limit: int64) (operand: Expr) : Expr list =
+        match operand.Node with
+        | IntLiteral n when -limit < n && n < limit -> []
+        | _ ->
+            [
+                test BinaryOp.Greater operand (integer -limit)
+                test BinaryOp.Less operand (integer limit)
+            ]
+
+    match e.Node with
+    | Binary(BinaryOp.Multiply, _, _) -> all (List.collect (below (1L <<< 15)) (Walk.children e))
+    | Binary _
+    | Unary _ -> all (List.collect (below (1L <<< 30)) (Walk.children e))
+    | _ -> no
+
 /// That the node, whose parts are defined, does not fail in this way.
 let private excludes (e: Expr) (kind: ErrorKind) : Expr =
     let operand (index: int) : Expr = (Walk.children e)[index]
@@ -90,13 +110,17 @@ let private excludes (e: Expr) (kind: ErrorKind) : Expr =
     | ErrorKind.DuplicateKey -> hasDistinctKeys e
     | ErrorKind.ChooseNotUnique -> hasOneCandidate e
     | ErrorKind.EqualSortKeys -> hasDistinctValues (operand 0)
-    // TLC does not raise these: see `Evaluated.mayFail`.
-    | ErrorKind.Overflow
-    | ErrorKind.RangeTooLarge
+    | ErrorKind.Overflow -> cannotOverflow e
+    | ErrorKind.RangeTooLarge ->
+        all
+            [
+                cannotOverflow e
+                test BinaryOp.Less (typed TInt (Binary(BinaryOp.Subtract, operand 1, operand 0))) (integer 1000L)
+            ]
+    // No condition is known.
     | ErrorKind.UnrecordedResult
     | ErrorKind.InvalidModel
-    | ErrorKind.Misplaced -> yes
-    // No condition is known.
+    | ErrorKind.Misplaced
     | ErrorKind.EmptyQuorum
     | ErrorKind.NoSuchVariable
     | ErrorKind.OutsideUniverse
@@ -106,57 +130,67 @@ let private excludes (e: Expr) (kind: ErrorKind) : Expr =
 
 /// A condition that is always defined, and true only if the expression is defined. It may be false although the expression is: for a call of an
 /// EXTERN, a pattern, or a quantifier that stops before an undefined case.
-let rec private condition (program: Program) (e: Expr) : Expr =
-    if not (Evaluated.mayFail program e) then
+let rec condition (program: Program) (counts: Counted) (e: Expr) : Expr =
+    if not (Failures.exists program counts e) then
         yes
     elif not (Failures.patternsOf e).IsEmpty then
         no
     else
-        all (ofParts program e :: List.map (excludes e) (Failures.ofNode e))
+        all (
+            ofParts program counts e
+            :: List.map (excludes e) (List.filter (counts e) (Failures.ofNode e))
+        )
 
-and private ofParts (program: Program) (e: Expr) : Expr =
-    let go = condition program
+and private ofParts (program: Program) (counts: Counted) (e: Expr) : Expr =
+    let go = condition program counts
 
     match e.Node with
     | Binary((BinaryOp.And | BinaryOp.Implies), a, b) -> all [ go a; implies a (go b) ]
     | Binary(BinaryOp.Or, a, b) -> all [ go a; implies (negation a) (go b) ]
     | IfThenElse(c, a, b) -> all [ go c; implies c (go a); implies (negation c) (go b) ]
     | Let(b, value, body) -> all [ go value; go body |> within (fun inner -> Let(b, value, inner)) ]
-    | Quantified(_, generators, body) -> ofQualified program (List.map Generate generators) [ body ]
-    | Choose(g, body) -> ofQualified program [ Generate g ] [ body ]
-    | SetComprehension(item, qualifiers) -> ofQualified program qualifiers [ item ]
-    | MapComprehension(key, value, qualifiers) -> ofQualified program qualifiers [ key; value ]
+    | Quantified(_, generators, body) -> ofQualified program counts (List.map Generate generators) [ body ]
+    | Choose(g, body) -> ofQualified program counts [ Generate g ] [ body ]
+    | SetComprehension(item, qualifiers) -> ofQualified program counts qualifiers [ item ]
+    | MapComprehension(key, value, qualifiers) -> ofQualified program counts qualifiers [ key; value ]
     // The other forms bind no name and evaluate all their parts.
     | _ ->
         let parts = Walk.children e
 
         all (
             List.map go parts
-            @ (Failures.callee program e |> Option.toList |> List.map (ofBody program parts))
+            @ (Failures.callee program e
+               |> Option.toList
+               |> List.map (ofBody program counts parts))
         )
 
-and private ofQualified (program: Program) (qualifiers: Qualifier list) (heads: Expr list) : Expr =
+and private ofQualified (program: Program) (counts: Counted) (qualifiers: Qualifier list) (heads: Expr list) : Expr =
     match qualifiers with
-    | [] -> all (List.map (condition program) heads)
+    | [] -> all (List.map (condition program counts) heads)
     | Generate g :: rest ->
         let each =
-            ofQualified program rest heads
+            ofQualified program counts rest heads
             |> within (fun inner -> Quantified(Quantifier.Forall, [ g ], inner))
 
-        all [ condition program g.Source; each ]
-    | Condition c :: rest -> all [ condition program c; implies c (ofQualified program rest heads) ]
+        all [ condition program counts g.Source; each ]
+    | Condition c :: rest ->
+        all
+            [
+                condition program counts c
+                implies c (ofQualified program counts rest heads)
+            ]
     | (FromKnown _ | FromPublished _) :: _ -> no
 
 /// The body is renamed, since its names may occur at the call too.
-and private ofBody (program: Program) (args: Expr list) (f: Function) : Expr =
+and private ofBody (program: Program) (counts: Counted) (args: Expr list) (f: Function) : Expr =
     let rules = Rewrite.renaming (fun name -> $"{name} of {f.Name}")
 
-    condition program (Rewrite.expr rules f.Body)
+    condition program counts (Rewrite.expr rules f.Body)
     |> List.foldBack2 (fun p arg -> within (fun inner -> Let(Rewrite.binder rules p, arg, inner))) f.Parameters args
 
 /// A weaker condition that cannot fail: true if the given one is true or undefined. None if only TRUE is known to be one.
-let unlessFalse (program: Program) (e: Expr) : Expr option =
-    let isDefined = condition program e
+let unlessFalse (program: Program) (counts: Counted) (e: Expr) : Expr option =
+    let isDefined = condition program counts e
 
     if isDefined.Node = no.Node then
         None

@@ -1,0 +1,132 @@
+/// Counts the lies that a node builds on. Without a limit on that count, each accepted lie could enable a deeper one for ever.
+module internal Mommie.Core.Semantics.AcceptedLies
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics.Terms
+
+let private count: Expr = Editing.make TInt (Variable Learnable.acceptedLies)
+
+let private call (builtin: Builtin) (t: Type) (arguments: Expr list) : Expr =
+    Editing.make t (BuiltinCall(builtin, arguments))
+
+let private byzantineAmong (principals: Expr) : Expr =
+    { principals with
+        Node = Binary(BinaryOp.Minus, principals, call Builtin.Honest principals.Type [ principals ])
+    }
+
+let private hasByzantine (principals: Expr) : Expr =
+    test BinaryOp.Greater (call Builtin.Count TInt [ byzantineAmong principals ]) (integer 0L)
+
+/// A condition that is true whenever the pattern may have matched a lie. It evaluates only the slots that `isUsable` allows.
+let private mayBeLie (program: Program) (isUsable: Expr -> bool) (p: Pattern) : Expr list =
+    let agrees: bool = p.Fields |> List.forall (fun f -> f.IsEquals || f.IsUnivalent)
+
+    let usable = List.forall isUsable (Walk.issuerExprs p.Issuer)
+
+    match p.Issuer with
+    | OneOf(b, _) when isUsable (local b) -> [ hasByzantine (singleton (local b)) ]
+    | ThePrincipal issuer when usable -> [ hasByzantine (singleton issuer) ]
+    // If a quorum has an honest member, the record on which it agrees has been published.
+    | AtLeast(_, among, Threshold.Members size)
+    | ExactlyMany(_, among, size) when usable && agrees ->
+        [
+            test BinaryOp.GreaterEqual (call Builtin.Count TInt [ byzantineAmong among ]) size
+        ]
+    | AtLeast(_, among, Threshold.Weight(total, weights)) when usable && agrees ->
+        [
+            test BinaryOp.GreaterEqual (call Builtin.Weight TInt [ byzantineAmong among; weights ]) total
+        ]
+    | _ ->
+        [
+            for fault in program.Faults do
+                if fault.Kind.IsByzantine then
+                    hasByzantine (Editing.make (TSet(TRole fault.Role)) (RoleSet fault.Role))
+        ]
+
+/// The variables that decide the values of the given ones, which are included: by what is assigned, or by whether it is.
+let rec private sources (node: Node) (variables: Set<string>) : Set<string> =
+    let deciding (trigger: Expr list, body: Statement list) : Expr list =
+        [
+            if not (Set.intersect variables (Tested.assignedIn body)).IsEmpty then
+                yield! trigger
+
+                for s in Walk.statements body do
+                    match s.Node with
+                    | Assign(name, _)
+                    | AssignAt(name, _, _) when not (variables.Contains name) -> ()
+                    | PublishStatement _
+                    | Emit _ -> ()
+                    | _ -> yield! Walk.statementExprs s
+        ]
+
+    let more =
+        node.Transitions
+        |> List.collect (fun t -> deciding (Walk.triggerExprs t, t.Body))
+        |> Reads.atNode node
+        |> Reads.variables
+        |> Set.union variables
+
+    if more = variables then more else sources node more
+
+/// Conditions, for the start of the body, of which one holds if the firing uses a lie with a value of the `learned` types.
+let private usesLie (program: Program) (node: Node) (learned: Type list) (t: Transition) : Expr list =
+    let carries (p: Pattern) : bool =
+        Restrictions.typesIn program (TRecord p.Record)
+        |> List.exists (fun part -> List.contains part learned)
+
+    let readsNoStatement (e: Expr) : bool =
+        (Reads.known (Reads.atNode node [ e ])).IsEmpty
+
+    let isConstant (e: Expr) : bool =
+        Reads.isClosed e
+        && not (Failures.exists program (fun _ kind -> not kind.IsOverflow) e)
+
+    let looks =
+        snd (Polarity.ofNode node)
+        |> List.collect (fun (other, own) -> if other.Name = t.Name then own else [])
+
+    looks
+    |> List.filter (fun look -> carries look.Pattern && not look.Sense.IsNegatedGuard)
+    |> List.collect (fun look ->
+        mayBeLie program (if look.IsTrigger then readsNoStatement else isConstant) look.Pattern)
+    |> List.distinctBy (Show.expr program)
+
+/// The condition that a node has accepted at most so many lies.
+let isWithin (most: int) : Expr =
+    test BinaryOp.LessEqual count (integer (int64 most))
+
+/// The node that counts, up to one more than `most`, its firings that use such a lie and can change one of the `limited` sets. None if
+/// there are no such firings.
+let counting (program: Program) (learned: Type list) (most: int) (limited: Expr list) (node: Node) : Node option =
+    let variables = sources node (Reads.variables (Reads.atNode node limited))
+
+    let transition (t: Transition) : Transition =
+        match usesLie program node learned t with
+        | first :: others when not (Set.intersect variables (Tested.assignedIn t.Body)).IsEmpty ->
+            let counts =
+                test BinaryOp.And (isWithin most) (List.fold (test BinaryOp.Or) first others)
+
+            let next = Editing.make TInt (Binary(BinaryOp.Add, count, integer 1L))
+
+            let step: Statement =
+                {
+                    Node = Assign(Learnable.acceptedLies, Editing.make TInt (IfThenElse(counts, next, count)))
+                    Span = t.Span
+                }
+
+            { t with Body = step :: t.Body }
+        | _ -> t
+
+    let transitions = List.map transition node.Transitions
+
+    if List.forall2 LanguagePrimitives.PhysicalEquality transitions node.Transitions then
+        None
+    else
+        Some
+            { node with
+                Variables = node.Variables @ [ ghost node Learnable.acceptedLies (integer 0L) ]
+                Transitions = transitions
+            }

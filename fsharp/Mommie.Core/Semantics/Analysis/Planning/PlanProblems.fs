@@ -1,0 +1,55 @@
+/// The errors for programs that typing accepts, but that no machine can be built for.
+module internal Mommie.Core.Semantics.PlanProblems
+
+open Mommie.Core.Text
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+
+/// A trigger whose conjuncts cannot be matched in any order.
+let unordered (t: Transition, conjunct: Span) : Diagnostic =
+    Diagnostic.error
+        "MOM4001"
+        conjunct
+        $"the conjuncts of transition {t.Name} cannot be matched in any order: each needs a name that another binds in its slots"
+    |> Diagnostic.withMend "Move one of the conditions on these names into WHERE."
+
+/// Records of which the bits for sets of fields do not suffice.
+let tooWide (program: Program) (byzantine: bool) (looked: string list) : Diagnostic list =
+    let quorums =
+        program.Nodes
+        |> List.collect (fun n ->
+            let ofInit, ofTransitions = Polarity.ofNode n
+            ofInit @ List.collect snd ofTransitions)
+        |> List.filter (fun l ->
+            match l.Pattern.Issuer with
+            | OneOf _
+            | ThePrincipal _ -> false
+            | _ -> true)
+        |> List.map _.Pattern.Record
+
+    program.Records
+    |> List.filter (fun r ->
+        r.Fields.Length > Walk.maxFields
+        && List.contains r.Name looked
+        && (byzantine || List.contains r.Name quorums))
+    |> List.map (fun r ->
+        Diagnostic.error
+            "MOM4015"
+            r.Span
+            $"{r.Name} has {r.Fields.Length} fields, and the checker takes {Walk.maxFields} at most if Byzantine nodes forge the record or a quorum matches it"
+        |> Diagnostic.withMend $"Put some of the fields into a RECORD of their own, and that into {r.Name}.")
+
+/// The end of a promise is no firing, so it cannot choose the result of an EXTERN.
+let choosingUntils (program: Program) (chosen: Extern list) : Diagnostic list =
+    [
+        for node in program.Nodes do
+            for until in RetireCheck.publishes node |> List.choose _.Until do
+                let reads = Reads.atNode node (Walk.patternExprs until)
+
+                for e in chosen |> List.filter (fun e -> reads.Contains(Reads.Source.History e.Name)) ->
+                    Diagnostic.error
+                        "MOM4001"
+                        until.Span
+                        $"this UNTIL calls {e.Name}, whose result the MODEL leaves open"
+                    |> Diagnostic.withMend $"Read {e.Name} into a local before the PUBLISH, or define it in the MODEL."
+    ]

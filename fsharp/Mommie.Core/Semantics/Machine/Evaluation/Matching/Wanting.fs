@@ -1,0 +1,100 @@
+/// Tells the plan's `WantedIntegers.Log` which integers a trigger's pattern asks of a lie.
+module internal Mommie.Core.Semantics.Wanting
+
+open Mommie.Core.Text
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Context
+open Mommie.Core.Semantics.Candidate
+
+/// The first integer in the value that is outside INT. A digest or a term hides what it was made from.
+let rec private outside (world: World) (v: Value) : int64 option =
+    match v.Kind with
+    | Kind.Int when world.Ints |> Array.exists (fun i -> Value.Same(i, v)) -> None
+    | Kind.Int -> Some v.Number
+    | Kind.Term
+    | Kind.Digest -> None
+    | _ -> Array.tryPick (outside world) v.Items
+
+/// The fields that conditions equate with a value which depends on no statement, and cannot choose a result.
+let private equated (request: Request) (record: Binder) : (int * Code) list =
+    let own = Set.ofList [ for b in patternBinders request.Pattern -> b.Name ]
+
+    let isPlain (e: Expr) : bool =
+        (Set.intersect own (Walk.localNames e)).IsEmpty
+        && not (Order.mayReadStatements e)
+        && not (Walk.exists (fun part -> part.Node.IsIssuer || part.Node.IsCallReads || part.Node.IsCallPure) e)
+
+    let ofSides (field: Expr, value: Expr) : (int * Code) option =
+        match field.Node with
+        | Field({ Node = Local name; Type = TRecord _ }, _, index) when
+            name = record.Name && field.Type = TInt && isPlain value
+            ->
+            Some(index, request.Compiler.Expr request.Scope value)
+        | _ -> None
+
+    [
+        for condition in List.collect Walk.conjuncts request.Pattern.Where @ request.Demand.Conjuncts do
+            match condition.Node with
+            | Binary(BinaryOp.Equal, a, b) -> yield! List.choose ofSides [ a, b; b, a ]
+            | _ -> ()
+    ]
+
+/// Watches one pattern, for one thread.
+[<Sealed>]
+type Watch(request: Request) =
+    let p = request.Pattern
+    let world = request.Compiler.World
+    let conditions = Option.toList p.Binder |> List.collect (equated request)
+    let mutable hasPassed: bool = false
+
+    /// A watch for a trigger's pattern with one issuer, unless the MODEL states its INT. In a quorum, honest members may supply the integer.
+    static member For(request: Request) : Watch option =
+        let model = request.Compiler.World.Model
+
+        if
+            request.IsTrigger
+            && (Failures.quorumSize request.Pattern).IsNone
+            && Span.same model.Ints.Span model.Span
+        then
+            Some(Watch request)
+        else
+            None
+
+    /// A lie with the required integers exists.
+    member _.Pass() : unit =
+        if not hasPassed then
+            hasPassed <- true
+            world.Plan.Wanted.Pass p.Span
+
+    /// A lie with these fields is sought. What this reads of the state does not depend on earlier calls, since moves are memoised by their reads.
+    member this.Ask(ctx: Context, fields: struct (int * Value)[]) : unit =
+        let required =
+            [
+                for struct (index, value) in fields -> index, value
+                for index, code in conditions do
+                    yield!
+                        try
+                            [ index, code ctx ]
+                        with NoValue _ ->
+                            []
+            ]
+
+        if not hasPassed then
+            match
+                required
+                |> List.tryPick (fun (index, value) -> outside world value |> Option.map (fun n -> index, n))
+            with
+            | None -> this.Pass()
+            | Some(index, integer) ->
+                world.Plan.Wanted.Add
+                    {
+                        Pattern = p.Span
+                        Record = p.Record
+                        Field = world.Records[p.Record].Fields[index].Name
+                        Integer = integer
+                    }

@@ -1,0 +1,61 @@
+/// Restarts, losses and crashes in the machine for a temporal property. A fair run need not take any of them.
+module internal Mommie.Core.Semantics.LiveFaults
+
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.View
+open Mommie.Core.Semantics.Context
+open Mommie.Core.Semantics.Start
+open Mommie.Core.Semantics.Trigger
+open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Moves
+open Mommie.Core.Semantics.Holdings
+
+/// Takes these steps, for one thread.
+[<Sealed>]
+type Faults(started: Started, firing: Firing, holdings: Holdings) =
+    let world: World = started.World
+    let ctx: Context = firing.Context
+    let restarter: Restarting.Restarter = Restarting.Restarter started
+    let restarts: StepId list[] = Array.init world.Instances.Length restarter.Moves
+
+    /// Losses of the statements of others that are promised to the node, and that it does not hold.
+    let losses (index: int) (instance: Instance) (state: State) (visit: MoveVisit) : unit =
+        let move: Move = ordinary (plainly Trace.StepKind.Loss index) ValueNone
+
+        for k, record in List.indexed instance.Plan.Tracked do
+            for h in (minus (holdings.Sure(instance, state, k)) (holdings.Usable(instance, state, k))).Items do
+                if not (Value.Same(Pool.issuer h, instance.Principal)) then
+                    firing.Clear()
+                    ctx.Used.Add(usedOf record (isByzantine state (Pool.issuer h)) h)
+                    visit.Invoke(move, Losing.lose world state record instance.Principal h, None)
+
+        firing.Clear()
+
+    member _.VisitRestarts(index: int, state: State, visit: MoveVisit) : unit =
+        for id in restarts[index] do
+            for next in Option.toList (restarter.Take(id, Plain state)) do
+                firing.Clear()
+
+                visit.Invoke(ordinary id ValueNone, stateOf next, None)
+
+    member _.VisitLosses(index: int, state: State, visit: MoveVisit) : unit =
+        if Losing.mayLose world state then
+            losses index world.Instances[index] state visit
+
+    member _.VisitCrash(index: int, state: State, visit: MoveVisit) : unit =
+        let p = world.Instances[index].Principal
+
+        if contains state[Place.mayCrash] p then
+            firing.Clear()
+            let next = Array.copy state
+            next[Place.crashed] <- add state[Place.crashed] p
+
+            // Its promises end with it, in whatever role it made them: who would send again is gone.
+            for other in world.Instances do
+                if other.Promises >= 0 && Value.Same(other.Principal, p) then
+                    next[other.Promises] <- emptySet
+
+            Citations.forget world (Plain next) (fun _ carrier -> Value.Same(Pool.issuer carrier, p))
+
+            visit.Invoke(ordinary (plainly Trace.StepKind.Crash index) ValueNone, next, None)

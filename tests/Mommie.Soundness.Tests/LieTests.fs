@@ -1,0 +1,321 @@
+/// Byzantine nodes can send what a receiver tests for, wherever the value comes from and however the test is written.
+module Mommie.Soundness.Tests.LieTests
+
+open System
+open Expecto
+open Mommie.Core.Semantics
+open Mommie.Checking
+open Mommie.Checking.Result
+open Mommie.Checking.Tlc
+open Mommie.Testing
+open Mommie.Soundness.Tests.Oracles
+
+/// How a follower names the block that the next one must extend.
+type private Link =
+    {
+        Declarations: string
+        Type: string
+        /// the expected value, from a block and the received statement `m`
+        Of: string -> string
+    }
+
+let private digests: Link =
+    {
+        Declarations = ""
+        Type = "DIGEST<Block>"
+        Of = fun block -> $"DIGEST({block})"
+    }
+
+/// No statement holds this record, and the value depends on a field of the lie.
+let private nested: Link =
+    {
+        Declarations = "RECORD Step { DIGEST<Block> after; Bool good; }"
+        Type = "DIGEST<Step>"
+        Of = fun block -> $"DIGEST(Step(DIGEST({block}), m.good))"
+    }
+
+let private hashes: Link =
+    {
+        Declarations = "TYPE Hash; EXTERN PURE Hash hash(Int n); EXTERN PURE Hash chain(Hash after, Bool good);"
+        Type = "Hash"
+        Of = fun block -> $"chain(hash({block}.height), m.good)"
+    }
+
+/// The declarations of a follower's first block, and the expression for it. No honest node publishes it, and its height is outside INT.
+let private origins: (string * string) list =
+    [
+        "VAR Block tip <- Block(7);", "tip"
+        "VAR Block tip <- Block(0); INIT @@{ tip <- Block(7); @@}", "tip"
+        "VAR Int ticks <- 6; INPUT tick(); TRANSITION Tick ON tick() @@{ ticks <- ticks + 1; @@}", "Block(ticks)"
+        "VAR MAP<Int, Block> log <- MAP{0: Block(7)};", "log[0]"
+        "", "first"
+        "", "genesis()"
+    ]
+
+/// Transitions that set `fooled` for a statement whose link is the expected value, of the given type.
+let private tests: (string -> string -> string) list =
+    let fooled = "@@{ fooled <- TRUE; @@}"
+    let any = "TRANSITION Follow WHEN [_, ME, NOONE] Next m"
+
+    [
+        fun _ value -> $"{any} {{{{ link == {value}; }}}} {fooled}"
+        fun _ value -> $"{any} WHERE {value} == m.link {fooled}"
+        fun _ value -> $"{any} WHERE m.link IN {{ {value} }} {fooled}"
+        fun _ value -> $"{any} @@{{ IF (m.link == {value}) {{ fooled <- TRUE; }} @@}}"
+        fun t value -> $"{any} @@{{ {t} wanted <- {value}; fooled <- fooled || wanted == m.link; @@}}"
+        fun _ value -> $"FUNCTION Bool fits(Next m) = m.link == {value}; {any} WHERE fits(m) {fooled}"
+        fun _ value -> $"{any} WHERE GET(MAP{{ {value}: TRUE }}, m.link, FALSE) {fooled}"
+        fun _ value ->
+            $"TRANSITION Follow WHERE KNOWN [_, ME, NOONE] Next m {{{{ WHERE m.link == {value}; }}}} {fooled}"
+    ]
+
+let private chain
+    (link: Link)
+    (origin: string, block: string)
+    (test: string -> string -> string)
+    (items: string)
+    : string =
+    $$"""PROGRAM T ROLE Leader L; ROLE Follower F; CONST Block first; FAULTS { L BYZANTINE; }
+RECORD Block { Int height; } {{link.Declarations}} RECORD Next { Bool good; {{link.Type}} link; }
+FUNCTION Block genesis() = Block(7);
+NODE Follower IN F { VAR Bool fooled <- FALSE; {{origin}} {{test link.Type (link.Of block)}} }
+INVARIANT Probes : { SEQ{ f.fooled } | f IN F } != { SEQ{} }
+INVARIANT Safe : FORALL f IN F : !f.fooled
+MODEL m { L = { l1 }; F = { f1 }; first = Block(8); INT 0 .. 0; EXTERN FREE; {{items}} }"""
+
+/// Every combination; only a Byzantine node can fool the follower, in each.
+let private chains: string list =
+    [
+        for link in [ digests; nested; hashes ] do
+            for origin in origins do
+                for test in tests -> chain link origin test
+    ]
+    |> List.mapi (fun i text -> text (if i % 5 = 0 then "DEPTH 0;" else ""))
+
+let private sample (count: int) : string list =
+    chains |> List.randomSampleWith (Random 1) (min count chains.Length)
+
+let private check (reductions: Set<Plan.Reduction>) (text: string) : ModelResult =
+    let program = FeatureRewrites.retyped text
+
+    Checker.check
+        { defaults with
+            Reductions = reductions
+            Workers = 1
+            MaxStates = Some 50_000L
+        }
+        program
+        program.Models.Head
+
+let private codes (result: ModelResult) : string list =
+    result.Diagnostics
+    |> List.map _.Code
+    |> List.filter _.StartsWith("MOM403", StringComparison.Ordinal)
+
+/// The oracles' outcomes, but for those that were skipped.
+let private compared (oracles: Subject.Oracle list) (texts: string list) : Subject.Outcome list =
+    [
+        for text in texts do
+            let probed = text.Replace("INVARIANT Safe : FORALL f IN F : !f.fooled", "")
+
+            for subject in Option.toList (Subject.ofProgram (FeatureRewrites.retyped probed)) do
+                for oracle in oracles do
+                    match oracle.Compare subject with
+                    | Subject.Outcome.Differs how -> failtest $"{oracle.Name}: {how} in\n{text}"
+                    | Subject.Outcome.Skipped -> ()
+                    | outcome -> outcome
+    ]
+
+/// A follower of a Byzantine leader, with these declarations, members and MODEL items.
+let private follower (declarations: string) (members: string) (claim: string) (items: string) : string =
+    $"PROGRAM T ROLE Leader L; ROLE Follower F; FAULTS {{ L BYZANTINE; }} {declarations}
+      NODE Follower IN F {{ {members} }}
+      INVARIANT Claim : FORALL f IN F : {claim}
+      MODEL m {{ L = {{ l1 }}; F = {{ f1 }}; {items} }}"
+
+let private verdict (name: string) (expected: Verdict) (warnings: string list) (text: string) : Test =
+    test name {
+        let result = check Plan.allReductions text
+        Expect.equal result.Verdict expected "the verdict"
+        Expect.equal (codes result) warnings "the warnings about omissions"
+    }
+
+/// Each accepted lie enables another, for ever. `n` counts them.
+let private endless: (string * (string -> string -> string)) list =
+    let counting (declarations: string) (members: string) (claim: string) (items: string) : string =
+        follower declarations ("VAR Int n <- 0; " + members) claim items
+
+    [
+        "blocks",
+        counting
+            "RECORD Block { Bool root; OPTION<DIGEST<Block>> parent; }"
+            "VAR Block tip <- Block(TRUE, NIL);
+             TRANSITION Follow WHEN [_, ME, NOONE] Block b {{ root == FALSE; parent == SOME(DIGEST(tip)); }} @@{ tip <- b; n <- n + 1; @@}"
+        "a counter",
+        counting
+            "RECORD Epoch { Int k; } RECORD Tick { DIGEST<Epoch> id; }"
+            "TRANSITION Follow WHEN [l L == 1, ME, NOONE] Tick t {{ id == DIGEST(Epoch(n + 5)); }} @@{ n <- n + 1; @@}"
+        "a later step",
+        counting
+            "RECORD Epoch { Int k; } RECORD Tick { DIGEST<Epoch> id; }"
+            "VAR Int next <- 0;
+             TRANSITION Follow WHEN [_, ME, NOONE] Tick t {{ id == DIGEST(Epoch(n + 5)); }} @@{ next <- n + 1; @@}
+             TRANSITION Adopt FOR Int k IN { next } @@{ n <- k; @@}"
+    ]
+
+let private limits: Test list =
+    [
+        for name, program in endless do
+            test $"a chain through {name} ends, and DEPTH lengthens it" {
+                let result = check Plan.allReductions (program "f.n <= 5" "DEPTH 0;")
+                Expect.equal result.Verdict Verdict.Holds "with a small DEPTH"
+                Expect.exists result.Bounds _.Contains("built on more than 2 lies") "the limit is reported"
+
+                Expect.equal
+                    (check Plan.allReductions (program "f.n <= 2" "DEPTH 0;")).Verdict
+                    Verdict.Violated
+                    "within the limit"
+
+                Expect.equal
+                    (check Plan.allReductions (program "f.n <= 3" "DEPTH 3;")).Verdict
+                    Verdict.Violated
+                    "with DEPTH 3"
+            }
+
+        follower
+            "RECORD Link { OPTION<DIGEST<Link>> before; } RECORD Claim2 { DIGEST<Link> id; }"
+            "VAR DIGEST<Link> head <- DIGEST(Link(NIL)); VAR Int n <- 0; VAR Bool fooled <- FALSE; INPUT tick();
+             TRANSITION Tick ON tick() @@{ head <- DIGEST(Link(SOME(head))); n <- n + 1; @@}
+             TRANSITION Follow WHEN [_, ME, NOONE] Claim2 c {{ id == head; }} WHERE n == 6 @@{ fooled <- TRUE; @@}"
+            "!f.fooled"
+            "DEPTH 0; INPUT tick AT MOST 6;"
+        |> verdict "a chain that no lie has touched is free of DEPTH" Verdict.Violated []
+    ]
+
+let private dags: Test list =
+    let dag (trigger: string) (items: string) : string =
+        follower
+            "RECORD Vertex { Int r; Int load; SET<DIGEST<Vertex>> parents; }"
+            $"VAR SET<Vertex> dag <- {{}};
+              FUNCTION SET<DIGEST<Vertex>> below(Int r) = {{ DIGEST(x) | x IN dag, x.r == r - 1 }};
+              FUNCTION Bool isRooted(Vertex v) = v.parents SUBSETEQ below(v.r);
+              TRANSITION Add WHEN [_, ME, NOONE] Vertex v {trigger} @@{{ dag <- dag UNION {{ v }}; @@}}"
+            "FORALL v IN f.dag, w IN f.dag : v == w || !(v EXTENDS w)"
+            ("INT 1 .. 4; " + items)
+
+    [
+        for name, trigger in
+            [
+                "SUBSETEQ in the pattern", "{{ WHERE v.parents SUBSETEQ below(v.r); }}"
+                "SUBSETEQ in the guard", "WHERE v.r + 1 > 0 && v.parents SUBSETEQ below(v.r)"
+                "an equality in the guard", "WHERE below(v.r) == v.parents"
+                "a FORALL in the guard", "WHERE FORALL p IN v.parents : EXISTS x IN dag : DIGEST(x) == p"
+                "a FUNCTION", "WHERE isRooted(v)"
+                "no condition", ""
+            ] do
+            dag trigger ""
+            |> verdict $"a hashed DAG with {name} is searched" Verdict.Violated []
+
+        dag "WHERE v.parents SUBSETEQ below(v.r)" "DEPTH 4;"
+        |> verdict "its digests need not be listable" Verdict.Violated []
+
+        test "narrowing hides no evaluation error" {
+            let result =
+                check
+                    Plan.allReductions
+                    (dag "WHERE 1 / COUNT(v.parents MINUS below(v.r)) > 0 && v.parents SUBSETEQ below(v.r)" "DEPTH 0;")
+
+            Expect.isTrue (result.Diagnostics |> List.exists (fun d -> d.Code = "MOM4009")) "the division by zero"
+        }
+    ]
+
+let private omissions: Test list =
+    let hashed =
+        "TYPE Hash; EXTERN PURE Hash link(Hash after, Bool good); EXTERN PURE Hash origin();"
+
+    let entries (guard: string) (items: string) : string =
+        follower
+            (hashed + " RECORD Entry { Hash after; Bool good; Hash hash; }")
+            $"VAR Hash head <- origin(); VAR Bool seen <- FALSE;
+              TRANSITION Add WHEN [_, ME, NOONE] Entry e WHERE {guard} e.hash == link(e.after, e.good) @@{{ seen <- TRUE; @@}}"
+            "!f.seen"
+            ("EXTERN FREE; " + items)
+
+    let waiting (trigger: string) (items: string) : string =
+        follower
+            "RECORD Step { Int n; }"
+            $"VAR Int expected <- 5; VAR Bool seen <- FALSE; TRANSITION Add WHEN [_, ME, NOONE] Step s {trigger} @@{{ seen <- TRUE; @@}}"
+            "!f.seen"
+            items
+
+    [
+        entries "" ""
+        |> verdict "a hash of an arbitrary hash is an omission" Verdict.Holds [ "MOM4033" ]
+        entries "e.after == head &&" ""
+        |> verdict "unless the trigger fixes it" Verdict.Violated []
+        entries "" "LIES Entry e {{ WHERE FALSE; }}"
+        |> verdict "or nothing may be invented" Verdict.Holds []
+        entries "" "FAULTY = {};" |> verdict "or nobody lies" Verdict.Holds []
+
+        follower
+            (hashed + " RECORD Batch { SEQ<Bool> items; Hash hash; }")
+            "VAR Hash head <- origin(); VAR Bool seen <- FALSE; VAR Bool done <- FALSE;
+             TRANSITION Add WHEN [_, ME, NOONE] Batch b WHERE LEN(b.items) == 2 && !done
+             @@{ done <- TRUE; FOREACH (x IN b.items) { head <- link(head, x); } seen <- head == b.hash; @@}"
+            "!f.seen"
+            "EXTERN FREE;"
+        |> verdict "so is a hash that a loop computes" Verdict.Holds [ "MOM4033" ]
+
+        follower
+            "TYPE Result; EXTERN Result run(); RECORD Guess { Result value; }"
+            "VAR Bool seen <- FALSE; VAR Bool done <- FALSE;
+             TRANSITION Add WHEN [_, ME, NOONE] Guess g WHERE !done @@{ done <- TRUE; Result r <- run(); seen <- r == g.value; @@}"
+            "!f.seen"
+            "EXTERN FREE;"
+        |> verdict "and under EXTERN FREE the result of a call that is yet to come" Verdict.Holds [ "MOM4033" ]
+
+        waiting "{{ n == expected; }}" ""
+        |> verdict "a pattern that waits for an integer outside the default INT" Verdict.Holds [ "MOM4034" ]
+        waiting "WHERE s.n == expected + 1" ""
+        |> verdict "a guard that does" Verdict.Holds [ "MOM4034" ]
+        waiting "{{ n == expected; }}" "INT 0 .. 1;"
+        |> verdict "a stated INT is deliberate" Verdict.Holds []
+
+        follower
+            "CONST String admin; RECORD Login { String user; }"
+            "VAR Bool seen <- FALSE; TRANSITION Add WHEN [_, ME, NOONE] Login(admin) @@{ seen <- TRUE; @@}"
+            "!f.seen"
+            "admin = \"root\";"
+        |> verdict "a MODEL's own strings are lies" Verdict.Violated []
+    ]
+
+[<Tests>]
+let all: Test =
+    testList
+        "lies"
+        [
+            test "a Byzantine node passes every test for a digest or hash" {
+                for text in sample (Tier.pick 12 chains.Length) do
+                    for reductions in [ Plan.allReductions; Set.empty ] do
+                        Expect.equal (check reductions text).Verdict Verdict.Violated text
+            }
+            test "chains agree with concrete Byzantine nodes and without reductions" {
+                let outcomes =
+                    compared (Adversary.oracles @ Safety.oracles) (sample (Tier.pick 6 chains.Length))
+
+                Expect.isNonEmpty outcomes "comparisons"
+            }
+            test "TLC agrees on chains" {
+                match Tools.find None with
+                | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
+                | Ok tools ->
+                    use jvm = new ResidentTlc.Jvm(tools)
+
+                    Expect.isNonEmpty
+                        (compared [ (Tlc.oracles jvm).Head ] (sample (Tier.pick 6 chains.Length)))
+                        "comparisons"
+            }
+            yield! limits
+            yield! dags
+            yield! omissions
+        ]
