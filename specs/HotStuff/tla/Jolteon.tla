@@ -26,6 +26,7 @@ VARIABLES
   tip,                     \* VAR OPTION<DIGEST<Block>>, Jolteon.mommie:32
   blocks,                  \* VAR SET<Block>, Jolteon.mommie:34
   log,                     \* VAR SET<Block>, Jolteon.mommie:36
+  accepted_lies,           \* GHOST VAR Int, Jolteon.mommie:24
   returned_DIGEST_Block_,  \* GHOST VAR SET<DIGEST<Block>>, Jolteon.mommie:24
   calls_offer,             \* how often offer was called
   fired_Endorse,           \* the instances of Endorse that have fired
@@ -36,9 +37,9 @@ VARIABLES
   publishedTimeout         \* the Timeout statements of honest issuers
 
 vars ==
-  <<byz, round, voted, gaveUp, proposed, high, tip, blocks, log, returned_DIGEST_Block_,
-    calls_offer, fired_Endorse, fired_Commit, fired_Advance, publishedBlock, publishedVote,
-    publishedTimeout>>
+  <<byz, round, voted, gaveUp, proposed, high, tip, blocks, log, accepted_lies,
+    returned_DIGEST_Block_, calls_offer, fired_Endorse, fired_Commit, fired_Advance, publishedBlock,
+    publishedVote, publishedTimeout>>
 
 ------------------------------------------------------------------------------
 \* Values.
@@ -65,15 +66,6 @@ Max(S) == CHOOSE x2 \in S : \A y2 \in S : x2 >= y2
 
 \* <<>> stands for NIL and SEQ{}, <<x>> for SOME(x) and SEQ{x}.
 UpToOne(S) == {<<>>} \cup {<<x2>> : x2 \in S}
-
-\* Each Block in the Block x, at any depth but not inside a digest.
-BlocksInBlock(x2) == {x2}
-
-\* Each DIGEST<Block> in the Block x, at any depth but not inside a digest.
-BlockDigestsInBlock(x2) == IF x2.parent = <<>> THEN {} ELSE {x2.parent[1]}
-
-\* Each DIGEST<Block> in the Vote x, at any depth but not inside a digest.
-BlockDigestsInVote(x2) == {x2.id}
 
 \* A quorum has at least one member.
 IsPositive(n) == n > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n>>)
@@ -190,7 +182,22 @@ Init ==
   /\ tip = [self \in R \ byz |-> <<>>]
   /\ blocks = [self \in R \ byz |-> {}]
   /\ log = [self \in R \ byz |-> {}]
-  /\ returned_DIGEST_Block_ = [self \in R \ byz |-> {}]
+  /\ accepted_lies = [self \in R \ byz |-> 0]
+  /\ returned_DIGEST_Block_ = [self \in R \ byz |->
+                                 IF 0 <= 2
+                                 THEN (IF <<>> = <<>> THEN {} ELSE {<<>>[1]})
+                                      \cup UNION {IF x_primepart0.parent = <<>>
+                                                  THEN {}
+                                                  ELSE {x_primepart0.parent[1]}
+                                                    : x_primepart0 \in {}}
+                                      \cup {<<"DIGEST", held_prime>> : held_prime \in {}}
+                                      \cup UNION {IF x_primepart0.parent = <<>>
+                                                  THEN {}
+                                                  ELSE {x_primepart0.parent[1]}
+                                                    : x_primepart0 \in {}}
+                                      \cup {<<"DIGEST", held_prime>> : held_prime \in {}}
+                                      \cup {<<"DIGEST", tested_prime1>> : tested_prime1 \in {}}
+                                 ELSE {}]
   /\ calls_offer = [self \in R \ byz |-> 0]
   /\ fired_Endorse = [self \in R \ byz |-> {}]
   /\ fired_Commit = [self \in R \ byz |-> {}]
@@ -221,16 +228,17 @@ Propose(self) ==  \* Jolteon.mommie:46
        /\ calls_offer' = [calls_offer EXCEPT ![self] = @ + 1]
        /\ proposed' = [proposed EXCEPT ![self] = round[self]]
        /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                             \cup (BlockDigestsInBlock([r |-> round[self],
-                                                                                                        parentRound |-> high[self],
-                                                                                                        parent |-> tip[self],
-                                                                                                        op |-> op])
-                                                                                   \cup {<<"DIGEST",
-                                                                                           x_primeseen>>
-                                                                                           : x_primeseen \in BlocksInBlock([r |-> round[self],
-                                                                                                                            parentRound |-> high[self],
-                                                                                                                            parent |-> tip[self],
-                                                                                                                            op |-> op])})]
+                                                                             \cup (LET published_prime ==
+                                                                                         [r |-> round[self],
+                                                                                          parentRound |-> high[self],
+                                                                                          parent |-> tip[self],
+                                                                                          op |-> op]
+                                                                                   IN  (IF published_prime.parent = <<>>
+                                                                                        THEN {}
+                                                                                        ELSE {published_prime.parent[1]})
+                                                                                       \cup {<<"DIGEST",
+                                                                                               held_prime>>
+                                                                                               : held_prime \in {published_prime}})]
        /\ publishedBlock' = publishedBlock
                             \cup {[by |-> self,
                                    to |-> R,
@@ -239,8 +247,8 @@ Propose(self) ==  \* Jolteon.mommie:46
                                             parentRound |-> high[self],
                                             parent |-> tip[self],
                                             op |-> op]]}
-       /\ UNCHANGED <<byz, round, voted, gaveUp, high, tip, blocks, log, fired_Endorse,
-                      fired_Commit, fired_Advance, publishedVote, publishedTimeout>>
+       /\ UNCHANGED <<byz, round, voted, gaveUp, high, tip, blocks, log, accepted_lies,
+                      fired_Endorse, fired_Commit, fired_Advance, publishedVote, publishedTimeout>>
 
 \* The block's QC is from the previous round, or is at least as high as every QC in that round's TC.
 \* `parentRound <= high` makes Lock run first.
@@ -264,16 +272,18 @@ Endorse(self) ==  \* Jolteon.mommie:58
        /\ fired_Endorse' = [fired_Endorse EXCEPT ![self] = @ \cup {<<b>>}]
        /\ voted' = [voted EXCEPT ![self] = round[self]]
        /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                             \cup BlockDigestsInVote([r |-> round[self],
-                                                                                                      id |-> <<"DIGEST",
-                                                                                                               b>>])]
+                                                                             \cup (LET published_prime ==
+                                                                                         [r |-> round[self],
+                                                                                          id |-> <<"DIGEST",
+                                                                                                   b>>]
+                                                                                   IN  {published_prime.id})]
        /\ publishedVote' = publishedVote
                            \cup {[by |-> self,
                                   to |-> {leader(round[self] + 1)},
                                   aud |-> R,
                                   rec |-> [r |-> round[self], id |-> <<"DIGEST", b>>]]}
-       /\ UNCHANGED <<byz, round, gaveUp, proposed, high, tip, blocks, log, calls_offer,
-                      fired_Commit, fired_Advance, publishedBlock, publishedTimeout>>
+       /\ UNCHANGED <<byz, round, gaveUp, proposed, high, tip, blocks, log, accepted_lies,
+                      calls_offer, fired_Commit, fired_Advance, publishedBlock, publishedTimeout>>
 
 Lock(self) ==  \* Jolteon.mommie:70
   /\ self \notin byz
@@ -281,12 +291,25 @@ Lock(self) ==  \* Jolteon.mommie:70
   /\ \E v \in UNION {SeenVoteAudited(self, by, R) : by \in Decisive(R, 2 * f + 1)} :
        /\ Cardinality({by \in R : v \in SeenVoteAudited(self, by, R)}) >= 2 * f + 1
        /\ v.r > high[self]
-       /\ round' = [round EXCEPT ![self] = Max({@, v.r + 1})]
-       /\ high' = [high EXCEPT ![self] = v.r]
-       /\ tip' = [tip EXCEPT ![self] = <<v.id>>]
-       /\ UNCHANGED <<byz, voted, gaveUp, proposed, blocks, log, returned_DIGEST_Block_,
-                      calls_offer, fired_Endorse, fired_Commit, fired_Advance, publishedBlock,
-                      publishedVote, publishedTimeout>>
+       /\ LET accepted_lies1 ==
+                IF accepted_lies[self] <= 2 /\ Cardinality(R \ (R \ byz)) >= 2 * f + 1
+                THEN accepted_lies[self] + 1
+                ELSE accepted_lies[self]
+              tip1 == <<v.id>>
+          IN  /\ round' = [round EXCEPT ![self] = Max({@, v.r + 1})]
+              /\ high' = [high EXCEPT ![self] = v.r]
+              /\ tip' = [tip EXCEPT ![self] = tip1]
+              /\ accepted_lies' = [accepted_lies EXCEPT ![self] = accepted_lies1]
+              /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
+                                                                                    \cup (IF accepted_lies1
+                                                                                             <= 2
+                                                                                          THEN IF tip1 = <<>>
+                                                                                               THEN {}
+                                                                                               ELSE {tip1[1]}
+                                                                                          ELSE {})]
+              /\ UNCHANGED <<byz, voted, gaveUp, proposed, blocks, log, calls_offer, fired_Endorse,
+                             fired_Commit, fired_Advance, publishedBlock, publishedVote,
+                             publishedTimeout>>
 
 \* A certified block commits its parent, with all ancestors, if their rounds are consecutive.
 Commit(self) ==  \* Jolteon.mommie:80
@@ -307,12 +330,42 @@ Commit(self) ==  \* Jolteon.mommie:80
                       IF i = 0 THEN {<<>>} ELSE UNION {{<<>>} : before \in each[i - 1]}
                 IN  each[Len(elements)]
           IN  /\ outcomes # {}
-              /\ fired_Commit' = [fired_Commit EXCEPT ![self] = @ \cup {<<b>>}]
-              /\ blocks' = [blocks EXCEPT ![self] = @ \cup {b}]
-              /\ log' = [log EXCEPT ![self] = @ \cup chain]
-              /\ UNCHANGED <<byz, round, voted, gaveUp, proposed, high, tip, returned_DIGEST_Block_,
-                             calls_offer, fired_Endorse, fired_Advance, publishedBlock,
-                             publishedVote, publishedTimeout>>
+              /\ LET accepted_lies1 ==
+                       IF /\ accepted_lies[self] <= 2
+                          /\ \/ Cardinality({leader(b.r)} \ ({leader(b.r)} \ byz)) > 0
+                             \/ Cardinality(R \ (R \ byz)) >= 2 * f + 1
+                       THEN accepted_lies[self] + 1
+                       ELSE accepted_lies[self]
+                     blocks1 == blocks[self] \cup {b}
+                     log1 == log[self] \cup chain
+                 IN  /\ fired_Commit' = [fired_Commit EXCEPT ![self] = @ \cup {<<b>>}]
+                     /\ blocks' = [blocks EXCEPT ![self] = blocks1]
+                     /\ log' = [log EXCEPT ![self] = log1]
+                     /\ accepted_lies' = [accepted_lies EXCEPT ![self] = accepted_lies1]
+                     /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
+                                                                                           \cup (IF accepted_lies1
+                                                                                                    <= 2
+                                                                                                 THEN UNION {IF x_primepart0.parent = <<>>
+                                                                                                             THEN {}
+                                                                                                             ELSE {x_primepart0.parent[1]}
+                                                                                                               : x_primepart0 \in blocks1}
+                                                                                                      \cup {<<"DIGEST",
+                                                                                                              held_prime>>
+                                                                                                              : held_prime \in blocks1}
+                                                                                                      \cup UNION {IF x_primepart0.parent = <<>>
+                                                                                                                  THEN {}
+                                                                                                                  ELSE {x_primepart0.parent[1]}
+                                                                                                                    : x_primepart0 \in log1}
+                                                                                                      \cup {<<"DIGEST",
+                                                                                                              held_prime>>
+                                                                                                              : held_prime \in log1}
+                                                                                                      \cup {<<"DIGEST",
+                                                                                                              tested_prime1>>
+                                                                                                              : tested_prime1 \in blocks1}
+                                                                                                 ELSE {})]
+                     /\ UNCHANGED <<byz, round, voted, gaveUp, proposed, high, tip, calls_offer,
+                                    fired_Endorse, fired_Advance, publishedBlock, publishedVote,
+                                    publishedTimeout>>
 
 GiveUp(self) ==  \* Jolteon.mommie:92
   /\ self \notin byz
@@ -325,9 +378,9 @@ GiveUp(self) ==  \* Jolteon.mommie:92
                                      to |-> R,
                                      aud |-> R,
                                      rec |-> [r |-> r, high |-> high[self]]]}
-       /\ UNCHANGED <<byz, round, proposed, high, tip, blocks, log, returned_DIGEST_Block_,
-                      calls_offer, fired_Endorse, fired_Commit, fired_Advance, publishedBlock,
-                      publishedVote>>
+       /\ UNCHANGED <<byz, round, proposed, high, tip, blocks, log, accepted_lies,
+                      returned_DIGEST_Block_, calls_offer, fired_Endorse, fired_Commit,
+                      fired_Advance, publishedBlock, publishedVote>>
 
 \* A Timeout counts once the replica has seen a QC as high as it claims. The next leader needs that QC too.
 Advance(self) ==  \* Jolteon.mommie:103
@@ -350,7 +403,7 @@ Advance(self) ==  \* Jolteon.mommie:103
                  = ({leader(round1)} = {leader(round1)} /\ [r |-> high[self]] = [r |-> high[self]])
               /\ fired_Advance' = [fired_Advance EXCEPT ![self] = @ \cup {<<t>>}]
               /\ round' = [round EXCEPT ![self] = round1]
-              /\ UNCHANGED <<byz, voted, gaveUp, proposed, high, tip, blocks, log,
+              /\ UNCHANGED <<byz, voted, gaveUp, proposed, high, tip, blocks, log, accepted_lies,
                              returned_DIGEST_Block_, calls_offer, fired_Endorse, fired_Commit,
                              publishedBlock, publishedVote, publishedTimeout>>
 

@@ -27,6 +27,7 @@ VARIABLES
   dummies,                 \* VAR SET<Int>, Simplex.mommie:31
   tip,                     \* VAR OPTION<DIGEST<Block>>, Simplex.mommie:33
   log,                     \* VAR SET<Block>, Simplex.mommie:35
+  accepted_lies,           \* GHOST VAR Int, Simplex.mommie:23
   returned_DIGEST_Block_,  \* GHOST VAR SET<DIGEST<Block>>, Simplex.mommie:23
   calls_offer,             \* how often offer was called
   fired_GiveUp,            \* the instances of GiveUp that have fired
@@ -39,9 +40,9 @@ VARIABLES
   publishedFinalize        \* the Finalize statements of honest issuers
 
 vars ==
-  <<byz, iteration, proposed, voted, gaveUp, blocks, dummies, tip, log, returned_DIGEST_Block_,
-    calls_offer, fired_GiveUp, fired_Endorse, fired_NotariseBlock, fired_NotariseDummy,
-    fired_Commit, publishedBlock, publishedVote, publishedFinalize>>
+  <<byz, iteration, proposed, voted, gaveUp, blocks, dummies, tip, log, accepted_lies,
+    returned_DIGEST_Block_, calls_offer, fired_GiveUp, fired_Endorse, fired_NotariseBlock,
+    fired_NotariseDummy, fired_Commit, publishedBlock, publishedVote, publishedFinalize>>
 
 ------------------------------------------------------------------------------
 \* Values.
@@ -66,24 +67,6 @@ BlockExtends(A, B) ==
 
 \* <<>> stands for NIL and SEQ{}, <<x>> for SOME(x) and SEQ{x}.
 UpToOne(S) == {<<>>} \cup {<<x2>> : x2 \in S}
-
-\* Each Block in the Block x, at any depth but not inside a digest.
-BlocksInBlock(x2) == {x2}
-
-\* Each DIGEST<Block> in the Block x, at any depth but not inside a digest.
-BlockDigestsInBlock(x2) == IF x2.parent = <<>> THEN {} ELSE {x2.parent[1]}
-
-\* Each DIGEST<Block> in the Relay_Block x, at any depth but not inside a digest.
-BlockDigestsInRelay_Block(x2) == IF x2.parent = <<>> THEN {} ELSE {x2.parent[1]}
-
-\* Each DIGEST<Block> in the Relay_Vote x, at any depth but not inside a digest.
-BlockDigestsInRelay_Vote(x2) == IF x2.id = <<>> THEN {} ELSE {x2.id[1]}
-
-\* Each DIGEST<Block> in the Relay_Vote_2 x, at any depth but not inside a digest.
-BlockDigestsInRelay_Vote_2(x2) == IF x2.id = <<>> THEN {} ELSE {x2.id[1]}
-
-\* Each DIGEST<Block> in the Vote x, at any depth but not inside a digest.
-BlockDigestsInVote(x2) == IF x2.id = <<>> THEN {} ELSE {x2.id[1]}
 
 \* A quorum has at least one member.
 IsPositive(n) == n > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n>>)
@@ -210,7 +193,22 @@ Init ==
   /\ dummies = [self \in R \ byz |-> {}]
   /\ tip = [self \in R \ byz |-> <<>>]
   /\ log = [self \in R \ byz |-> {}]
-  /\ returned_DIGEST_Block_ = [self \in R \ byz |-> {}]
+  /\ accepted_lies = [self \in R \ byz |-> 0]
+  /\ returned_DIGEST_Block_ = [self \in R \ byz |->
+                                 IF 0 <= 2
+                                 THEN UNION {IF x_primepart0.parent = <<>>
+                                             THEN {}
+                                             ELSE {x_primepart0.parent[1]}
+                                               : x_primepart0 \in {}}
+                                      \cup {<<"DIGEST", held_prime>> : held_prime \in {}}
+                                      \cup (IF <<>> = <<>> THEN {} ELSE {<<>>[1]})
+                                      \cup UNION {IF x_primepart0.parent = <<>>
+                                                  THEN {}
+                                                  ELSE {x_primepart0.parent[1]}
+                                                    : x_primepart0 \in {}}
+                                      \cup {<<"DIGEST", held_prime>> : held_prime \in {}}
+                                      \cup {<<"DIGEST", tested_prime1>> : tested_prime1 \in {}}
+                                 ELSE {}]
   /\ calls_offer = [self \in R \ byz |-> 0]
   /\ fired_GiveUp = [self \in R \ byz |-> {}]
   /\ fired_Endorse = [self \in R \ byz |-> {}]
@@ -243,22 +241,24 @@ Propose(self) ==  \* Simplex.mommie:49
        /\ calls_offer' = [calls_offer EXCEPT ![self] = @ + 1]
        /\ proposed' = [proposed EXCEPT ![self] = iteration[self]]
        /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                             \cup (BlockDigestsInBlock([h |-> iteration[self],
-                                                                                                        parent |-> tip[self],
-                                                                                                        op |-> op])
-                                                                                   \cup {<<"DIGEST",
-                                                                                           x_primeseen>>
-                                                                                           : x_primeseen \in BlocksInBlock([h |-> iteration[self],
-                                                                                                                            parent |-> tip[self],
-                                                                                                                            op |-> op])})]
+                                                                             \cup (LET published_prime ==
+                                                                                         [h |-> iteration[self],
+                                                                                          parent |-> tip[self],
+                                                                                          op |-> op]
+                                                                                   IN  (IF published_prime.parent = <<>>
+                                                                                        THEN {}
+                                                                                        ELSE {published_prime.parent[1]})
+                                                                                       \cup {<<"DIGEST",
+                                                                                               held_prime>>
+                                                                                               : held_prime \in {published_prime}})]
        /\ publishedBlock' = publishedBlock
                             \cup {[by |-> self,
                                    to |-> R,
                                    aud |-> R,
                                    rec |-> [h |-> iteration[self], parent |-> tip[self], op |-> op]]}
-       /\ UNCHANGED <<byz, iteration, voted, gaveUp, blocks, dummies, tip, log, fired_GiveUp,
-                      fired_Endorse, fired_NotariseBlock, fired_NotariseDummy, fired_Commit,
-                      publishedVote, publishedFinalize>>
+       /\ UNCHANGED <<byz, iteration, voted, gaveUp, blocks, dummies, tip, log, accepted_lies,
+                      fired_GiveUp, fired_Endorse, fired_NotariseBlock, fired_NotariseDummy,
+                      fired_Commit, publishedVote, publishedFinalize>>
 
 GiveUp(self) ==  \* Simplex.mommie:57
   /\ self \notin byz
@@ -267,13 +267,17 @@ GiveUp(self) ==  \* Simplex.mommie:57
        /\ fired_GiveUp' = [fired_GiveUp EXCEPT ![self] = @ \cup {<<h>>}]
        /\ gaveUp' = [gaveUp EXCEPT ![self] = h]
        /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                             \cup BlockDigestsInVote([h |-> h,
-                                                                                                      id |-> <<>>])]
+                                                                             \cup (LET published_prime ==
+                                                                                         [h |-> h,
+                                                                                          id |-> <<>>]
+                                                                                   IN  IF published_prime.id = <<>>
+                                                                                       THEN {}
+                                                                                       ELSE {published_prime.id[1]})]
        /\ publishedVote' = publishedVote
                            \cup {[by |-> self, to |-> R, aud |-> R, rec |-> [h |-> h, id |-> <<>>]]}
-       /\ UNCHANGED <<byz, iteration, proposed, voted, blocks, dummies, tip, log, calls_offer,
-                      fired_Endorse, fired_NotariseBlock, fired_NotariseDummy, fired_Commit,
-                      publishedBlock, publishedFinalize>>
+       /\ UNCHANGED <<byz, iteration, proposed, voted, blocks, dummies, tip, log, accepted_lies,
+                      calls_offer, fired_Endorse, fired_NotariseBlock, fired_NotariseDummy,
+                      fired_Commit, publishedBlock, publishedFinalize>>
 
 Endorse(self) ==  \* Simplex.mommie:65
   /\ self \notin byz
@@ -286,17 +290,21 @@ Endorse(self) ==  \* Simplex.mommie:65
        /\ fired_Endorse' = [fired_Endorse EXCEPT ![self] = @ \cup {<<b>>}]
        /\ voted' = [voted EXCEPT ![self] = iteration[self]]
        /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                             \cup BlockDigestsInVote([h |-> iteration[self],
-                                                                                                      id |-> <<<<"DIGEST",
-                                                                                                                 b>>>>])]
+                                                                             \cup (LET published_prime ==
+                                                                                         [h |-> iteration[self],
+                                                                                          id |-> <<<<"DIGEST",
+                                                                                                     b>>>>]
+                                                                                   IN  IF published_prime.id = <<>>
+                                                                                       THEN {}
+                                                                                       ELSE {published_prime.id[1]})]
        /\ publishedVote' = publishedVote
                            \cup {[by |-> self,
                                   to |-> R,
                                   aud |-> R,
                                   rec |-> [h |-> iteration[self], id |-> <<<<"DIGEST", b>>>>]]}
-       /\ UNCHANGED <<byz, iteration, proposed, gaveUp, blocks, dummies, tip, log, calls_offer,
-                      fired_GiveUp, fired_NotariseBlock, fired_NotariseDummy, fired_Commit,
-                      publishedBlock, publishedFinalize>>
+       /\ UNCHANGED <<byz, iteration, proposed, gaveUp, blocks, dummies, tip, log, accepted_lies,
+                      calls_offer, fired_GiveUp, fired_NotariseBlock, fired_NotariseDummy,
+                      fired_Commit, publishedBlock, publishedFinalize>>
 
 \* A notarisation of an earlier height matters too, since the next leader may build on it.
 NotariseBlock(self) ==  \* Simplex.mommie:74
@@ -312,20 +320,45 @@ NotariseBlock(self) ==  \* Simplex.mommie:74
           = TRUE
        /\ LET returned_DIGEST_Block_1 ==
                 returned_DIGEST_Block_[self]
-                \cup BlockDigestsInRelay_Block([h |-> b.h,
-                                                parent |-> b.parent,
-                                                op |-> b.op,
-                                                key1 |-> b.h])
+                \cup (LET published_prime ==
+                            [h |-> b.h, parent |-> b.parent, op |-> b.op, key1 |-> b.h]
+                      IN  IF published_prime.parent = <<>> THEN {} ELSE {published_prime.parent[1]})
               taken == b.h = iteration[self]
               taken2 == gaveUp[self] < iteration[self]
+              accepted_lies1 ==
+                IF /\ accepted_lies[self] <= 2
+                   /\ \/ Cardinality({leader(b.h)} \ ({leader(b.h)} \ byz)) > 0
+                      \/ Cardinality(R \ (R \ byz)) >= 2 * f + 1
+                THEN accepted_lies[self] + 1
+                ELSE accepted_lies[self]
+              blocks1 == blocks[self] \cup {b}
+              returned_DIGEST_Block_12 ==
+                returned_DIGEST_Block_1
+                \cup (LET published_prime == [h |-> b.h, id |-> <<<<"DIGEST", b>>>>]
+                      IN  IF published_prime.id = <<>> THEN {} ELSE {published_prime.id[1]})
+              tip1 == IF taken THEN <<<<"DIGEST", b>>>> ELSE tip[self]
           IN  /\ fired_NotariseBlock' = [fired_NotariseBlock EXCEPT ![self] = @ \cup {<<b>>}]
               /\ iteration' = [iteration EXCEPT ![self] = IF taken THEN @ + 1 ELSE @]
-              /\ blocks' = [blocks EXCEPT ![self] = @ \cup {b}]
-              /\ tip' = [tip EXCEPT ![self] = IF taken THEN <<<<"DIGEST", b>>>> ELSE @]
-              /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = returned_DIGEST_Block_1
-                                                                                    \cup BlockDigestsInRelay_Vote([h |-> b.h,
-                                                                                                                   id |-> <<<<"DIGEST",
-                                                                                                                              b>>>>])]
+              /\ blocks' = [blocks EXCEPT ![self] = blocks1]
+              /\ tip' = [tip EXCEPT ![self] = tip1]
+              /\ accepted_lies' = [accepted_lies EXCEPT ![self] = accepted_lies1]
+              /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = returned_DIGEST_Block_12
+                                                                                    \cup (IF accepted_lies1
+                                                                                             <= 2
+                                                                                          THEN UNION {IF x_primepart0.parent = <<>>
+                                                                                                      THEN {}
+                                                                                                      ELSE {x_primepart0.parent[1]}
+                                                                                                        : x_primepart0 \in blocks1}
+                                                                                               \cup {<<"DIGEST",
+                                                                                                       held_prime>>
+                                                                                                       : held_prime \in blocks1}
+                                                                                               \cup (IF tip1 = <<>>
+                                                                                                     THEN {}
+                                                                                                     ELSE {tip1[1]})
+                                                                                               \cup {<<"DIGEST",
+                                                                                                       tested_prime1>>
+                                                                                                       : tested_prime1 \in blocks1}
+                                                                                          ELSE {})]
               /\ publishedFinalize' = (IF taken
                                        THEN IF taken2
                                             THEN publishedFinalize
@@ -352,9 +385,18 @@ NotariseDummy(self) ==  \* Simplex.mommie:88
           IN  /\ fired_NotariseDummy' = [fired_NotariseDummy EXCEPT ![self] = @ \cup {<<v>>}]
               /\ iteration' = [iteration EXCEPT ![self] = IF taken THEN @ + 1 ELSE @]
               /\ dummies' = [dummies EXCEPT ![self] = @ \cup {v.h}]
+              /\ accepted_lies' = [accepted_lies EXCEPT ![self] = IF /\ @ <= 2
+                                                                     /\ Cardinality(R \ (R \ byz))
+                                                                        >= 2 * f + 1
+                                                                  THEN @ + 1
+                                                                  ELSE @]
               /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                                    \cup BlockDigestsInRelay_Vote_2([h |-> v.h,
-                                                                                                                     id |-> <<>>])]
+                                                                                    \cup (LET published_prime ==
+                                                                                                [h |-> v.h,
+                                                                                                 id |-> <<>>]
+                                                                                          IN  IF published_prime.id = <<>>
+                                                                                              THEN {}
+                                                                                              ELSE {published_prime.id[1]})]
               /\ publishedFinalize' = (IF taken
                                        THEN IF taken2
                                             THEN publishedFinalize
@@ -384,12 +426,24 @@ Commit(self) ==  \* Simplex.mommie:97
                            IF i = 0 THEN {<<>>} ELSE UNION {{<<>>} : before \in each[i - 1]}
                      IN  each[Len(elements)]
                IN  /\ outcomes # {}
-                   /\ fired_Commit' = [fired_Commit EXCEPT ![self] = @ \cup {<<m, b>>}]
-                   /\ log' = [log EXCEPT ![self] = @ \cup chain]
-                   /\ UNCHANGED <<byz, iteration, proposed, voted, gaveUp, blocks, dummies, tip,
-                                  returned_DIGEST_Block_, calls_offer, fired_GiveUp, fired_Endorse,
-                                  fired_NotariseBlock, fired_NotariseDummy, publishedBlock,
-                                  publishedVote, publishedFinalize>>
+                   /\ LET log1 == log[self] \cup chain
+                      IN  /\ fired_Commit' = [fired_Commit EXCEPT ![self] = @ \cup {<<m, b>>}]
+                          /\ log' = [log EXCEPT ![self] = log1]
+                          /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
+                                                                                                \cup (IF accepted_lies[self]
+                                                                                                         <= 2
+                                                                                                      THEN UNION {IF x_primepart0.parent = <<>>
+                                                                                                                  THEN {}
+                                                                                                                  ELSE {x_primepart0.parent[1]}
+                                                                                                                    : x_primepart0 \in log1}
+                                                                                                           \cup {<<"DIGEST",
+                                                                                                                   held_prime>>
+                                                                                                                   : held_prime \in log1}
+                                                                                                      ELSE {})]
+                          /\ UNCHANGED <<byz, iteration, proposed, voted, gaveUp, blocks, dummies,
+                                         tip, accepted_lies, calls_offer, fired_GiveUp,
+                                         fired_Endorse, fired_NotariseBlock, fired_NotariseDummy,
+                                         publishedBlock, publishedVote, publishedFinalize>>
 
 ------------------------------------------------------------------------------
 \* The system.
