@@ -94,6 +94,12 @@ let (|Filter|_|) (e: Expr) : (Generator * Expr list * Expr option) option =
     | MapComprehension({ Node = Local key }, value, Generate g :: rest) -> shape key g rest (Some value)
     | _ -> None
 
+let private perMember: string = "#member"
+
+/// Whether the name is that of an unknown inside a `Filter`, which has a value of its own for each member.
+let isPerMember (name: string) : bool =
+    name.StartsWith(perMember, System.StringComparison.Ordinal)
+
 // Inlining could otherwise be exponential.
 let private maxDepth: int = 5
 let private maxSize: int = 200
@@ -108,10 +114,11 @@ let rec private spend (budget: int) (e: Expr) : int =
 /// Normalises the expressions of one node.
 type Inliner(program: Program, node: Node) =
     let mutable unknowns = 0
+    let mutable enclosingFilters: int = 0
 
     let unknownName () : string =
         unknowns <- unknowns + 1
-        "#" + string<int> unknowns
+        (if enclosingFilters > 0 then perMember else "#") + string<int> unknowns
 
     let unknown (typ: Type) : Expr = make typ (Local(unknownName ()))
 
@@ -186,7 +193,13 @@ type Inliner(program: Program, node: Node) =
     and filter (scope: Scope) (g: Generator) (conditions: Expr list) (value: Expr option) : ExprNode =
         let binder = { g.Binder with Name = unknownName () }
         let key = make binder.Type (Local binder.Name)
-        let inside = normalise (scope.Bind(g.Binder.Name, key))
+
+        let inside (part: Expr) : Expr =
+            enclosingFilters <- enclosingFilters + 1
+            let normal = normalise (scope.Bind(g.Binder.Name, key)) part
+            enclosingFilters <- enclosingFilters - 1
+            normal
+
         let source = normalise scope g.Source
 
         let qualifiers =

@@ -159,6 +159,8 @@ type Evaluator(inliner: Inliner, prover: Prover) =
         | Constant name -> Symbol("constant " + name)
         | Me -> Symbol "ME"
         | Issuer -> Symbol(state.Prefix + "ISSUER")
+        // One symbol for all members would make a map constant. A node would then discard statements that it still needs.
+        | Local name when isPerMember name -> prover.Fresh()
         | Local name -> Symbol(state.Prefix + "name " + name)
         | Nil -> optional 0 (number 0)
         | Field(record, name, _) -> select name (one record)
