@@ -48,7 +48,7 @@ let counted (program: Program) : Set<string> =
                         | AllOf _ -> true
 
                     if several then
-                        found.Add p.Record |> ignore
+                        found.UnionWith(Views.typesOf p)
         }
 
     for n in program.Nodes do

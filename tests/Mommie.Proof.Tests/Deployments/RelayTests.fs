@@ -97,6 +97,11 @@ let tests: Test =
                     (refuted (verify relaying "[Authentication] Veto: V -> V : Plain; V -> V : RSA;"))
             }
 
+            test "a quorum over several types counts the issuers of each" {
+                let r = verify partlyAudited "[Authentication] V -> V : RSA;"
+                Expect.exists r.Obligations (fun o -> o.Code = "MERGE" && o.Record = "Veto") (describe r)
+            }
+
             test "a companion follows its types, and a carrier takes the general line" {
                 let r =
                     proved relaying "[Authentication] Vote: V -> V : RSA; Veto: V -> V : ED25519; V -> V : HMAC-SHA256;"
