@@ -42,10 +42,11 @@ let private ofFile (alone: Reporter) (names: OpenName list) : Diagnostic list =
             // Typing may not get to the place in a MODULE, for example if the record type comes from its importer.
             match own.TryFind(placeOf name) |> Option.bind _.Declaration, name.Declaration with
             | Some declaration, None -> released name declaration
-            // A MODULE that needs the name elsewhere expects it from its importer.
+            // A MODULE that needs the name elsewhere expects it from its importer. But a binder that typing did not get
+            // to leaves its own uses undeclared.
             | None, Some(what, at) when
                 at.File <> name.Written.Span.File
-                && not (alone.Missing.Contains name.Written.Text)
+                && not (own.ContainsKey(placeOf name) && alone.Missing.Contains name.Written.Text)
                 ->
                 captured name (what, at)
             | _ -> ()

@@ -113,6 +113,13 @@ let private files: Test list =
         gives "by an overriding ENUM" [ lib $"ENUM E {{ y }} {issuer}"; main "; OVERRIDE ENUM E { y, x }" ] byMain
         gives "by leaving a declaration out" [ declaring; main " EXCEPT x;" ] [ "lib", "lib" ]
         gives "in a MODULE" (expecting "") byMain
+        gives
+            "in a MODULE that takes the record from its importer"
+            [
+                "lib", "MODULE Lib\n" + collecting.Replace("@@{", "WHERE DOMAIN(x) == q @@{")
+                main $"; {voting} CONST MAP<Peer, Int> x;"
+            ]
+            byMain
         gives "not if the MODULE needs the name" (expecting "ASSUME x IN P;") []
         gives "not by an OVERRIDE" [ declaring; main "; OVERRIDE CONST Peer x;" ] []
         gives "not by a replacement" [ declaring; main " EXCEPT x; CONST Peer x;" ] []
