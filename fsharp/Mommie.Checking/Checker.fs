@@ -254,7 +254,7 @@ let private explored
                 @ (if verdict.IsHolds && not options.SafetyOnly then
                        RetiredReads.find started e.Sample
                        @ RepeatedResults.find plan
-                       @ Recurrence.RepeatedStatements.find written plan placements options.Cancel e
+                       @ Recurrence.RepeatedStatements.find resolved plan placements options.Cancel e
                    else
                        [])
             )
@@ -335,7 +335,8 @@ let internal search (options: Options) (resolved: ResolvedModel) (check: Check) 
             |> Result.toOption
             |> Option.bind (Search.TableSamples.tryRefute searchSample options resolved)
 
-    let result = refuted |> Option.defaultWith (fun () -> searchPlan options resolved plan)
+    let result =
+        refuted |> Option.defaultWith (fun () -> searchPlan options resolved plan)
 
     { result with
         Diagnostics = result.Diagnostics @ Explosion.CollectedStatements.advice plan result

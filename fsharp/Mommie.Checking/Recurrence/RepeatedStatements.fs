@@ -280,15 +280,14 @@ type private Walker(stepper: Stepper, isWatched: Repeat -> bool, budget: int) =
 
     member _.Warnings: Diagnostic list = List.ofSeq found.Values
 
-    /// Walks in turn from one of each kind of start, until the budget is spent or twenty walks in a row have met nothing new.
-    member _.Run(starts: State[] list) : unit =
+    /// Walks until the budget is spent, or twenty walks in a row have met nothing new.
+    member _.Run(starts: State[]) : unit =
         let mutable stale: int = 0
 
-        while stale < 20 && stepper.Work < budget do
-            for among in starts do
-                let before: int = seen.Count
-                walk (Array.randomChoiceWith dice among) [] 100 0
-                stale <- if seen.Count > before then 0 else stale + 1
+        while starts.Length > 0 && stale < 20 && stepper.Work < budget do
+            let before: int = seen.Count
+            walk (Array.randomChoiceWith dice starts) [] 100 0
+            stale <- if seen.Count > before then 0 else stale + 1
 
 /// A few initial states of each placement. A walk from a later state does not know what was repeated before it.
 let private initialStates (started: Start.Started) (placements: (Value * Value) list) : State[] =
@@ -305,48 +304,68 @@ let private initialStates (started: Start.Started) (placements: (Value * Value) 
             yield! found
     |]
 
+/// *Refraction* lets an instance of such a transition fire again, although the program does not.
+let private mayRefire (t: Plan.TransitionPlan) : bool = t.Memory.IsIdempotent
+
+/// The warnings of walks under one plan.
+let private walk
+    (cancel: CancellationToken)
+    (budget: int)
+    (allowsRetries: bool)
+    (plan: Plan.Plan, starts: Start.Started -> State[])
+    : Diagnostic list =
+    let stepper = Stepper plan
+    let world = stepper.Started.World
+    world.Left <- 200_000L
+    world.Interrupt <- Result.interrupt cancel
+
+    let isWatched (repeat: Repeat) : bool =
+        not (allowsRetries && isRetry world repeat)
+        && not (
+            repeat.By.Kind.IsTransition
+            && mayRefire world.Instances[repeat.By.Instance].Plan.Transitions[repeat.By.Transition]
+        )
+
+    let walker = Walker(stepper, isWatched, budget)
+
+    try
+        walker.Run(starts stepper.Started)
+    with
+    | Interrupted
+    | TooLarge _
+    | NoValue _ -> ()
+
+    walker.Warnings
+
 /// The warnings for a MODEL that holds. A program that has a MODEL with DUPLICATES checks second copies itself, and gets none.
 let find
-    (written: Program)
+    (resolved: ResolvedModel.ResolvedModel)
     (plan: Plan.Plan)
     (placements: (Value * Value) list)
     (cancel: CancellationToken)
     (explored: Search.Explore.Explored)
     : Diagnostic list =
     let states (budget: RunBudget) : bool =
-        written.Models |> List.exists _.Budgets.ContainsKey(budget)
+        resolved.Program.Models |> List.exists _.Budgets.ContainsKey(budget)
+
+    let transitions = plan.Nodes |> List.collect _.Transitions
 
     let isConsumer (t: Plan.TransitionPlan) : bool =
         t.Memory.IsKept && not t.Transition.When.IsEmpty
 
-    if
-        states RunBudget.Duplicates
-        || not (plan.Nodes |> List.exists (_.Transitions >> List.exists isConsumer))
-    then
+    if states RunBudget.Duplicates || not (List.exists isConsumer transitions) then
         []
     else
-        let stepper = Stepper plan
-        let world = stepper.Started.World
-        world.Left <- 200_000L
-        world.Interrupt <- Result.interrupt cancel
+        let exact: Plan.Plan =
+            if List.exists mayRefire transitions then
+                resolved.Plan(ResolvedModel.Check.Invariants, plan.Reductions.Remove Plan.Reduction.Refraction)
+            else
+                plan
 
+        [
+            exact, (fun started -> initialStates started placements)
+            plan, (fun _ -> Array.ofSeq explored.Sample)
+        ]
         // Under LOSSES, a retry has a purpose.
-        let isWatched (repeat: Repeat) : bool =
-            not (states RunBudget.Losses && isRetry world repeat)
-
-        let walker =
-            Walker(stepper, isWatched, int (min 30_000L (3_000L + explored.Generated / 100L)))
-
-        try
-            match
-                [ initialStates stepper.Started placements; Array.ofSeq explored.Sample ]
-                |> List.filter (Array.isEmpty >> not)
-            with
-            | [] -> ()
-            | starts -> walker.Run starts
-        with
-        | Interrupted
-        | TooLarge _
-        | NoValue _ -> ()
-
-        walker.Warnings
+        |> List.collect (walk cancel (int (min 15_000L (2_000L + explored.Generated / 200L))) (states RunBudget.Losses))
+        |> List.distinctBy (fun d -> d.Span.File, d.Span.StartLine, d.Span.StartColumn)

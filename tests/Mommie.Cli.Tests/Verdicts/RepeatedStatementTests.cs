@@ -18,6 +18,7 @@ public sealed class RepeatedStatementTests
     [InlineData("INIT @@{ FOREACH (i IN { 1, 2 }) { " + Order + " } @@}", Counts, "", "MOM4036")]
     [InlineData(OnCall, Each + "@@{ sold <- sold + 1; RETIRE [c, ME, NOONE] Order(o.id); @@}", "", "MOM4036")]
     [InlineData(OnCall, Counts, "LOSSES AT MOST 1;", "MOM4036")]
+    [InlineData("TRANSITION Each FOR Int i IN { 1, 2 } @@{ " + Order + " @@}", Counts, "", "MOM4036")]
     [InlineData(OnCall, Quorum, "", "MOM4036")]
     [InlineData("TRANSITION Nag EVERY retry @@{ " + Order + " @@}", Counts, "", "MOM4028")]
     public void A_repetition_that_would_matter_is_reported(string client, string shop, string item, string code) =>
@@ -25,12 +26,9 @@ public sealed class RepeatedStatementTests
 
     [Theory]
     [InlineData("TRANSITION Buy ON buy() @@{ PUBLISH [ME, S, NOONE] Order(n); n <- n + 1; @@}", Counts, "")]
-    [InlineData(
-        "INIT @@{ FOREACH (i IN { 1, 2 }) { PUBLISH [ME, S, NOONE] Order(i); n <- n + i; } @@}",
-        Counts,
-        ""
-    )]
+    [InlineData("INIT @@{ FOREACH (i IN { 1, 2 }) { PUBLISH [ME, S, NOONE] Order(i); n <- n + i; } @@}", Counts, "")]
     [InlineData("INIT @@{ " + Order + " PUBLISH [ME, C, NOONE] Order(0); @@}", Counts, "")]
+    [InlineData("TRANSITION Late AFTER retry @@{ " + Order + " @@}", Counts, "")]
     [InlineData(OnCall, Each + "@@{ sold <- 1; @@}", "")]
     [InlineData(OnCall, Each + "@@{ sold <- MAX({ sold, o.id + 1 }); @@}", "")]
     [InlineData(OnCall, Each + "WHERE sold < 1 @@{ sold <- sold + 1; @@}", "")]
