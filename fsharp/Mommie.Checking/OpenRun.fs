@@ -29,7 +29,11 @@ let private unbounded (model: Model) : Model =
         Faulty = None
         Lies = []
         Budgets =
-            Map [ Mommie.Core.Syntax.Tree.RunBudget.Restarts, Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue) ]
+            Map
+                [
+                    Mommie.Core.Syntax.Tree.RunBudget.Restarts,
+                    Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue)
+                ]
         Opening = None
     }
 

@@ -407,7 +407,8 @@ let private asMade
 
     let mayLackThem =
         Mommie.Core.Typing.Companions.hasViews program
-        && (not recording.Open || recording.Trace.Steps |> List.exists (fun s -> s.Span.StartLine > 0))
+        && (not recording.Open
+            || recording.Trace.Steps |> List.exists (fun s -> s.Span.StartLine > 0))
 
     if hasCompanion program recording then
         accompanied ()

@@ -214,7 +214,13 @@ let private builtins: Test =
     testList
         "built-in functions"
         [
-            let notCalls = [ Tree.Builtin.Closure; Tree.Builtin.Sort; Tree.Builtin.Parts; Tree.Builtin.Universe ]
+            let notCalls =
+                [
+                    Tree.Builtin.Closure
+                    Tree.Builtin.Sort
+                    Tree.Builtin.Parts
+                    Tree.Builtin.Universe
+                ]
 
             for builtin in Mommie.Testing.Random.Constructs.every<Tree.Builtin>() |> List.except notCalls do
                 let name = Spelling.builtinName builtin

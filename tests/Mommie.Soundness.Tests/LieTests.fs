@@ -183,6 +183,22 @@ let private limits: Test list =
             }
 
         follower
+            "RECORD Epoch { Int k; } RECORD Go { DIGEST<Epoch> id; } RECORD Tick { Int k; }"
+            "VAR Int n <- 0;
+             TRANSITION Vote WHEN [_, ME, NOONE] Go g WHERE g.id == DIGEST(Epoch(n)) @@{ PUBLISH [ME, F, NOONE] Tick(n); @@}
+             TRANSITION Next WHEN [F >= 1, ME, NOONE] Tick t WHERE t.k == n @@{ n <- n + 1; @@}"
+            "f.n <= 5"
+            ""
+        |> verdict "a chain through an honest reply ends" Verdict.Holds []
+
+        follower
+            "TYPE Hash; EXTERN PURE Hash hash(Int k); RECORD Go { Hash id; }"
+            "VAR Int n <- 0; TRANSITION Next WHEN [_, ME, NOONE] Go g @@{ IF (g.id == hash(n)) { n <- n + 1; } @@}"
+            "f.n <= 9"
+            "EXTERN FREE;"
+        |> verdict "a chain through a test in a body ends" Verdict.Holds []
+
+        follower
             "RECORD Link { OPTION<DIGEST<Link>> before; } RECORD Claim2 { DIGEST<Link> id; }"
             "VAR DIGEST<Link> head <- DIGEST(Link(NIL)); VAR Int n <- 0; VAR Bool fooled <- FALSE; INPUT tick();
              TRANSITION Tick ON tick() @@{ head <- DIGEST(Link(SOME(head))); n <- n + 1; @@}
@@ -278,6 +294,12 @@ let private omissions: Test list =
         |> verdict "a pattern that waits for an integer outside the default INT" Verdict.Holds [ "MOM4034" ]
         waiting "WHERE s.n == expected + 1" ""
         |> verdict "a guard that does" Verdict.Holds [ "MOM4034" ]
+        follower
+            "RECORD Step { Int n; } RECORD Leap { Int n; }"
+            "VAR Bool seen <- FALSE; TRANSITION Add WHEN [_, ME, NOONE] (Step | Leap) s {{ n == 5; }} @@{ seen <- TRUE; @@}"
+            "!f.seen"
+            ""
+        |> verdict "a pattern over several types that does" Verdict.Holds [ "MOM4034" ]
         waiting "{{ n == expected; }}" "INT 0 .. 1;"
         |> verdict "a stated INT is deliberate" Verdict.Holds []
 
@@ -287,6 +309,54 @@ let private omissions: Test list =
             "!f.seen"
             "admin = \"root\";"
         |> verdict "a MODEL's own strings are lies" Verdict.Violated []
+    ]
+
+/// Results that a real Byzantine node would compute ahead.
+let private lateTests: Test list =
+    let program (members: string) (claim: string) : string =
+        follower
+            "TYPE Hash; EXTERN PURE Hash origin(); EXTERN PURE Hash link(Hash after, Bool op); EXTERN Bool apply(Bool op);
+             EXTERN READS Hash root(); RECORD Entry { Bool op; Hash hash; } RECORD Echo { Entry entry; }"
+            ("VAR Hash head <- origin(); VAR SET<Entry> kept <- {}; VAR Bool fooled <- FALSE; "
+             + members)
+            claim
+            "EXTERN FREE; LIES Echo e {{ WHERE FALSE; }}"
+
+    let take (guard: string) (body: string) : string =
+        $"TRANSITION Take WHEN [_, ME, NOONE] Entry e WHERE kept == {{}} {guard} @@{{ kept <- {{ e }}; {body} @@}}"
+
+    let later (test: string) : string =
+        $"TRANSITION Check FOR Entry e IN kept @@{{ fooled <- {test}; @@}}"
+
+    [
+        test "a test in a later step, in a claim or after a stateful call is passed or reported" {
+            for test in
+                [
+                    "e.hash == link(head, e.op)"
+                    "e == Entry(TRUE, link(head, e.op))"
+                    "e.hash IN { link(h, e.op) | h IN { head } }"
+                    "GET(MAP{ link(head, e.op): TRUE }, e.hash, FALSE)"
+                    "COUNT({ e.hash, link(head, e.op) }) == 1"
+                ] do
+                let echoed =
+                    $"TRANSITION Check WHEN [F >= 1, ME, NOONE] Echo m @@{{ Entry e <- m.entry; fooled <- {test}; @@}}"
+
+                for text in
+                    [
+                        program (take "" "" + later test) "!f.fooled"
+                        program (take "" "PUBLISH [ME, F, NOONE] Echo(e);" + echoed) "!f.fooled"
+                        program (take "" "") ("FORALL e IN f.kept : !(" + test.Replace("head", "f.head") + ")")
+                        program (take "" $"apply(e.op); head <- root(); fooled <- {test};") "!f.fooled"
+                    ] do
+                    let result = check Plan.allReductions text
+                    Expect.isTrue (result.Verdict.IsViolated || List.contains "MOM4033" (codes result)) text
+        }
+
+        program (take "&& e.hash == link(head, e.op)" "" + later "e.hash != link(head, e.op)") "!f.fooled"
+        |> verdict "a value that was checked on receipt is not reported" Verdict.Holds []
+
+        program (take "" "" + later "e.hash == head && e.hash != origin()") "!f.fooled"
+        |> verdict "nor is a result that is known from the start" Verdict.Holds []
     ]
 
 [<Tests>]
@@ -318,4 +388,5 @@ let all: Test =
             yield! limits
             yield! dags
             yield! omissions
+            yield! lateTests
         ]

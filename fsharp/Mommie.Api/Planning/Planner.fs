@@ -321,7 +321,11 @@ type Planner =
                 Plan = null
             }
 
-        let loaded = if options.Companions then accompanied source else Load.program source
+        let loaded =
+            if options.Companions then
+                accompanied source
+            else
+                Load.program source
 
         match loaded.Program, loaded.Written with
         | Some program, Some written ->

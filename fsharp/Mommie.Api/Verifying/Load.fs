@@ -95,10 +95,12 @@ let private withFixes (load: SourceText -> Loaded) (source: SourceText) : Loaded
     }
 
 /// A program with everything that is wrong with it, and with fixes that were tried.
-let program (source: SourceText) : Loaded = withFixes (read Typing.Typing.checkCombined) source
+let program (source: SourceText) : Loaded =
+    withFixes (read Typing.Typing.checkCombined) source
 
 /// The same for what may serve a plan or a trace of release 0.5.0. Those name the program by its hash, so its text cannot be corrected.
-let asReleased (source: SourceText) : Loaded = withFixes (read Typing.Check.asReleased) source
+let asReleased (source: SourceText) : Loaded =
+    withFixes (read Typing.Check.asReleased) source
 
 /// The program combined with its proof file, unless that has errors.
 let proof

@@ -104,7 +104,8 @@ type Verifier =
     /// Keeps one copy of each warning about the program that several MODELs have given.
     static let onceEach (found: Diagnostic list) : Diagnostic list =
         let repeated, others =
-            found |> List.partition (fun d -> List.contains d.Code [ "MOM4027"; "MOM4028"; "MOM4033"; "MOM4036"; "MOM4037" ])
+            found
+            |> List.partition (fun d -> List.contains d.Code [ "MOM4027"; "MOM4028"; "MOM4033"; "MOM4036"; "MOM4037" ])
 
         others
         @ List.distinctBy (fun (d: Diagnostic) -> d.Span.File, d.Span.StartLine, d.Message) repeated

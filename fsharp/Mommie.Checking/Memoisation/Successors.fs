@@ -339,7 +339,10 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 | Trace.StepKind.Crash -> [ Place.crashed ]
                 | Trace.StepKind.Restart
                 | Trace.StepKind.Amnesia -> counters
-                | Trace.StepKind.Transition when world.Counters.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Duplicates -> counters
+                | Trace.StepKind.Transition when
+                    world.Counters.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+                    ->
+                    counters
                 | _ -> []
 
             match

@@ -113,7 +113,10 @@ let choose (world: World) (without: Set<Name>) : Set<Name> =
         else
             grow (Set.union chosen more)
 
-    if permits world.Plan Reduction.Lazy then grow Set.empty else Set.empty
+    if permits world.Plan Reduction.Lazy then
+        grow Set.empty
+    else
+        Set.empty
 
 /// The transitions that are put off when it is searched again because some of those that were cannot be.
 let less (world: World) (late: Set<Name>) (blamed: Set<Name>) : Set<Name> =

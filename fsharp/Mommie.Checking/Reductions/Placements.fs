@@ -133,32 +133,8 @@ let private vouched (started: Started) (searched: Value list) : Set<string> =
 
     let patterns = patternsOf world
 
-    let number (e: Expr) =
-        constant started e |> Option.map _.Number |> Option.defaultValue 0L
-
-    // The most liars among the issuers, as far as their type tells; or their greatest weight.
-    let liars (issuers: Expr) (weights: Expr option) : bigint =
-        let among =
-            match issuers.Type with
-            | TSet(TRole r) -> world.Roles[r]
-            | _ -> set world.Principals
-
-        let size (members: Value[]) : bigint =
-            match weights |> Option.map (constant started) with
-            | None -> bigint members.Length
-            | Some(Some w) -> Operators.totalWeight w members
-            | Some None -> bigint System.Int64.MaxValue
-
-        searched |> List.map (fun b -> size (intersect b among).Items) |> List.max
-
     let isVouched (p: Pattern) =
-        (match p.Issuer with
-         | AtLeast(_, issuers, (Threshold.Members count | Threshold.Weight(count, _)))
-         | ExactlyMany(_, issuers, count) -> bigint (number count) > liars issuers (Weights.ofPattern p)
-         | AnyIssuer
-         | ThePrincipal _
-         | OneOf _
-         | AllOf _ -> false)
+        ByzantineIssuers.needsHonest world (constant started) searched p
         && List.zip p.Fields world.Records[p.Record].Fields
            |> List.forall (fun (c, f) ->
                match c with
@@ -195,10 +171,7 @@ let private borrowing (world: World) (vouchedTypes: Set<string>) : Value =
             | TOpaque _ -> isReturnedByHistory t && not (vouchedTypes.Contains p.Record)
             | _ -> false)
 
-    let issuers (p: Pattern) : Value =
-        match Walk.issuerExprs p.Issuer |> List.tryHead |> Option.map _.Type with
-        | Some(TRole role | TSet(TRole role)) -> world.Roles[role]
-        | _ -> set world.Principals
+    let issuers: Pattern -> Value = ByzantineIssuers.candidates world
 
     patternsOf world
     |> List.filter borrows
@@ -220,7 +193,11 @@ let choose (started: Started) (all: (Value * Value) list) : Choice option =
     let parts = plan.Invariants |> List.collect (fun p -> fronts p.Formula)
     let asked = parts |> List.map (fun (bound, e) -> asksFor world.Program bound e)
 
-    if all.Length < 2 || not (permits plan Reduction.Placements) || List.exists Option.isNone asked then
+    if
+        all.Length < 2
+        || not (permits plan Reduction.Placements)
+        || List.exists Option.isNone asked
+    then
         None
     else
         let fixedRoles = asked |> List.choose id |> Set.unionMany

@@ -143,7 +143,9 @@ let private missingStatement
             t.When
             |> List.tryFind (fun p ->
                 used
-                |> List.exists (fun u -> Mommie.Core.Model.Views.matches u.Record p && (missing world state node u).IsSome))
+                |> List.exists (fun u ->
+                    Mommie.Core.Model.Views.matches u.Record p
+                    && (missing world state node u).IsSome))
 
         match pattern with
         | Some p -> at p.Span $"WHEN {Show.pattern world.Program p} does not match: {why}"

@@ -128,13 +128,19 @@ let internal recordedResults (world: World) (recording: Recording) : Value -> Va
     let told (v: Value) : Datum = normal (Data.ofValue world.Program v)
 
     let recorded: Map<string * Datum list, Datum> =
-        Map [ for a in recording.Trace.Start.Answers -> (a.Extern, List.map normal a.Arguments), normal a.Value ]
+        Map
+            [
+                for a in recording.Trace.Start.Answers -> (a.Extern, List.map normal a.Arguments), normal a.Value
+            ]
 
     fun call results ->
         match recorded.TryFind(call.Items[0].Text, [ for argument in call.Items[1].Items -> told argument ]) with
         | None -> results
         // If the result is impossible, any table will do to have the start refused.
-        | Some value -> [| results |> Array.tryFind (told >> (=) value) |> Option.defaultValue results[0] |]
+        | Some value ->
+            [|
+                results |> Array.tryFind (told >> (=) value) |> Option.defaultValue results[0]
+            |]
 
 /// The initial states that are as the trace tells its start.
 let internal starts (started: Started) placements (recording: Recording) : Result<State list, Refusal> =

@@ -89,7 +89,9 @@ let firstAttempt (options: Options) (started: Started) : Request.Attempt =
                     Deferrable.choose started.World Set.empty
                 else
                     Set.empty
-            UsesSymmetry = options.Reductions.Contains Plan.Symmetry && Plan.permits started.World.Plan Plan.Symmetry
+            UsesSymmetry =
+                options.Reductions.Contains Plan.Symmetry
+                && Plan.permits started.World.Plan Plan.Symmetry
             SkipsPlacements = options.Reductions.Contains Plan.Placements
             DropsDead = options.Reductions.Contains Plan.Dead
         }

@@ -47,7 +47,10 @@ type Emitted =
 let private limits (plan: Plan.Plan) : int64 list =
     [
         for budget in Mommie.Core.Syntax.RunBudgets.all do
-            if plan.Live.IsSome || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties then
+            if
+                plan.Live.IsSome
+                || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties
+            then
                 Plan.limitOf plan budget
     ]
 
@@ -85,7 +88,8 @@ let private shape (plan: Plan.Plan) =
 
 /// Why the plan has no module at all.
 let private refusals (plan: Plan.Plan) : Diagnostic list =
-    plan.Problems @ Stances.refusals BackEnds.tla plan.Features.Contains plan.Model.Span
+    plan.Problems
+    @ Stances.refusals BackEnds.tla plan.Features.Contains plan.Model.Span
 
 /// READS whose answer is chosen, in expressions: TLA+ has no expression with several values.
 let private problems (plan: Plan.Plan) =

@@ -11,7 +11,10 @@ module Typing =
         Check.program' (fun _ -> None) p
 
     /// The same for the tree of several files. It also warns where combining them has changed the meaning of a name.
-    let checkCombined (parts: Check.Parts) (p: Mommie.Core.Syntax.Tree.Program) : Tree.Program option * Diagnostic list =
+    let checkCombined
+        (parts: Check.Parts)
+        (p: Mommie.Core.Syntax.Tree.Program)
+        : Tree.Program option * Diagnostic list =
         Check.program' parts p
 
     /// The hash that identifies a program in plans, generated code and traces: see `Identity.hashWithout`.

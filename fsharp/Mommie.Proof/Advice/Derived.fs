@@ -324,7 +324,11 @@ let private derive (bench: Bench) builtIn (own: DeploymentTree.Mechanism list) (
         | None -> None, problems
         | Some tree ->
             let deployment, resolved =
-                Resolve.resolve (Mommie.Core.Semantics.Lowering.forDeployment program.Value) "derived.deploy" { tree with Mechanisms = own } builtIn
+                Resolve.resolve
+                    (Mommie.Core.Semantics.Lowering.forDeployment program.Value)
+                    "derived.deploy"
+                    { tree with Mechanisms = own }
+                    builtIn
 
             deployment
             |> Option.map (fun d ->

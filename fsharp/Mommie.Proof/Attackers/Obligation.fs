@@ -745,7 +745,12 @@ let ofUse
         About = mechanism.Text
         Claim = claim
         Script =
-            script ctx false [ $"{codeName code}: {claim}"; line.Text ] ([ sitePart ctx site; issuersFor ctx site code ] @ parts) []
+            script
+                ctx
+                false
+                [ $"{codeName code}: {claim}"; line.Text ]
+                ([ sitePart ctx site; issuersFor ctx site code ] @ parts)
+                []
         Applies = Under applies.Symbol
         Unsupported = None
         Explain = fun _ -> { Steps = []; Mend = None }

@@ -211,7 +211,9 @@ let resolve
     (file: string, tree: DeploymentTree.Deployment)
     : (Deployment * Mechanisms.Catalogue) option * Diagnostic list =
     let mechanisms, catalogueProblems = builtIn ()
-    let deployment, problems = Resolve.resolve (Mommie.Core.Semantics.Lowering.forDeployment program) file tree mechanisms
+
+    let deployment, problems =
+        Resolve.resolve (Mommie.Core.Semantics.Lowering.forDeployment program) file tree mechanisms
 
     deployment
     |> Option.map (fun d -> d, fst (Mechanisms.extend Map.empty mechanisms)),

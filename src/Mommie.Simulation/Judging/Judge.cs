@@ -226,7 +226,8 @@ public abstract class Judge
     /// <typeparam name="TOriginal">That type.</typeparam>
     /// <param name="project">What the pattern sees of a record.</param>
     protected void Views<TOriginal>(Func<TOriginal, IRecord> project)
-        where TOriginal : class, IRecord => views.Add(record => record is TOriginal original ? project(original) : null);
+        where TOriginal : class, IRecord =>
+        views.Add(record => record is TOriginal original ? project(original) : null);
 
     /// <summary>The application that INVARIANTs ask.</summary>
     /// <param name="standIn">The program's stand-in.</param>

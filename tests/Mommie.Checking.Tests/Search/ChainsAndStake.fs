@@ -42,7 +42,7 @@ let private expressions: Test list =
             (constant "1 IN CLOSURE x IN 0 .. 1 FROM { 1 } : { 1 / x }")
     ]
 
-/// The author knows a block outside INT, and the gate opens for that block's digest.
+/// The author knows a block outside INT, and the claim asks for that block's digest. No node tests for it, which would give it away.
 let private gate (published: string) (opens: string) : string =
     $$"""PROGRAM T ROLE Author A; ROLE Gate G; ROLE Liar L;
 FAULTS { L BYZANTINE; }
@@ -54,10 +54,10 @@ RECORD Key { DIGEST<Block> block; }
 FUNCTION Block secret() = Block(7, NIL);
 NODE Author IN A { INIT @@{ PUBLISH [ME, A, NOONE] {{published}}; @@} }
 NODE Gate IN G {
-  VAR Bool open <- FALSE;
-  TRANSITION Open WHEN [L >= 1, ME, NOONE] Key k WHERE {{opens}} @@{ open <- TRUE; @@}
+  VAR SET<Key> shown <- {};
+  TRANSITION Take WHEN [L >= 1, ME, NOONE] Key k WHERE shown == {} @@{ shown <- { k }; @@}
 }
-INVARIANT Shut : FORALL g IN G : !g.open
+INVARIANT Shut : FORALL g IN G : FORALL k IN g.shown : !({{opens}})
 MODEL m { A = { a }; G = { g1 }; L = { l }; INT 0 .. 0; DEPTH 0; }"""
 
 let private lies: Test list =

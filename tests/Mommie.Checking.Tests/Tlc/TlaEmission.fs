@@ -137,7 +137,7 @@ let tests =
                     |> Set.ofSeq
 
                 // Temporal formulas are tried in TlcLiveness. TPart is the type of binders, TBottom of `{}`.
-                // Only a proof file adds annotations, and only a plan adds Parts.
+                // Only a proof file adds annotations, and only a plan adds Parts and Universe.
                 let refused =
                     set
                         [
@@ -147,6 +147,7 @@ let tests =
                             "BinaryOp", "LeadsTo"
                             "StatementNode", "Annotation"
                             "Builtin", "Parts"
+                            "Builtin", "Universe"
                         ]
 
                 let missing =

@@ -140,7 +140,8 @@ let private leaf: Gen<Expr> =
     |> Gen.map node
 
 /// By depth. Each level uses the one below in a dozen places, so building it anew would take exponential time.
-let private exprs = System.Collections.Concurrent.ConcurrentDictionary<int, Gen<Expr>>()
+let private exprs =
+    System.Collections.Concurrent.ConcurrentDictionary<int, Gen<Expr>>()
 
 /// An expression at most `depth` deep.
 let rec expr (depth: int) : Gen<Expr> = exprs.GetOrAdd(depth, buildExpr)
@@ -217,7 +218,10 @@ and private qualifiers depth : Gen<Qualifier list> =
 /// A pattern over published statements, which may name its verifier. `ME` there is `VerifierMe`.
 and private published (depth: int) : Gen<Pattern> =
     let addressed (p: Pattern) (verifier: Expr) : Pattern =
-        if verifier.Node.IsMe then p else { p with Verifier = Addressee verifier }
+        if verifier.Node.IsMe then
+            p
+        else
+            { p with Verifier = Addressee verifier }
 
     Gen.frequency [ 2, pattern depth; 1, Gen.map2 addressed (pattern depth) (expr depth) ]
 
@@ -506,7 +510,10 @@ let private modelItem: Gen<ModelItem> =
             expr 2 |> Gen.map (fun e -> Faulty(e, at))
             Gen.map3 (fun n e only -> InputAtMost(n, e, only)) name (expr 1) (optional (expr 1))
             expr 1 |> Gen.map (fun e -> SeqAtMost(e, at))
-            Gen.map2 (fun budget e -> BudgetAtMost(budget, e, at)) (Gen.elements Mommie.Core.Syntax.RunBudgets.all) (expr 1)
+            Gen.map2
+                (fun budget e -> BudgetAtMost(budget, e, at))
+                (Gen.elements Mommie.Core.Syntax.RunBudgets.all)
+                (expr 1)
             name |> Gen.map (fun n -> StartAt(n, at))
             expr 1 |> Gen.map (fun e -> Depth(e, at))
             expr 2 |> Gen.map (fun e -> IntRange(e, at))
@@ -742,7 +749,8 @@ let private section: Gen<SectionKind -> Section> =
                     (Gen.oneof [ Gen.constant ReferenceKind.Nested; hash |> Gen.map ReferenceKind.Digest ])
             )
 
-        let! chunked = listOf 0 1 (Gen.map2 (fun opaque h -> Chunked(opaque, h, at)) name hash)
+        let! chunked =
+            listOf 0 1 (Gen.map2 (fun opaque h -> Chunked(opaque, h, at)) name hash)
 
         let stage =
             Gen.map2 (fun m t -> { Mechanism = m; Timeout = t }) mechanismUse (optional time)

@@ -60,7 +60,7 @@ let tell (program: M.Program) (p: M.Pattern) : string list =
 
     let publish role where (s: M.Statement) =
         match s.Node with
-        | M.PublishStatement made when made.RecordType = p.Record ->
+        | M.PublishStatement made when Mommie.Core.Model.Views.matches made.RecordType p ->
             let file =
                 if s.Span.File = p.Span.File then
                     ""

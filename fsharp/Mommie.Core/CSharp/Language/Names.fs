@@ -23,9 +23,9 @@ let private keywords =
 let escape (name: string) =
     if keywords.Contains name then "@" + name else name
 
-/// `x'` reads as `xPrime`. Only the names that `Outputs` makes up have spaces.
+/// `x'` reads as `xPrime`. Only the names that `Outputs` makes up have spaces or dots.
 let private plain (name: string) =
-    name.Replace("'", "Prime").Replace(' ', '_')
+    name.Replace("'", "Prime").Replace(' ', '_').Replace('.', '_')
 
 /// The first letter in upper case, as C# writes members.
 let pascal (name: string) =

@@ -66,7 +66,14 @@ let files (options: Options) (written: Program) : Result<(string * string) list 
     let p = lowered.Program
 
     let cx =
-        Context(lowered, options.SourceFile, options.Namespace, true, KeptGhosts = lowered.Ghosts, Simulates = options.Simulates)
+        Context(
+            lowered,
+            options.SourceFile,
+            options.Namespace,
+            true,
+            KeptGhosts = lowered.Ghosts,
+            Simulates = options.Simulates
+        )
 
     if not (Names.isNamespace options.Namespace) then
         cx.Errors.Add(Emit.badNamespace options.Namespace)

@@ -248,16 +248,25 @@ let junkArguments (plan: Plan) (e: Extern) : Type list =
         let held =
             e.Parameters |> List.collect (_.Type >> Restrictions.typesIn plan.Program)
 
-        Learnable.digestsInLies plan.Program |> List.filter (fun t -> List.contains t held)
+        Learnable.digestsInLies plan.Program
+        |> List.filter (fun t -> List.contains t held)
     else
         []
+
+/// Whether the EXTERN is a predicate to which a lie can pass a learned digest, which no table of results foresees. Outside its table,
+/// it is TRUE if it is TRUE anywhere in it. So a search tries both answers, and each is that of a real function.
+let isExtrapolated (plan: Plan) (e: Extern) : bool =
+    e.Kind.IsPure
+    && e.Result = Some Types.TBool
+    && not (junkArguments plan e).IsEmpty
 
 /// The budgets that have a counter in the state, in its order.
 let countedBudgets (plan: Plan) : RunBudget list =
     Mommie.Core.Syntax.RunBudgets.all
     |> List.filter (fun budget ->
         Budgets.applies plan.Program plan.Model budget
-        && (plan.Live.IsSome || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties))
+        && (plan.Live.IsSome
+            || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties))
 
 /// The limit of a budget.
 let limitOf (plan: Plan) (budget: RunBudget) : int64 =
@@ -270,7 +279,8 @@ let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
     && not t.Transition.When.IsEmpty
 
 /// Whether the machine has loss steps.
-let hasLosses (plan: Plan) : bool = List.contains RunBudget.Losses (countedBudgets plan)
+let hasLosses (plan: Plan) : bool =
+    List.contains RunBudget.Losses (countedBudgets plan)
 
 /// Whether the reduction supports every feature of the check, and those that it builds on are switched on.
 let permits (plan: Plan) (reduction: Reduction) : bool =

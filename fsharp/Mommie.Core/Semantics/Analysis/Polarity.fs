@@ -110,12 +110,12 @@ let private analyse (node: Node) =
                 }
         ]
         @ (List.collect
-                (expr false)
-                (Walk.issuerExprs p.Issuer
-                 @ Walk.auditorExprs p.Auditor
-                 @ List.collect Walk.fieldExprs p.Fields
-                 @ p.Is)
-            @ List.collect (expr positive) p.Where)
+            (expr false)
+            (Walk.issuerExprs p.Issuer
+             @ Walk.auditorExprs p.Auditor
+             @ List.collect Walk.fieldExprs p.Fields
+             @ p.Is)
+           @ List.collect (expr positive) p.Where)
 
     let negated p =
         match pattern false false p with

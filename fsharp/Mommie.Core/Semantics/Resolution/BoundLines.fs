@@ -16,7 +16,7 @@ type Lines =
         All: string list
     }
 
-/// What the checker leaves out about EXTERNs with opaque results, for arguments that it cannot enumerate.
+/// What the checker leaves out about PURE EXTERNs, for arguments that it cannot enumerate.
 let private ofExterns (plan: Plan) : Limit list =
     let isOpen: Extern -> bool = Learnable.hasOpenArguments plan.Program plan.Model
 
@@ -32,6 +32,11 @@ let private ofExterns (plan: Plan) : Limit list =
                     Text =
                         $"for arguments outside the universe of inputs, the results of {e.Name} are all distinct or all equal"
                     Widen = result + " = {x, y}; INT a .. b;"
+                }
+            | _ when List.contains e.Name plan.PureChoices && isExtrapolated plan e ->
+                {
+                    Text = $"for arguments outside the universe of inputs, {e.Name} is always TRUE or always FALSE"
+                    Widen = "DEPTH n; INT a .. b;"
                 }
             | _ -> ()
     ]

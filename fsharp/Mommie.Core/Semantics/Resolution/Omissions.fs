@@ -8,48 +8,103 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.ResolvedModel
 
-let private hasByzantine (plan: Plan) : bool =
+/// The sets of Byzantine nodes, other than the empty one. If they cannot be listed, everyone stands for them.
+let private byzantineSets (plan: Plan) : Value.Value list =
     try
-        plan.Byzantine
-        && plan.Settings
-           |> Result.bind (_.Placements.Value >> Result.mapError List.singleton)
-           |> Result.exists (List.exists (fun (byzantine, _) -> byzantine.Items.Length > 0))
+        plan.Settings
+        |> Result.bind (_.Placements.Value >> Result.mapError List.singleton)
+        |> Result.defaultValue []
+        |> List.map fst
+        |> List.filter (fun byzantine -> plan.Byzantine && byzantine.Items.Length > 0)
     with
     | World.TooLarge _
-    | World.NoValue _ -> true
+    | World.NoValue _ ->
+        if plan.Byzantine then
+            [ Value.set (Start.again plan).World.Principals ]
+        else
+            []
 
-/// Whether LIES lets Byzantine nodes invent some record that holds the type.
-let private mayInvent (plan: Plan) (t: Type) : bool =
-    let isForbidden (record: string) : bool =
-        plan.Model.Lies
-        |> List.exists (fun lies ->
-            lies.Record = record
-            && lies.Conditions
-               |> List.collect Walk.conjuncts
-               |> List.exists (fun c -> c.Node = BoolLiteral false))
+/// Whether a check reads the record type, and LIES lets Byzantine nodes invent one.
+let private mayInvent (plan: Plan) (record: string) : bool =
+    let forbids (lies: LieRestriction) : bool =
+        lies.Record = record
+        && lies.Conditions
+           |> List.collect Walk.conjuncts
+           |> List.exists (fun c -> c.Node = BoolLiteral false)
 
-    plan.Looked
-    |> List.exists (fun record ->
-        not (isForbidden record)
-        && List.contains t (Restrictions.typesIn plan.Program (TRecord record)))
+    List.contains record plan.Looked && not (List.exists forbids plan.Model.Lies)
 
 let private ofResults (resolved: ResolvedModel) (plans: Plan list) : Diagnostic list =
+    let inLies: Type list =
+        [
+            for plan in plans do
+                for record in List.filter (mayInvent plan) plan.Looked do
+                    yield! Restrictions.typesIn plan.Program (TRecord record)
+        ]
+
     [
         for call, name in Learning.unsolved resolved.Universes do
-            if plans |> List.exists (fun plan -> mayInvent plan call.Type) then
-                if Learnable.isStatefulCall resolved.Program call then
-                    Diagnostic.warning
-                        "MOM4033"
-                        call.Span
-                        $"under EXTERN FREE, no lie can hold the result of this call of {name}, which the node tests"
-                    |> Diagnostic.withMend "Check a MODEL without EXTERN FREE too."
+            if List.contains call.Type inLies then
+                Diagnostic.warning
+                    "MOM4033"
+                    call.Span
+                    $"a Byzantine node could compute this result of {name}, but the search gives it only those that honest nodes have computed"
+                |> Diagnostic.withMend
+                    $"If {name} is a hash, write DIGEST of a record instead. Otherwise list the values of {show call.Type} in the MODEL, and define {name} there."
+    ]
+
+let private ofLateTests (resolved: ResolvedModel) (placements: Value.Value list) (plans: Plan list) : Diagnostic list =
+    let program, started = resolved.Program, lazy Start.again plans.Head
+
+    let constant (e: Expr) : Value.Value option =
+        try
+            if
+                Reads.isClosed e
+                && (Reads.inProgram program [ e ]).IsEmpty
+                && not (Walk.exists _.Node.IsMe e)
+            then
+                Some(Start.valueOf started.Value e)
+            else
+                None
+        with World.NoValue _ ->
+            None
+
+    let mayLie (p: Pattern) (field: FieldConstraint) : bool =
+        let issuers = ByzantineIssuers.candidates started.Value.World p
+
+        plans
+        |> List.exists (fun plan -> List.exists (mayInvent plan) (Views.typesOf p))
+        && placements
+           |> List.exists (fun byzantine -> (Value.intersect byzantine issuers).Items.Length > 0)
+        && not (
+            (field.IsEquals || field.IsUnivalent)
+            && ByzantineIssuers.needsHonest started.Value.World constant placements p
+        )
+
+    let claims =
+        [
+            for property in program.Properties do
+                if List.contains property.Name resolved.Model.Check then
+                    property.Formula
+        ]
+
+    [
+        for test in LateTests.find program resolved.Model claims mayLie do
+            let name = test.Extern
+
+            if test.IsKept then
+                $"this compares a result of {name} with a value that was received earlier, but the search lets no lie hold a result before some node computes it"
+            else
+                $"this compares a received value with a result of {name} that depends on a stateful call of the same step, which the search lets no lie predict"
+            |> Diagnostic.warning "MOM4033" test.At
+            |> Diagnostic.withMend (
+                if program.Externs |> List.exists (fun e -> e.Name = name && e.Kind.IsStateful) then
+                    "Check a MODEL without EXTERN FREE too."
+                elif test.IsKept then
+                    $"Test the value in the transition that receives it, or write DIGEST of a record instead of {name}."
                 else
-                    Diagnostic.warning
-                        "MOM4033"
-                        call.Span
-                        $"a Byzantine node could compute this result of {name}, but the search gives it only those that honest nodes have computed"
-                    |> Diagnostic.withMend
-                        $"If {name} is a hash, write DIGEST of a record instead. Otherwise list the values of {show call.Type} in the MODEL, and define {name} there."
+                    $"Let the stateful EXTERN return that result, or write DIGEST of a record instead of {name}."
+            )
     ]
 
 let private ofAuditors (plan: Plan) : Diagnostic list =
@@ -87,10 +142,12 @@ let find (resolved: ResolvedModel) (first: Plan) : Diagnostic list =
         ]
 
     List.collect ofDefinitions plans
-    @ (if hasByzantine first then
-           ofResults resolved plans @ List.collect ofAuditors plans
-       else
-           [])
+    @ (match byzantineSets first with
+       | [] -> []
+       | placements ->
+           ofResults resolved plans
+           @ ofLateTests resolved placements plans
+           @ List.collect ofAuditors plans)
     |> List.distinct
 
 /// The triggers that no lie has passed in a complete search with this plan.

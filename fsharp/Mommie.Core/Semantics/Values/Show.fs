@@ -252,7 +252,9 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
     // The last field of a union's record cannot be written.
     let subject, fields =
         match declared with
-        | Some { Origin = Origin.Union members | Origin.Companion members } when not (List.last p.Fields).IsEquals ->
+        | Some {
+                   Origin = Origin.Union members | Origin.Companion members
+               } when not (List.last p.Fields).IsEquals ->
             "(" + String.concat " | " members + ")", List.take (names.Length - 1) names
         | _ -> p.Record, names
 

@@ -299,7 +299,12 @@ let private modelItem (item: ModelItem) : Doc =
             ]
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
     | BudgetAtMost(budget, e, _) ->
-        Concat [ Text((Mommie.Core.Syntax.RunBudgets.row budget).Keyword + " AT MOST "); expr e; Text ";" ]
+        Concat
+            [
+                Text((Mommie.Core.Syntax.RunBudgets.row budget).Keyword + " AT MOST ")
+                expr e
+                Text ";"
+            ]
     | StartAt(n, _) -> Text("START " + n.Text + ";")
     | Depth(e, _) -> Concat [ Text "DEPTH "; expr e; Text ";" ]
     | IntRange(e, _) -> Concat [ Text "INT "; setExpr e; Text ";" ]

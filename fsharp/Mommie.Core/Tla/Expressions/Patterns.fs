@@ -349,7 +349,8 @@ let private clausesOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p
         { matched with
             Clauses = Bind(i, principals em) :: matched.Clauses
         }
-    | AtLeast(binder, set, (Threshold.Members count | Threshold.Weight(count, _))) -> Quorum(expr, s, m, p, reader, binder, set, count, exact = false).Match()
+    | AtLeast(binder, set, (Threshold.Members count | Threshold.Weight(count, _))) ->
+        Quorum(expr, s, m, p, reader, binder, set, count, exact = false).Match()
     | ExactlyMany(binder, set, count) -> Quorum(expr, s, m, p, reader, Some binder, set, count, exact = true).Match()
 
 /// A pattern: clauses that hold exactly when it matches and bind what it binds. `expr` translates the expressions in it. What it asks of no record in particular is

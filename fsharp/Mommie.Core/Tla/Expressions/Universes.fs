@@ -130,7 +130,8 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
         let invented = DigestTerms.terms (inner named)
 
         match whose with
-        | Arguments when List.contains t (Learnable.digestsInLies e.Program) -> union (Set [ DigestTerms.junk ]) invented
+        | Arguments when List.contains t (Learnable.digestsInLies e.Program) ->
+            union (Set [ DigestTerms.junk ]) invented
         | Arguments
         | Inputs -> invented
         | Liars when (recorders e (Learnable.variableFor t)).IsEmpty -> union (Set [ DigestTerms.junk ]) invented

@@ -105,6 +105,9 @@ let externDefinition (e: Emission) (x: Extern) : Definition option =
                 e.Plan.Externs && Learnable.hasOpenArguments e.Program e.Plan.Model x
                 ->
                 If(isIn (argumentsKey args) (Prefix("DOMAIN", oracle ())), listed, List.head (twoValues e o))
+            | _ when Plan.isExtrapolated e.Plan x ->
+                let key, keys = e.Names.Fresh "tabulated", Prefix("DOMAIN", oracle ())
+                If(isIn (argumentsKey args) keys, listed, Exists([ bound key keys ], At(oracle (), Name key)))
             | _ -> listed
 
         let term = Tuple [ String x.Name; Tuple args ]

@@ -65,9 +65,7 @@ let matched
                                 }
                                 p
 
-                        matched.Clauses,
-                        Map.add index matched.Record records,
-                        matched.Uses
+                        matched.Clauses, Map.add index matched.Record records, matched.Uses
 
                 let after =
                     step.After

@@ -336,7 +336,10 @@ let resolve
     for name, members in tree.Sections |> List.collect _.Entries |> List.choose (viewOf program) do
         let types = String.concat " and " members
 
-        Diagnostic.info "MOM3041" name.Span $"this line has no effect: no {name.Text} is sent, and the lines for {types} apply"
+        Diagnostic.info
+            "MOM3041"
+            name.Span
+            $"this line has no effect: no {name.Text} is sent, and the lines for {types} apply"
         |> Diagnostic.withMend "Remove it, unless you have keys of release 0.5.0 or use --companions."
         |> problems.Add
 

@@ -20,6 +20,13 @@ let private byzantineAmong (principals: Expr) : Expr =
 let private hasByzantine (principals: Expr) : Expr =
     test BinaryOp.Greater (call Builtin.Count TInt [ byzantineAmong principals ]) (integer 0L)
 
+let private someoneLies (program: Program) : Expr list =
+    [
+        for fault in program.Faults do
+            if fault.Kind.IsByzantine then
+                hasByzantine (Editing.make (TSet(TRole fault.Role)) (RoleSet fault.Role))
+    ]
+
 /// A condition that is true whenever the pattern may have matched a lie. It evaluates only the slots that `isUsable` allows.
 let private mayBeLie (program: Program) (isUsable: Expr -> bool) (p: Pattern) : Expr list =
     let agrees: bool = p.Fields |> List.forall (fun f -> f.IsEquals || f.IsUnivalent)
@@ -39,12 +46,7 @@ let private mayBeLie (program: Program) (isUsable: Expr -> bool) (p: Pattern) : 
         [
             test BinaryOp.GreaterEqual (call Builtin.Weight TInt [ byzantineAmong among; weights ]) total
         ]
-    | _ ->
-        [
-            for fault in program.Faults do
-                if fault.Kind.IsByzantine then
-                    hasByzantine (Editing.make (TSet(TRole fault.Role)) (RoleSet fault.Role))
-        ]
+    | _ -> someoneLies program
 
 /// The variables that decide the values of the given ones, which are included: by what is assigned, or by whether it is.
 let rec private sources (node: Node) (variables: Set<string>) : Set<string> =
@@ -71,12 +73,63 @@ let rec private sources (node: Node) (variables: Set<string>) : Set<string> =
 
     if more = variables then more else sources node more
 
-/// Conditions, for the start of the body, of which one holds if the firing uses a lie with a value of the `learned` types.
-let private usesLie (program: Program) (node: Node) (learned: Type list) (t: Transition) : Expr list =
-    let carries (p: Pattern) : bool =
-        Restrictions.typesIn program (TRecord p.Record)
-        |> List.exists (fun part -> List.contains part learned)
+let private carries (program: Program) (learned: Type list) (record: string) : bool =
+    Restrictions.typesIn program (TRecord record)
+    |> List.exists (fun part -> List.contains part learned)
 
+let private looksOf (node: Node) (t: Transition) : Polarity.Look list =
+    snd (Polarity.ofNode node)
+    |> List.collect (fun (other, own) -> if other.Name = t.Name then own else [])
+    |> List.filter (fun look -> not look.Sense.IsNegatedGuard)
+
+/// The record types without a learned value that honest nodes may publish because of a lie with one, such as the acknowledgement of a
+/// block. Whoever acts on such a statement builds on that lie too.
+let private reactions (program: Program) (learned: Type list) : Set<string> =
+    let rec close (known: Set<string>) : Set<string> =
+        let publishedBy (node: Node) : string list =
+            let reacts (t: Transition) : bool =
+                looksOf node t
+                |> List.exists (fun look ->
+                    carries program learned look.Pattern.Record
+                    || known.Contains look.Pattern.Record)
+
+            let changed =
+                node.Transitions
+                |> List.filter reacts
+                |> List.collect _.Body
+                |> Tested.assignedIn
+
+            let follows (t: Transition) : bool =
+                let read =
+                    Reads.variables (Reads.atNode node (Walk.visited (fun visitor -> Walk.transition visitor t)))
+
+                reacts t || not (Set.intersect changed (sources node read)).IsEmpty
+
+            [
+                for s in
+                    node.Transitions
+                    |> List.filter follows
+                    |> List.collect _.Body
+                    |> Walk.statements do
+                    match s.Node with
+                    | PublishStatement p when not (carries program learned p.RecordType) -> p.RecordType
+                    | _ -> ()
+            ]
+
+        match known + set (List.collect publishedBy program.Nodes) with
+        | more when more = known -> known
+        | more -> close more
+
+    close Set.empty
+
+/// Conditions, for the start of the body, of which one holds if the firing uses a lie with a value of the `learned` types, or one of
+/// their `reactions`.
+let private usesLie
+    (program: Program)
+    (node: Node)
+    (learned: Type list, reactions: Set<string>)
+    (t: Transition)
+    : Expr list =
     let readsNoStatement (e: Expr) : bool =
         (Reads.known (Reads.atNode node [ e ])).IsEmpty
 
@@ -84,14 +137,14 @@ let private usesLie (program: Program) (node: Node) (learned: Type list) (t: Tra
         Reads.isClosed e
         && not (Failures.exists program (fun _ kind -> not kind.IsOverflow) e)
 
-    let looks =
-        snd (Polarity.ofNode node)
-        |> List.collect (fun (other, own) -> if other.Name = t.Name then own else [])
-
-    looks
-    |> List.filter (fun look -> carries look.Pattern && not look.Sense.IsNegatedGuard)
+    looksOf node t
     |> List.collect (fun look ->
-        mayBeLie program (if look.IsTrigger then readsNoStatement else isConstant) look.Pattern)
+        if carries program learned look.Pattern.Record then
+            mayBeLie program (if look.IsTrigger then readsNoStatement else isConstant) look.Pattern
+        elif reactions.Contains look.Pattern.Record then
+            someoneLies program
+        else
+            [])
     |> List.distinctBy (Show.expr program)
 
 /// The condition that a node has accepted at most so many lies.
@@ -103,8 +156,14 @@ let isWithin (most: int) : Expr =
 let counting (program: Program) (learned: Type list) (most: int) (limited: Expr list) (node: Node) : Node option =
     let variables = sources node (Reads.variables (Reads.atNode node limited))
 
+    let reacting =
+        if variables.IsEmpty then
+            Set.empty
+        else
+            reactions program learned
+
     let transition (t: Transition) : Transition =
-        match usesLie program node learned t with
+        match usesLie program node (learned, reacting) t with
         | first :: others when not (Set.intersect variables (Tested.assignedIn t.Body)).IsEmpty ->
             let counts =
                 test BinaryOp.And (isWithin most) (List.fold (test BinaryOp.Or) first others)

@@ -179,10 +179,18 @@ let private disclosure
         let results =
             CallResults.Builder(program, finder, isSought, finder.InExpression >> solved Trigger.Fired)
 
+        // A trigger is evaluated in every state, and a body only when it fires.
+        let standing =
+            node.Transitions
+            |> List.collect (fun transition -> finder.InTransition { transition with Body = [] })
+            |> solved Trigger.Unused
+
         {
             Of = t
-            Standing = solved Trigger.Unused tests
-            Limited = tests |> List.filter dependsOnTrigger |> solved Trigger.Any
+            Standing = standing
+            Limited =
+                distinct program (standing @ solved Trigger.Any tests)
+                |> List.skip standing.Length
             Initially = node.Variables |> List.collect (_.Initial >> results.Evaluated)
             OnFiring =
                 fun transition ->
@@ -292,19 +300,10 @@ let record (universes: Counts.Universes) : Program =
 let unsolved (universes: Counts.Universes) : (Expr * string) list =
     let program, model = universes.Of, universes.In
 
-    // The adversarial interpretation lets a lie equal the result of a call that has yet to be made.
-    let isUnforeseeable (e: Expr) : bool =
-        match e.Node, e.Type with
-        | CallReads(name, _), TOpaque _ when model.ExternFree && Learnable.isStatefulCall program e ->
-            Learnable.isTotal program model name
-            && List.contains e.Type (Learnable.typesInLies program)
-        | _ -> false
-
     let sought: (Expr -> bool) list =
-        isUnforeseeable
-        :: (Learnable.types program model
-            |> List.filter _.IsTOpaque
-            |> List.map (computes universes))
+        Learnable.types program model
+        |> List.filter _.IsTOpaque
+        |> List.map (computes universes)
 
     [
         for node in program.Nodes do

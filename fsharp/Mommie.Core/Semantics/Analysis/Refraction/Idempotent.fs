@@ -85,5 +85,6 @@ let idempotent (isDefined: string -> bool) (node: Node) (t: Transition) =
             | Retire p -> Some p.Record
             | _ -> None)
 
-    List.collect Views.typesOf t.When |> List.forall (fun record -> not (List.contains record retired))
+    List.collect Views.typesOf t.When
+    |> List.forall (fun record -> not (List.contains record retired))
     && List.fold run (Some(determinedNames t)) t.Body |> Option.isSome

@@ -302,6 +302,13 @@ type Compiler(world: World) =
     member private this.Meant(e: Extern, span: Span) : Context -> Value option -> Value[] -> Value =
         let plan = world.Plan
 
+        let table: Lazy<Value[] option> =
+            lazy
+                (if isExtrapolated plan e then
+                     Some(Array.map (pureCall e.Name) (Universe.tabulated world e))
+                 else
+                     None)
+
         let chosen (universe: unit -> Value[]) =
             fun (ctx: Context) (history: Value option) (args: Value[]) ->
                 let key =
@@ -318,6 +325,11 @@ type Compiler(world: World) =
                     && this.Functions.IsNone
                     ->
                     Array.head (universe ())
+                | v when isAbsent v && this.Functions.IsNone && table.Value.IsSome ->
+                    ofBool (
+                        table.Value.Value
+                        |> Array.exists (fun call -> Value.Same(ctx.State.Answer call, ofBool true))
+                    )
                 | v when isAbsent v ->
                     if e.Kind = ExternKind.Pure then
                         let given = args |> Array.map (Show.value program) |> String.concat ", "
@@ -535,7 +547,9 @@ type Compiler(world: World) =
 
             fun ctx -> Operators.parts world target whole.Type (value ctx)
         | BuiltinCall(Builtin.Universe, _) ->
-            let values = lazy set (Universe.inputs world (List.head (Digests.components (fun _ -> []) e.Type)))
+            let values =
+                lazy set (Universe.inputs world (List.head (Digests.components (fun _ -> []) e.Type)))
+
             fun _ -> values.Value
         | BuiltinCall(Builtin.Digest, [ named ]) ->
             let value = compile named

@@ -398,7 +398,9 @@ type private Search
                 None
 
         match among with
-        | Some set -> set.Items |> Array.filter (fun x -> liar.IsField(state, name, m.Field, sortedSet [| x |]))
+        | Some set ->
+            set.Items
+            |> Array.filter (fun x -> liar.IsField(state, name, m.Field, sortedSet [| x |]))
         | None -> liar.Elements(state, name, m.Field)
 
     let tryEach i (values: Value[]) (action: unit -> bool) : bool =
@@ -419,8 +421,7 @@ type private Search
     let trySets (m: Members) (action: unit -> bool) : bool =
         let i = m.Field
 
-        let outcomes =
-            elementsFor m |> Array.map (fun x -> x, satisfies m x)
+        let outcomes = elementsFor m |> Array.map (fun x -> x, satisfies m x)
 
         let having (outcome: bool option) : Value[] =
             outcomes |> Array.filter (fun (_, o) -> o = outcome) |> Array.map fst

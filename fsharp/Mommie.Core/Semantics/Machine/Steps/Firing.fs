@@ -198,7 +198,9 @@ type Firing(started: Started) =
                         (Show.value world.Program u.Value)
                         u.Issuer.Text))
 
-    let duplicates: Counter = world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+    let duplicates: Counter =
+        world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+
     let mutable duplicate: bool = false
 
     /// A duplicate is never due.

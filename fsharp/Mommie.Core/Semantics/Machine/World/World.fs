@@ -226,7 +226,11 @@ let private placeCounters (take: unit -> int) (plan: Plan) : CounterPlaces =
         if Restarts.isBounded plan.Program kind then take () else -1
 
     let place (places: CounterPlaces) (budget: Mommie.Core.Syntax.Tree.RunBudget) : CounterPlaces =
-        let counter: Counter = { At = take (); Most = limitOf plan budget }
+        let counter: Counter =
+            {
+                At = take ()
+                Most = limitOf plan budget
+            }
 
         let counting =
             { places with

@@ -49,7 +49,9 @@ type State(source: Source, report: Report) =
         let beginsImport (at: int) : bool =
             source.Tokens[at + 1].Kind = Tokens.Text && isWord at "IMPORT"
 
-        lazy (isWord 0 "MODULE" || Seq.exists beginsImport (seq { 0 .. source.Tokens.Length - 2 }))
+        lazy
+            (isWord 0 "MODULE"
+             || Seq.exists beginsImport (seq { 0 .. source.Tokens.Length - 2 }))
 
     /// the text that is read
     member _.Source = source

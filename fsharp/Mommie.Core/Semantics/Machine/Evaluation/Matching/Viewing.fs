@@ -80,15 +80,25 @@ type private Lens(whole: Request, conditions: Conditions, original: Original, pa
 
     /// The pattern's conditions are written for the view, so the caller tests them on each candidate.
     member _.EachLie
-        (ctx: Context, liar: Value, auditors: Value, fields: struct (int * Value)[], next: Candidate -> bool)
-        : bool =
+        (
+            ctx: Context,
+            liar: Value,
+            auditors: Value,
+            fields: struct (int * Value)[],
+            watch: Wanting.Watch option,
+            next: Candidate -> bool
+        ) : bool =
         let tell (said: Value) : bool =
             lies.Told(ctx, liar, said, auditors, seen next)
+
+        let repeats (said: Value) : bool =
+            watch |> Option.iter _.Pass()
+            tell said
 
         Array.exists (fun l -> Value.Same(l, liar)) (lies.Liars(ctx, absent))
         && having fields (fun own ->
             ctx.Liar.Published(ctx.State, original.Viewed, withFields own)
-            |> Array.exists (fun said -> not (ctx.Liar.Invents(ctx.State, original.Viewed, said)) && tell said)
+            |> Array.exists (fun said -> not (ctx.Liar.Invents(ctx.State, original.Viewed, said)) && repeats said)
             || Lying.search ctx original.Viewed anything.Value liar own shown tell)
 
 let private lensesOf (request: Request) (conditions: Conditions) : Lens[] =
@@ -119,6 +129,12 @@ type AllLies(request: Request, conditions: Conditions) =
     // For several types, this only says who lies: it lists them if any of the types does.
     let whole = Lies(request, conditions)
 
+    let watch =
+        if lenses.Length = 0 then
+            None
+        else
+            Wanting.Watch.For request
+
     let liesOf (c: Candidate) : Lies =
         if lenses.Length = 0 then
             whole
@@ -146,6 +162,7 @@ type AllLies(request: Request, conditions: Conditions) =
             whole.Each(ctx, liar, auditors, wanted, agreed, next)
         else
             let fields = Array.append wanted.Sought agreed
+            watch |> Option.iter _.Ask(ctx, fields)
 
             lenses
-            |> Array.exists (fun lens -> lens.EachLie(ctx, liar, auditors, fields, next))
+            |> Array.exists (fun lens -> lens.EachLie(ctx, liar, auditors, fields, watch, next))
