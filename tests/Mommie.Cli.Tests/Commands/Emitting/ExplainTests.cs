@@ -58,6 +58,18 @@ public sealed class ExplainTests : IDisposable
         Assert.Matches(@"\(9,.*info : Server\.Take: e\.slot == odd: SCAN", Explain("msbuild"));
     }
 
+    [Theory]
+    [InlineData("C", "acknowledgements")]
+    [InlineData("S", "a verifier may restart")]
+    public void Acknowledgements_bound_nothing_for_a_verifier_that_restarts(string restarting, string expected)
+    {
+        var program = $$"""
+            PROGRAM Feed ROLE Client C; ROLE Server S; FAULTS { {{restarting}} RESTART; } RECORD Item { Int n; }
+            NODE Client IN C { INPUT send(Int n); ON send(n) @@{ PUBLISH [ME, S, NOONE] Item(n); @@} }
+            """;
+        Assert.Contains(expected, Tool.RunWith(program, "generate", "-", "--explain").Output);
+    }
+
     [Fact]
     public void Without_it_an_output_directory_is_required() =>
         Assert.Equal(ExitCode.Input, Tool.Run("generate", Program).Code);

@@ -270,11 +270,25 @@ let private ofReceived (analysis: Analysis) (record: string) : Verdict =
 
         MayGrow(defaultArg reading "" + retired, retireFix analysis "_" record)
 
+/// Whether the node may send the record to one that restarts, and so needs it again after it has acknowledged it.
+let private reachesRestarting (analysis: Analysis) (record: string) : bool =
+    let program = analysis.Program
+
+    Publications.ofProgram program
+    |> List.filter (fun p -> p.Role = analysis.Node.Role && p.Publish.RecordType = record)
+    |> List.exists (fun p ->
+        match p.Publish.Verifiers.Type with
+        | TSet(TRole role) -> Restarts.mayRestart program role
+        | TSet TBottom -> false
+        | _ -> not program.Restarts.IsEmpty)
+
 let private ofPublished (analysis: Analysis) (record: string) : Verdict =
     let retires = Retirement.ofOwn analysis.Program analysis.Node record
 
     match Retirement.reachingOwn analysis.Program analysis.Node record, cumulative analysis retires with
     | _, Some p -> Bounded $"the RETIRE at {line analysis p.Span}, as long as it runs"
+    | [], None when reachesRestarting analysis record ->
+        MayGrow("a verifier may restart, so its own are kept until they are retired", retireFix analysis "ME" record)
     | [], None -> Bounded "acknowledgements, as long as every verifier is up"
     | p :: _, None ->
         MayGrow($"the RETIRE at {line analysis p.Span} can miss some of its own", retireFix analysis "ME" record)
