@@ -219,7 +219,7 @@ let fileNames (program: string) (parts: (string * 'a) list) : (string * 'a) list
         if used.Add name then name else unique (name + "_")
 
     parts
-    |> List.map (fun (part, content) -> unique (plain (program + "." + part)) + ".cs", content)
+    |> List.map (fun (part, content) -> unique (plain program + "." + part.Replace("'", "Prime")) + ".cs", content)
 
 /// Types of Mommie.Runtime.Nodes and its neighbours that emitted code names without type arguments.
 let runningTypes =
