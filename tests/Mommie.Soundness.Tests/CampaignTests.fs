@@ -166,7 +166,7 @@ let tests: Test =
                 Expect.stringContains (gapsOf "{a, b}") "crashes, duplicates" "two peers exercise it with restarts"
             }
             test "TLC gives the same verdicts and states" {
-                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (1, Tier.pick 12 800))
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (1, Tier.pick 20 800))
             }
             for kind in
                 Random.Constructs.every<ErrorKind>()

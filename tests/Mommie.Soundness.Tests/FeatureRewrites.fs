@@ -276,7 +276,13 @@ let withMuteTypes (p: Program) : Program =
 
     let widen (scope: Expr list) (q: Pattern) : Pattern =
         let isUsedWhole (b: Binder) : bool =
-            b.Type.IsTPart || scope |> List.exists (fun e -> Walk.fieldsRead b.Name e = -1L)
+            let isBinder (e: Expr) : bool = e.Node = Local b.Name
+
+            let isField (e: Expr) : bool =
+                e.Node.IsField && List.exists isBinder (Walk.children e)
+
+            b.Type.IsTPart
+            || (List.filter isBinder scope).Length > (List.filter isField scope).Length
 
         if q.Originals.IsEmpty && q.Is.IsEmpty && not (Option.exists isUsedWhole q.Binder) then
             widened.Add q.Record |> ignore
@@ -291,7 +297,7 @@ let withMuteTypes (p: Program) : Program =
     let inUntil (s: Statement) : Statement list =
         match s.Node with
         | PublishStatement({ Until = Some q } as published) ->
-            let until = Some(widen (Walk.patternExprs q) q)
+            let until = Some(widen (Walk.visited (fun visitor -> Walk.pattern visitor q)) q)
 
             [
                 { s with
@@ -302,13 +308,7 @@ let withMuteTypes (p: Program) : Program =
 
     let inNode (n: Node) : Node =
         let inTrigger (t: Transition) : Transition list =
-            let scope =
-                Walk.nodeExprs
-                    { n with
-                        Transitions = [ t ]
-                        Functions = []
-                        Init = None
-                    }
+            let scope = Walk.visited (fun visitor -> Walk.transition visitor t)
 
             [
                 { t with

@@ -288,7 +288,7 @@ let private omissions: Test list =
              TRANSITION Add WHEN [_, ME, NOONE] Guess g WHERE !done @@{ done <- TRUE; Result r <- run(); seen <- r == g.value; @@}"
             "!f.seen"
             "EXTERN FREE;"
-        |> verdict "and under EXTERN FREE the result of a call that is yet to come" Verdict.Holds [ "MOM4033" ]
+        |> verdict "and the result of a call that is yet to come" Verdict.Holds [ "MOM4033" ]
 
         waiting "{{ n == expected; }}" ""
         |> verdict "a pattern that waits for an integer outside the default INT" Verdict.Holds [ "MOM4034" ]
@@ -351,6 +351,37 @@ let private lateTests: Test list =
                     let result = check Plan.allReductions text
                     Expect.isTrue (result.Verdict.IsViolated || List.contains "MOM4033" (codes result)) text
         }
+
+        for name, declarations, members in
+            [
+                "three distinct results",
+                "EXTERN Root run();",
+                "VAR SET<Root> roots <- {}; VAR Int n <- 0;
+                 WHEN [_, ME, NOONE] Say s WHERE n < 3
+                 @@{ n <- n + 1; Root r <- run(); IF (r == s.root) { roots <- roots UNION { r }; } fooled <- COUNT(roots) == 3; @@}"
+
+                "a hash of a lie",
+                "TYPE Hash; EXTERN Bool run(); EXTERN READS Root state(); EXTERN PURE Hash hash(Root r);",
+                "VAR SET<Hash> said <- {};
+                 WHEN [_, ME, NOONE] Say s WHERE said == {} @@{ said <- { hash(s.root) }; @@}
+                 TRANSITION Run WHERE said != {} @@{ Hash old <- hash(state()); run(); fooled <- hash(state()) IN said MINUS { old }; @@}"
+
+                "the agreement of a quorum",
+                "EXTERN Bool run(); EXTERN READS Root state(); RECORD Vote { Root root; }",
+                "WHEN [_, ME, NOONE] Say s @@{ PUBLISH [ME, F, NOONE] Vote(s.root); @@}
+                 TRANSITION Run @@{ run(); PUBLISH [ME, F, NOONE] Vote(state()); @@}
+                 WHEN [F >= 2, ME, NOONE] Vote v @@{ fooled <- TRUE; @@}"
+            ] do
+            test $"a late test through {name} is reported" {
+                let text =
+                    follower
+                        ("TYPE Root; RECORD Say { Root root; }" + declarations)
+                        ("VAR Bool fooled <- FALSE;" + members)
+                        "!f.fooled"
+                        ""
+
+                Expect.contains (codes (check Plan.allReductions text)) "MOM4033" "the warning"
+            }
 
         program (take "&& e.hash == link(head, e.op)" "" + later "e.hash != link(head, e.op)") "!f.fooled"
         |> verdict "a value that was checked on receipt is not reported" Verdict.Holds []

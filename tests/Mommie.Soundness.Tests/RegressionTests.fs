@@ -343,14 +343,15 @@ let private others: Test list =
         }
     ]
 
-/// The sink waits for a Byzantine vote for `Block(7, NIL)`, which no lie can invent. `source` may reveal its digest.
+/// The claim forbids a Byzantine vote for `Block(7, NIL)`, which no lie can invent and no node tests for. `source` may reveal its digest.
 let private votingFor (source: string) (model: string) : string =
     program
         "FAULTS { S BYZANTINE AT MOST 1; } RECORD Block { Int n; OPTION<DIGEST<Block>> parent; }
          RECORD Vote { DIGEST<Block> block; } RECORD Note { SEQ<Block> blocks; SET<DIGEST<Block>> names; }"
         source
-        "TRANSITION Go WHEN [_, ME, NOONE] Vote {{ block == DIGEST(Block(7, NIL)); }} @@{ hit <- TRUE; @@}"
-        (neverHit $"S = {{ s1, s2 }}; INT {{ 0 }}; DEPTH 0; {model}")
+        "VAR SET<Vote> seen <- {}; TRANSITION Go WHEN [_, ME, NOONE] Vote v WHERE !hit @@{ hit <- TRUE; seen <- { v }; @@}"
+        $"INVARIANT Quiet : FORALL t IN T : !(Vote(DIGEST(Block(7, NIL))) IN t.seen)
+          MODEL m {{ T = {{ t1 }}; S = {{ s1, s2 }}; INT {{ 0 }}; DEPTH 0; {model} }}"
 
 let private digests: Test list =
     let noting (blocks: string) (names: string) : string =

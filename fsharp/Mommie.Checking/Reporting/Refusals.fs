@@ -26,7 +26,19 @@ let private shrinking (resolved: ResolvedModel) (plan: Plan.Plan) : string =
     let items =
         lower "DEPTH" plan.Sizes.Deepest @ lower "SEQ AT MOST" plan.Sizes.Longest
 
-    $"""Try {String.concat " or " (items @ [ "a narrower INT, or fewer principals and values" ])}."""
+    let narrowing: string list =
+        [
+            if plan.Byzantine then
+                for p in
+                    plan.Looked
+                    |> List.collect (Narrowing.unrestricted plan.Program)
+                    |> List.truncate 1 ->
+                    let line = Span.lineText plan.Model.Span (p.Span.File, p.Span.StartLine)
+                    $"The trigger at {line} accepts any set of digests. Say which it can accept, as in `WHERE x.parents SUBSETEQ held`. "
+        ]
+
+    String.concat "" narrowing
+    + $"""Try {String.concat " or " (items @ [ "a narrower INT, or fewer principals and values" ])}."""
     + (if plan.Byzantine then
            " LIES helps if it fixes a field, or limits the size of a set whose possible members are few."
        else

@@ -68,12 +68,12 @@ let private mended =
                 Expect.isSome d.Mend (Cases.line d)
     }
 
-/// The codes of proof files, MOM27xx, have their cases among the prover's tests. ImportTests has those that take several files, and
+/// The codes of proof files, MOM27xx, have their cases among the prover's tests. ImportTests and CaptureTests have those that take several files, and
 /// only a command refuses a MODULE.
 let private isOfPrograms (code: string) : bool =
     code.StartsWith "MOM2"
     && not (code.StartsWith "MOM27")
-    && not (List.contains code [ "MOM2021"; "MOM2022"; "MOM2024"; "MOM2026" ])
+    && not (List.contains code [ "MOM2021"; "MOM2022"; "MOM2024"; "MOM2026"; "MOM2909" ])
 
 let private covered =
     test "every code of names and types has a case" {

@@ -113,7 +113,7 @@ let affordable (plan: Plan) : Sizes =
         |> List.tryFind (fun record ->
             plan.Byzantine
             && settings.StatedDeepest.IsNone
-            && Narrowing.listsAll plan.Program record
+            && not (Narrowing.unrestricted plan.Program record).IsEmpty
             && not (plan.Model.Lies |> List.exists (fun lies -> lies.Record = record))
             && count plan (1, 1) (TRecord record) > Universe.limit
             && count plan (1, 0) (TRecord record) <= Universe.limit)

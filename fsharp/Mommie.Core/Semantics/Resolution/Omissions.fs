@@ -98,12 +98,13 @@ let private ofLateTests (resolved: ResolvedModel) (placements: Value.Value list)
                 $"this compares a received value with a result of {name} that depends on a stateful call of the same step, which the search lets no lie predict"
             |> Diagnostic.warning "MOM4033" test.At
             |> Diagnostic.withMend (
-                if program.Externs |> List.exists (fun e -> e.Name = name && e.Kind.IsStateful) then
-                    "Check a MODEL without EXTERN FREE too."
-                elif test.IsKept then
+                match program.Externs |> List.find (fun e -> e.Name = name) with
+                | e when e.Kind.IsStateful ->
+                    $"Write {show e.Result.Value} = {{x, y, z}}; in the MODEL, so that a lie can hold any result."
+                | e when e.Kind.IsReads ->
+                    $"Let the stateful EXTERN return that result, and list the values of {show e.Result.Value} in the MODEL."
+                | _ ->
                     $"Test the value in the transition that receives it, or write DIGEST of a record instead of {name}."
-                else
-                    $"Let the stateful EXTERN return that result, or write DIGEST of a record instead of {name}."
             )
     ]
 

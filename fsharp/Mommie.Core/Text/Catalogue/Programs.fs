@@ -121,13 +121,6 @@ let private bodies =
             "A relay lasts until a RETIRE covers it, so what it selects must follow from values that are fixed when it \
              runs. Its conditions can use names and variables, but not KNOWN, an EXTERN READS or a FUNCTION of the NODE.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  FUNCTION Int low() = 0;\n  INIT @@{ RELAY [_, _, N] X x {{ WHERE x.n > low(); }} TO N; @@}\n}"
-            "MOM2909",
-            "another file changes the meaning of an imported name",
-            "A name in a slot of `FORALL [...]` or `EXISTS [...]`, or after `*` in a pattern, is a binder only if it is \
-             undeclared. A name such as SUM likewise means the built-in function. Here an importing file, or another \
-             import, has added or removed a declaration of that name, so the imported text means something else than \
-             it does by itself. With `--strict`, the program is undecided.",
-            "mommie verify Variant.mommie"
         ]
 
 let private properties =

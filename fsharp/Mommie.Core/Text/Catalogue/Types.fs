@@ -276,6 +276,13 @@ let private imports: CatalogueEntry list =
             "MODULE used as a program",
             "A MODULE may use names that it does not declare, so it has a meaning only in a PROGRAM that imports it.",
             "MODULE M"
+            "MOM2909",
+            "another file changes the meaning of an imported name",
+            "A name in a slot of `FORALL [...]` or `EXISTS [...]`, or after `*` in a pattern, is a binder only if it is \
+             undeclared. A name such as SUM likewise means the built-in function. Here an importing file, or another \
+             import, has added or removed a declaration of that name, so the imported text means something else than \
+             it does by itself. With `--strict`, the program is undecided.",
+            "mommie verify Variant.mommie"
         ]
 
 let private deadlines: CatalogueEntry list =

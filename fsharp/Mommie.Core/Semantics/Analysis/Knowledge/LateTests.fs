@@ -28,6 +28,8 @@ type private Origin =
 type private Place =
     | Variable of role: string * name: string
     | Statements of record: string
+    /// the application behind the stateful EXTERNs
+    | History of role: string
 
 type private Scope =
     {
@@ -80,6 +82,37 @@ let rec private equations (program: Program) (truth: bool) (condition: Expr) : (
         equations program truth (Rewrite.expr (Rewrite.replacing argument) f.Body)
     | _ -> []
 
+/// The given opaque types, and those that EXTERNs compute from them, directly or through the application's state.
+let rec private derived (program: Program) (types: Type list) : Type list =
+    let takes (e: Extern) : bool =
+        e.Parameters
+        |> List.collect (_.Type >> Restrictions.typesIn program)
+        |> List.exists (fun t -> List.contains t types)
+
+    let isInState =
+        program.Externs
+        |> List.exists (fun e -> (e.Kind.IsStateful || e.Kind.IsRestores) && takes e)
+
+    match
+        program.Externs
+        |> List.filter (fun e -> takes e || isInState && not e.Kind.IsPure)
+        |> List.choose _.Result
+        |> List.filter _.IsTOpaque
+        |> List.except types
+    with
+    | [] -> types
+    | more -> derived program (types @ more)
+
+/// The parts of a value that its equality with another fixes. A hash fixes what it is a hash of.
+let rec private fixedBy (e: Expr) : Expr list =
+    match e.Node with
+    | CallPure _
+    | MakeRecord _
+    | Tuple _
+    | BuiltinCall((Builtin.Digest | Builtin.Some), _) when e.Type.IsTOpaque || not e.Node.IsCallPure ->
+        List.collect fixedBy (Walk.children e)
+    | _ -> [ e ]
+
 /// The flow of one opaque type. `externs` return values of it that are not lies from the start.
 [<Sealed>]
 type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: Pattern -> FieldConstraint -> bool) =
@@ -87,8 +120,11 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
     let calls = Dictionary<string * Scope, Set<Origin>>()
     let found = ResizeArray<LateTest>()
 
+    let followed = derived program [ opaque ]
+
     let holds (t: Type) : bool =
-        List.contains opaque (Restrictions.typesIn program t)
+        Restrictions.typesIn program t
+        |> List.exists (fun part -> List.contains part followed)
 
     let load (place: Place) : Set<Origin> =
         stored.GetValueOrDefault(place, Set.empty)
@@ -162,7 +198,9 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
         match e.Node, Failures.callee program e with
         | Variable name, _ -> defaultArg (scope.Paths.TryFind name) (load (Place.Variable(scope.Role, name)))
         | NodeVariable(_, role, name), _ -> load (Place.Variable(role, name))
-        | (CallPure(name, arguments) | CallReads(name, arguments)), _ -> values scope arguments + result scope e name
+        | CallPure(name, arguments), _ -> values scope arguments + result scope e name
+        | CallReads(name, arguments), _ ->
+            values scope arguments + result scope e name + load (Place.History scope.Role)
         | _, Some f ->
             let given =
                 List.map2 (fun (p: Binder) a -> p.Name, value scope a) f.Parameters (Walk.children e)
@@ -241,7 +279,11 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
     and assume (truth: bool) (scope: Scope) (condition: Expr) : Scope =
         value scope condition |> ignore
 
-        (scope, equations program truth condition)
+        (scope,
+         [
+             for whole, other in equations program truth condition do
+                 for part in fixedBy whole -> part, other
+         ])
         ||> List.fold (fun known (part, other) ->
             match Tested.pathOf part with
             | Some(_, path) when (value known part).Contains Origin.Lie -> equate known path (value known other)
@@ -264,6 +306,10 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
 
         (scope, fieldsOf p)
         ||> List.fold (fun known (path, wanted) ->
+            // The members of a quorum agree on the field.
+            if wanted.IsUnivalent && (Failures.quorumSize p).IsSome then
+                meet p.Span honest honest
+
             let origins = if isLie wanted then honest.Add Origin.Lie else honest
 
             match wanted with
@@ -304,15 +350,22 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
         | LocalExtern(b, name, arguments) ->
             let call = Editing.make b.Type (Learnable.callOf program name arguments)
 
+            if Learnable.isStatefulCall program call then
+                store (Place.History scope.Role) (values scope arguments)
+
             rebind
                 b.Name
                 (value scope call)
                 { scope with
                     HasCalled = scope.HasCalled || Learnable.isStatefulCall program call
                 }
-        | CallExtern _ -> { scope with HasCalled = true }
+        | CallExtern(_, arguments) ->
+            store (Place.History scope.Role) (values scope arguments)
+            { scope with HasCalled = true }
         | Assign(name, e) -> assign scope name (value scope e)
-        | AssignAt(name, key, e) -> assign scope name (current scope name + values scope [ key; e ])
+        | AssignAt(name, key, e) ->
+            meet s.Span (current scope name) (value scope key)
+            assign scope name (current scope name + values scope [ key; e ])
         | If(condition, yes, no) ->
             join
                 scope
@@ -369,7 +422,7 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
         else
             List.ofSeq found
 
-/// The EXTERNs whose results become lies only along a run. Without EXTERN FREE, a lie can already equal the result of a stateful call.
+/// The EXTERNs whose results become lies only along a run. The adversarial interpretation is no substitute: it has only two values.
 let private learned (program: Program) (model: Model) : Extern list =
     let inLies, unlisted =
         Learnable.typesInLies program, List.map fst (Learnable.unlisted program model)
@@ -378,9 +431,7 @@ let private learned (program: Program) (model: Model) : Extern list =
     |> List.filter (fun e ->
         e.Result |> Option.exists (fun t -> List.contains t inLies)
         && Learnable.isTotal program model e.Name
-        && (List.contains e unlisted
-            || e.Kind.IsReads
-            || e.Kind.IsStateful && model.ExternFree))
+        && (List.contains e unlisted || e.Kind.IsReads || e.Kind.IsStateful))
 
 /// The late tests of a program and its claims. `mayLie` says whether Byzantine nodes alone can decide a field of a match.
 let find

@@ -3,7 +3,7 @@
 /// Both the checker and the TLA+ build a set field member by member under a pattern's `FORALL x IN b.field`. This pass derives such a
 /// condition from a SUBSETEQ, an equality or a FORALL, in the pattern or in the guard. The original conditions stay. The derived one cannot
 /// fail, and is false only if one of them is false and none before it fails, so no match and no evaluation error is lost.
-module internal Mommie.Core.Semantics.Narrowing
+module Mommie.Core.Semantics.Narrowing
 
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
@@ -113,7 +113,7 @@ let private narrowed
     { p with Where = filters @ p.Where }
 
 /// The program with these conditions, for the triggers with one issuer. It is unchanged if nobody can lie about a set of digests.
-let apply (program: Program) (model: Model) : Program =
+let internal apply (program: Program) (model: Model) : Program =
     let hasDigests (record: string) : bool =
         Digests.fieldsIn program record |> List.exists (snd >> isDigests)
 
@@ -144,8 +144,8 @@ let apply (program: Program) (model: Model) : Program =
     else
         program
 
-/// Whether the search for lies must list all sets of digests for some trigger on the record type.
-let listsAll (program: Program) (record: string) : bool =
+/// The triggers on the record type for which the search for lies must list all sets of digests.
+let unrestricted (program: Program) (record: string) : Pattern list =
     let rec isFilter (index: int) (b: Binder) (e: Expr) : bool =
         match e.Node with
         | Binary(BinaryOp.Implies, _, inner) -> isFilter index b inner
@@ -160,7 +160,7 @@ let listsAll (program: Program) (record: string) : bool =
     program.Nodes
     |> List.collect _.Transitions
     |> List.collect _.When
-    |> List.exists (fun p ->
+    |> List.filter (fun p ->
         // A pattern over several types tests its conditions only on whole lies.
         Views.matches record p
         && not p.Originals.IsEmpty

@@ -199,7 +199,7 @@ type private Execution(program: Program, node: Node, isSought: Expr -> bool, rea
 
             Reads.variables (Reads.atNode node [ e ])
             |> Set.iter (scope.Assigned.TryFind >> follow)
-        | (CallFunction _ | Binary((BinaryOp.Intersect | BinaryOp.Minus), _, _)), _ ->
+        | (CallFunction _ | BuiltinCall(Builtin.Count, _) | Binary((BinaryOp.Intersect | BinaryOp.Minus), _, _)), _ ->
             List.iter (visit scope true) (Walk.children e)
         | (MapAt(map, key) | BuiltinCall(Builtin.Get, [ map; key; _ ])), _ ->
             visit scope (isTested || not key.Type.IsTInt) map
