@@ -300,6 +300,8 @@ let private omissions: Test list =
             "!f.seen"
             ""
         |> verdict "a pattern over several types that does" Verdict.Holds [ "MOM4034" ]
+        waiting "WHERE expected < s.n" ""
+        |> verdict "a lower bound that does" Verdict.Holds [ "MOM4034" ]
         waiting "{{ n == expected; }}" "INT 0 .. 1;"
         |> verdict "a stated INT is deliberate" Verdict.Holds []
 
@@ -336,6 +338,7 @@ let private lateTests: Test list =
                     "e == Entry(TRUE, link(head, e.op))"
                     "e.hash IN { link(h, e.op) | h IN { head } }"
                     "GET(MAP{ link(head, e.op): TRUE }, e.hash, FALSE)"
+                    "WEIGHT({ e.hash }, MAP{ link(head, e.op): 1 }) == 1"
                     "COUNT({ e.hash, link(head, e.op) }) == 1"
                 ] do
                 let echoed =
@@ -382,6 +385,27 @@ let private lateTests: Test list =
 
                 Expect.contains (codes (check Plan.allReductions text)) "MOM4033" "the warning"
             }
+
+        program
+            (take "&& (e.hash == link(head, e.op) || e.hash == head)" ""
+             + later "!(e.hash IN { head, link(head, e.op) })")
+            "!f.fooled"
+        |> verdict "a value that has passed one of two checks is not reported" Verdict.Holds []
+
+        follower
+            "RECORD Block { Int n; } RECORD Next { DIGEST<Block> link; } EXTERN PURE Bool follows(Next m, Block b);"
+            "VAR Bool fooled <- FALSE; WHEN [_, ME, NOONE] Next m WHERE follows(m, Block(7)) @@{ fooled <- TRUE; @@}"
+            "!f.fooled"
+            "follows(x, b) = x.link == DIGEST(b);"
+        |> verdict "a test in the MODEL's definition of an EXTERN is passed" Verdict.Violated []
+
+        follower
+            "TYPE Seal; RECORD Block { Bool b; } RECORD Vote { DIGEST<Block> block; Seal seal; }
+             EXTERN PURE Seal sign(DIGEST<Block> d); EXTERN PURE Bool valid(Vote v);"
+            "VAR Bool fooled <- FALSE; WHEN [_, ME, NOONE] Vote v @@{ fooled <- valid(v); @@}"
+            "!f.fooled"
+            ""
+        |> verdict "a predicate without any table is not taken for FALSE" Verdict.Violated []
 
         program (take "&& e.hash == link(head, e.op)" "" + later "e.hash != link(head, e.op)") "!f.fooled"
         |> verdict "a value that was checked on receipt is not reported" Verdict.Holds []

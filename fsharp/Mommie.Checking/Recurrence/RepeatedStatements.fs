@@ -139,7 +139,11 @@ let private wouldChange (stepper: Stepper) (state: State) (all: Repeat list) (re
     let fired: int = node.Fired[move.Transition]
 
     let observable: int list =
-        [ node.Base .. node.Base + node.Plan.Node.Variables.Length - 1 ]
+        [
+            for index, variable in List.indexed node.Plan.Node.Variables do
+                if not (Learnable.isAdded variable) then
+                    node.Base + index
+        ]
         @ List.filter (fun place -> place >= 0) [ node.History ]
         @ List.ofSeq world.PublishedAt.Values
 

@@ -131,9 +131,12 @@ let private unrefracted (stepper: Stepper) (site: Site) (state: State) : (Value 
 
     successors |> List.map (fun next -> next.After[site.Place].Items[0], next), isComplete
 
-/// The places that a firing changes, other than by recording itself and taking in statements.
+/// The places that a firing changes, other than by recording itself, taking in statements and teaching Byzantine nodes.
 let private effects (site: Site) (before: State) (next: Successor) : int seq =
     seq { 0 .. before.Length - 1 }
+    |> Seq.filter (fun place ->
+        List.tryItem (place - site.Node.Base) site.Node.Plan.Node.Variables
+        |> Option.forall (Learnable.isAdded >> not))
     |> Seq.filter (fun place -> place <> site.Place && not (Array.contains place site.Node.Known))
     |> Seq.filter (fun place -> not (isAbsent before[place] || same before[place] next.After[place]))
 

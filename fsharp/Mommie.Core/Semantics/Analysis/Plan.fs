@@ -255,10 +255,22 @@ let junkArguments (plan: Plan) (e: Extern) : Type list =
 
 /// Whether the EXTERN is a predicate to which a lie can pass a learned digest, which no table of results foresees. Outside its table,
 /// it is TRUE if it is TRUE anywhere in it. So a search tries both answers, and each is that of a real function.
+///
+/// A larger MODEL must be able to bring any argument into the table. That rules out the results of other EXTERNs.
 let isExtrapolated (plan: Plan) (e: Extern) : bool =
+    let isUnlisted (t: Type) : bool =
+        match t with
+        | Types.TOpaque name -> Learnable.hasOtherValues plan.Program plan.Model name
+        | _ -> false
+
     e.Kind.IsPure
     && e.Result = Some Types.TBool
     && not (junkArguments plan e).IsEmpty
+    && not (
+        e.Parameters
+        |> List.collect (_.Type >> Restrictions.typesIn plan.Program)
+        |> List.exists isUnlisted
+    )
 
 /// The budgets that have a counter in the state, in its order.
 let countedBudgets (plan: Plan) : RunBudget list =

@@ -74,6 +74,7 @@ let private ofLateTests (resolved: ResolvedModel) (placements: Value.Value list)
 
         plans
         |> List.exists (fun plan -> List.exists (mayInvent plan) (Views.typesOf p))
+        && not (List.exists (fun (issuer: Expr) -> issuer.Node.IsMe) (Walk.issuerExprs p.Issuer))
         && placements
            |> List.exists (fun byzantine -> (Value.intersect byzantine issuers).Items.Length > 0)
         && not (
@@ -102,9 +103,9 @@ let private ofLateTests (resolved: ResolvedModel) (placements: Value.Value list)
                 | e when e.Kind.IsStateful ->
                     $"Write {show e.Result.Value} = {{x, y, z}}; in the MODEL, so that a lie can hold any result."
                 | e when e.Kind.IsReads ->
-                    $"Let the stateful EXTERN return that result, and list the values of {show e.Result.Value} in the MODEL."
+                    $"Test the value on receipt, before any stateful call. Or let the stateful EXTERN return that result, and list the values of {show e.Result.Value} in the MODEL."
                 | _ ->
-                    $"Test the value in the transition that receives it, or write DIGEST of a record instead of {name}."
+                    $"Test the value in the transition that receives it, or write DIGEST of a record instead of {name}, with an INT and a DEPTH that include that record."
             )
     ]
 

@@ -57,10 +57,18 @@ type private Solver(universes: Counts.Universes, node: Node, trigger: Trigger, t
             | true, unknown when not (unknown.IsTrigger && trigger.IsFired) -> Some(unknown, path)
             | _ -> None)
 
-    // Repeating a KNOWN would change what its node has to hold, and repeating a stateful call its history.
+    // Repeating a KNOWN would change what its node has to hold, and repeating a stateful call its history. A NODE's code
+    // cannot name the values of a MODEL.
     let isRepeatable (e: Expr) : bool =
         (Reads.known (Reads.atNode node [ e ])).IsEmpty
-        && not (Walk.exists (Learnable.isStatefulCall program) e)
+        && not (
+            Walk.exists
+                (fun part ->
+                    Learnable.isStatefulCall program part
+                    || part.Node.IsPrincipalAtom
+                    || part.Node.IsOpaqueAtom)
+                e
+        )
 
     let isBound (path: string) (q: Qualifier) : bool =
         match q with

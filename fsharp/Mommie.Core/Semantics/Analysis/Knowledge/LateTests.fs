@@ -28,6 +28,8 @@ type private Origin =
 type private Place =
     | Variable of role: string * name: string
     | Statements of record: string
+    /// one field of all the records of a type that nodes have built
+    | Field of record: Type * index: int
     /// the application behind the stateful EXTERNs
     | History of role: string
 
@@ -61,27 +63,6 @@ let private bind (path: string) (origins: Set<Origin>) (scope: Scope) : Scope =
         Paths = scope.Paths.Add(path, origins)
     }
 
-/// The pairs of a value and what it equals or belongs to, if the condition has the given truth value.
-let rec private equations (program: Program) (truth: bool) (condition: Expr) : (Expr * Expr) list =
-    match condition.Node, truth, Failures.callee program condition with
-    | Unary(UnaryOp.Not, inner), _, _ -> equations program (not truth) inner
-    | Binary(BinaryOp.And, a, b), true, _
-    | Binary(BinaryOp.Or, a, b), false, _ -> List.collect (equations program truth) [ a; b ]
-    | Binary(BinaryOp.Equal, a, b), true, _
-    | Binary(BinaryOp.NotEqual, a, b), false, _ -> [ a, b; b, a ]
-    | Binary((BinaryOp.In | BinaryOp.SubsetEq), a, b), true, _ -> [ a, b ]
-    | _, _, Some f ->
-        let arguments =
-            Map(List.zip (List.map (fun (p: Binder) -> p.Name) f.Parameters) (Walk.children condition))
-
-        let argument (part: Expr) : Expr option =
-            match part.Node with
-            | Local name -> arguments.TryFind name
-            | _ -> None
-
-        equations program truth (Rewrite.expr (Rewrite.replacing argument) f.Body)
-    | _ -> []
-
 /// The given opaque types, and those that EXTERNs compute from them, directly or through the application's state.
 let rec private derived (program: Program) (types: Type list) : Type list =
     let takes (e: Extern) : bool =
@@ -103,23 +84,16 @@ let rec private derived (program: Program) (types: Type list) : Type list =
     | [] -> types
     | more -> derived program (types @ more)
 
-/// The parts of a value that its equality with another fixes. A hash fixes what it is a hash of.
-let rec private fixedBy (e: Expr) : Expr list =
-    match e.Node with
-    | CallPure _
-    | MakeRecord _
-    | Tuple _
-    | BuiltinCall((Builtin.Digest | Builtin.Some), _) when e.Type.IsTOpaque || not e.Node.IsCallPure ->
-        List.collect fixedBy (Walk.children e)
-    | _ -> [ e ]
-
 /// The flow of one opaque type. `externs` return values of it that are not lies from the start.
 [<Sealed>]
-type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: Pattern -> FieldConstraint -> bool) =
+type private Flow
+    (program: Program, model: Model, opaque: Type, externs: Extern list, mayLie: Pattern -> FieldConstraint -> bool) =
     let stored = Dictionary<Place, Set<Origin>>()
     let calls = Dictionary<string * Scope, Set<Origin>>()
     let found = ResizeArray<LateTest>()
 
+    let equations = Equations.Finder(program, model)
+    let inLies = Learnable.typesInLies program
     let followed = derived program [ opaque ]
 
     let holds (t: Type) : bool =
@@ -176,9 +150,16 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
             | Some(_, path) -> defaultArg (ofPath scope path e.Type) Set.empty
             | None -> computed scope e
 
+        // A field of a record that no statement carries has only what some node puts there.
+        let fits (origin: Origin) : bool =
+            match e.Node with
+            | Field({ Type = TRecord _ as record }, _, index) when not (List.contains record inLies) ->
+                (load (Place.Field(record, index))).Contains(aged origin)
+            | _ -> true
+
         // A new result of another type may become the argument of a hash.
         if holds e.Type then
-            origins
+            Set.filter fits origins
         elif Restrictions.typesIn program e.Type |> List.exists _.IsTOpaque then
             Set.filter (fun (o: Origin) -> o.IsNewResult) origins
         else
@@ -195,11 +176,11 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
             value scope e
 
     and computed (scope: Scope) (e: Expr) : Set<Origin> =
-        match e.Node, Failures.callee program e with
+        match e.Node, Learnable.callee program model e with
         | Variable name, _ -> defaultArg (scope.Paths.TryFind name) (load (Place.Variable(scope.Role, name)))
         | NodeVariable(_, role, name), _ -> load (Place.Variable(role, name))
-        | CallPure(name, arguments), _ -> values scope arguments + result scope e name
-        | CallReads(name, arguments), _ ->
+        | CallPure(name, arguments), None -> values scope arguments + result scope e name
+        | CallReads(name, arguments), None ->
             values scope arguments + result scope e name + load (Place.History scope.Role)
         | _, Some f ->
             let given =
@@ -218,11 +199,15 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
         | (MapAt(map, key) | BuiltinCall(Builtin.Get, map :: key :: _)), _ when holds key.Type ->
             meet e.Span (operand scope map) (operand scope key)
             values scope (Walk.children e)
-        // The size of a set says which of its members are equal.
-        | BuiltinCall(Builtin.Count, [ set ]), _ ->
-            let members = value scope set
+        // These depend on which members or keys are equal.
+        | BuiltinCall((Builtin.Count | Builtin.Weight | Builtin.Sum | Builtin.Closure | Builtin.Sort), operands), _ ->
+            let members = values scope operands
             meet e.Span members members
-            Set.empty
+            members
+        | MakeRecord(_, items), _ -> filled scope e.Type (List.indexed items)
+        | With(whole, changes), _ ->
+            value scope whole
+            + filled scope e.Type [ for _, index, item in changes -> index, item ]
         | Let(name, bound, body), _ -> value (rebind name.Name (value scope bound) scope) body
         | Quantified(_, generators, body), _ -> value (List.fold generate scope generators) body
         | Choose(g, body), _ -> value (generate scope g) body + value scope g.Source
@@ -231,6 +216,15 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
         | Known p, _ -> values (qualify scope (FromKnown p)) []
         | Published p, _ -> values (qualify scope (FromPublished p)) []
         | _ -> values scope (Walk.children e)
+
+    and filled (scope: Scope) (record: Type) (fields: (int * Expr) list) : Set<Origin> =
+        Set.unionMany
+            [
+                for index, item in fields ->
+                    let origins = value scope item
+                    store (Place.Field(record, index)) origins
+                    origins
+            ]
 
     and result (scope: Scope) (call: Expr) (name: string) : Set<Origin> =
         let isSought = externs |> List.exists (fun e -> e.Name = name)
@@ -279,14 +273,10 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
     and assume (truth: bool) (scope: Scope) (condition: Expr) : Scope =
         value scope condition |> ignore
 
-        (scope,
-         [
-             for whole, other in equations program truth condition do
-                 for part in fixedBy whole -> part, other
-         ])
-        ||> List.fold (fun known (part, other) ->
+        (scope, equations.Of(truth, condition))
+        ||> List.fold (fun known (part, others) ->
             match Tested.pathOf part with
-            | Some(_, path) when (value known part).Contains Origin.Lie -> equate known path (value known other)
+            | Some(_, path) when (value known part).Contains Origin.Lie -> equate known path (values known others)
             | _ -> known)
 
     and fieldsOf (p: Pattern) : (string * FieldConstraint) list =
@@ -327,7 +317,9 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
                 for other in Walk.fieldExprs wanted @ p.Is -> path, other
         ]
         |> List.fold equals scope
-        |> fun known -> List.fold (assume true) known p.Where
+        |> fun known ->
+            values known (Walk.patternExprs { p with Where = [] }) |> ignore
+            List.fold (assume true) known p.Where
 
     let assign (scope: Scope) (name: string) (origins: Set<Origin>) : Scope =
         store (Place.Variable(scope.Role, name)) origins
@@ -380,6 +372,7 @@ type private Flow(program: Program, opaque: Type, externs: Extern list, mayLie: 
             | after -> statement after s
         | PublishStatement p ->
             store (Place.Statements p.RecordType) (value scope p.Record)
+            values scope [ p.Verifiers; p.Auditors ] |> ignore
             scope
         | Emit _
         | Assert _
@@ -442,6 +435,6 @@ let find
     : LateTest list =
     [
         for opaque, externs in learned written model |> List.groupBy _.Result.Value do
-            yield! Flow(Outputs.record claims written, opaque, externs, mayLie).Tests claims
+            yield! Flow(Outputs.record claims written, model, opaque, externs, mayLie).Tests claims
     ]
     |> List.distinctBy (fun test -> test.At.File, test.At.StartLine, test.At.StartColumn)

@@ -135,3 +135,21 @@ let internal isStatefulCall (program: Program) (e: Expr) : bool =
     match e.Node with
     | CallReads(name, _) -> (declared program name).Kind.IsStateful
     | _ -> false
+
+/// The code that a call runs: a FUNCTION, or the MODEL's definition of an EXTERN. A test in the one counts like a test in the other.
+let internal callee (program: Program) (model: Model) (e: Expr) : Function option =
+    match e.Node with
+    | CallPure(name, _)
+    | CallReads(name, _) ->
+        model.Externs
+        |> List.tryFind (fun d -> d.Name = name)
+        |> Option.map (fun d ->
+            {
+                Name = name
+                Parameters = d.Parameters
+                Result = d.Body.Type
+                Body = d.Body
+                Doc = []
+                Span = d.Body.Span
+            })
+    | _ -> Failures.callee program e

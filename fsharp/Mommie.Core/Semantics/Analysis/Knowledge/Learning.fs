@@ -102,7 +102,7 @@ let private onReceipt (universes: Counts.Universes) (t: Type) : (string * Expr) 
 
     [
         for node in universes.Of.Nodes do
-            let finder = Tested.Finder(universes.Of, node, computes universes t)
+            let finder = Tested.Finder(universes.Of, universes.In, node, computes universes t)
 
             for transition in node.Transitions do
                 for test in finder.InTransition transition |> List.filter (namesReceived >> not) do
@@ -122,7 +122,7 @@ let private disclosure
     : Disclosure =
     let program = universes.Of
     let isSought = computes universes t
-    let finder = Tested.Finder(program, node, isSought)
+    let finder = Tested.Finder(program, universes.In, node, isSought)
 
     let solved (trigger: Trigger) (tests: Tested.Test list) : Expr list =
         tests |> List.choose (values universes node trigger) |> distinct program
@@ -308,7 +308,7 @@ let unsolved (universes: Counts.Universes) : (Expr * string) list =
     [
         for node in program.Nodes do
             let finder =
-                Tested.Finder(program, node, fun e -> sought |> List.exists (fun isSought -> isSought e))
+                Tested.Finder(program, universes.In, node, fun e -> sought |> List.exists (fun isSought -> isSought e))
 
             for test in testsOf finder node do
                 match test.Value.Node with

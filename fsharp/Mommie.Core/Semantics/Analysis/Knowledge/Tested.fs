@@ -81,7 +81,7 @@ let assignedIn (body: Statement list) : Set<string> =
 
 /// One symbolic execution. `isSought` selects the DIGESTs and calls. `reaches` says whether a call of a FUNCTION leads to one.
 [<Sealed>]
-type private Execution(program: Program, node: Node, isSought: Expr -> bool, reaches: Expr -> bool) =
+type private Execution(program: Program, model: Model, node: Node, isSought: Expr -> bool, reaches: Expr -> bool) =
     let unknowns = Dictionary<string, Unknown>()
     let followed = HashSet<string>()
     let tests = ResizeArray<Test>()
@@ -186,10 +186,12 @@ type private Execution(program: Program, node: Node, isSought: Expr -> bool, rea
     let rec visit (scope: Scope) (isInTest: bool) (e: Expr) : unit =
         let isTested = isInTest || e.Type = TBool
 
-        match e.Node, Failures.callee program e with
+        match e.Node, Learnable.callee program model e with
         | Local name, _ when isTested -> follow (scope.Locals.TryFind name)
         | Variable name, _ when isTested -> follow (scope.Assigned.TryFind name)
-        | (CallFunction(_, arguments) | CallNodeFunction(_, _, arguments)), Some f when reaches e ->
+        | _, Some f when reaches e ->
+            let arguments = Walk.children e
+
             let parameters =
                 List.map2 (fun (p: Binder) value -> p.Name, define scope p.Name value) f.Parameters arguments
 
@@ -199,7 +201,8 @@ type private Execution(program: Program, node: Node, isSought: Expr -> bool, rea
 
             Reads.variables (Reads.atNode node [ e ])
             |> Set.iter (scope.Assigned.TryFind >> follow)
-        | (CallFunction _ | BuiltinCall(Builtin.Count, _) | Binary((BinaryOp.Intersect | BinaryOp.Minus), _, _)), _ ->
+        | _, Some _
+        | (BuiltinCall((Builtin.Count | Builtin.Weight), _) | Binary((BinaryOp.Intersect | BinaryOp.Minus), _, _)), _ ->
             List.iter (visit scope true) (Walk.children e)
         | (MapAt(map, key) | BuiltinCall(Builtin.Get, [ map; key; _ ])), _ ->
             visit scope (isTested || not key.Type.IsTInt) map
@@ -363,22 +366,22 @@ type private Execution(program: Program, node: Node, isSought: Expr -> bool, rea
 
 /// Finds the tests in the code of one NODE.
 [<Sealed>]
-type Finder(program: Program, node: Node, isSought: Expr -> bool) =
-    let leadsTo = Dictionary<Function, bool>(HashIdentity.Reference)
+type Finder(program: Program, model: Model, node: Node, isSought: Expr -> bool) =
+    let leadsTo = Dictionary<Expr, bool>(HashIdentity.Reference)
 
     let rec reachesByCall (e: Expr) : bool =
-        Failures.callee program e
+        Learnable.callee program model e
         |> Option.exists (fun f ->
-            if leadsTo.TryAdd(f, false) then
-                leadsTo[f] <- reaches f.Body
+            if leadsTo.TryAdd(f.Body, false) then
+                leadsTo[f.Body] <- reaches f.Body
 
-            leadsTo[f])
+            leadsTo[f.Body])
 
     and reaches (e: Expr) : bool =
         Walk.exists (fun part -> isSought part || reachesByCall part) e
 
     let run (execute: Execution -> unit) : Test list =
-        let execution = Execution(program, node, isSought, reachesByCall)
+        let execution = Execution(program, model, node, isSought, reachesByCall)
         execute execution
         execution.Tests
 

@@ -20,8 +20,27 @@ let rec private outside (world: World) (v: Value) : int64 option =
     | Kind.Digest -> None
     | _ -> Array.tryPick (outside world) v.Items
 
-/// The fields that conditions equate with a value which depends on no statement, and cannot choose a result.
-let private equated (request: Request) (record: Binder) : (int * Code) list =
+/// The integer nearest to 0 that satisfies the comparison with the value. If it is outside the default INT, so are all the others.
+let private nearest (op: BinaryOp) (value: int64) : int64 =
+    match op with
+    | BinaryOp.Greater -> max 0L (max value (value + 1L))
+    | BinaryOp.GreaterEqual -> max 0L value
+    | BinaryOp.Less -> min 0L (min value (value - 1L))
+    | BinaryOp.LessEqual -> min 0L value
+    | _ -> value
+
+/// Each comparison, and the same with its operands exchanged.
+let private comparisons: (BinaryOp * BinaryOp) list =
+    [
+        BinaryOp.Equal, BinaryOp.Equal
+        BinaryOp.Less, BinaryOp.Greater
+        BinaryOp.Greater, BinaryOp.Less
+        BinaryOp.LessEqual, BinaryOp.GreaterEqual
+        BinaryOp.GreaterEqual, BinaryOp.LessEqual
+    ]
+
+/// The fields that conditions compare with a value which depends on no statement, and cannot choose a result.
+let private compared (request: Request) (record: Binder) : (int * Code) list =
     let own = Set.ofList [ for b in patternBinders request.Pattern -> b.Name ]
 
     let isPlain (e: Expr) : bool =
@@ -29,18 +48,21 @@ let private equated (request: Request) (record: Binder) : (int * Code) list =
         && not (Order.mayReadStatements e)
         && not (Walk.exists (fun part -> part.Node.IsIssuer || part.Node.IsCallReads || part.Node.IsCallPure) e)
 
-    let ofSides (field: Expr, value: Expr) : (int * Code) option =
+    let ofSides (field: Expr, op: BinaryOp, value: Expr) : (int * Code) option =
         match field.Node with
         | Field({ Node = Local name; Type = TRecord _ }, _, index) when
             name = record.Name && field.Type = TInt && isPlain value
             ->
-            Some(index, request.Compiler.Expr request.Scope value)
+            let code = request.Compiler.Expr request.Scope value
+            Some(index, fun ctx -> ofInt (nearest op (code ctx).Number))
         | _ -> None
 
     [
         for condition in List.collect Walk.conjuncts request.Pattern.Where @ request.Demand.Conjuncts do
             match condition.Node with
-            | Binary(BinaryOp.Equal, a, b) -> yield! List.choose ofSides [ a, b; b, a ]
+            | Binary(op, a, b) ->
+                for _, mirrored in List.filter (fst >> (=) op) comparisons do
+                    yield! List.choose ofSides [ a, op, b; b, mirrored, a ]
             | _ -> ()
     ]
 
@@ -49,7 +71,7 @@ let private equated (request: Request) (record: Binder) : (int * Code) list =
 type Watch(request: Request) =
     let p = request.Pattern
     let world = request.Compiler.World
-    let conditions = Option.toList p.Binder |> List.collect (equated request)
+    let conditions = Option.toList p.Binder |> List.collect (compared request)
     let mutable hasPassed: bool = false
 
     /// A watch for a trigger's pattern with one issuer, unless the MODEL states its INT. In a quorum, honest members may supply the integer.
