@@ -6,26 +6,7 @@ open System.Threading
 open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Checking.Sample
-
-/// Something to prove of every reachable state.
-[<RequireQualifiedAccess>]
-type Claim =
-    /// the INVARIANT, lemma or loop invariant is defined and true
-    | Invariant of name: string
-    /// no step has an evaluation error or a failed ASSERT; overflow is assumed not to occur, and RETIRE is not checked
-    | NoErrors
-
-/// The name of the lemma that the prover adds to a proof with ghosts.
-[<Literal>]
-let GhostTypes = "(ghost types)"
-
-/// The same, as an invariant of the loops that write ghosts.
-[<Literal>]
-let LoopGhostTypes = "(ghost types in loops)"
-
-/// The name of `Claim.NoErrors` among obligations.
-[<Literal>]
-let NoErrorsName = "(no errors)"
+open Mommie.Induction.Claims
 
 /// What helps to check written lemmas.
 type Aids =
@@ -41,8 +22,8 @@ type Aids =
         Seed: uint32
         /// INVARIANTs that a run violates, which no obligation assumes
         Refuted: string list
-        /// INVARIANTs that have another proof, and so get no obligations
-        Given: string list
+        /// INVARIANTs that are proved without the proof file, and so get no obligations
+        Given: Theorems.Theorem list
         /// how many of the open obligations get a counterexample
         Counterexamples: int
     }
@@ -110,32 +91,11 @@ type Lemma =
         RestsOn: string list
     }
 
-/// An ASSUME, a FAULTS clause or a standing assumption that a proof uses.
-type Premise = { Text: string; Span: Span option }
-
-/// How the premise begins that a RESTORES undoes a READS.
-[<Literal>]
-let RestorationPrefix = "after restoring with"
-
-/// One query of a script, with declarations and assertions of its own.
-type Question =
-    {
-        Title: string
-        Text: string
-        IsSatisfiable: bool
-    }
-
-/// The final check of one proof, in quantifier-free SMT-LIB 2.
-type Script =
-    {
-        /// the sorts, for `ISolver.Open`
-        Body: string
-        Questions: Question list
-    }
-
 /// The proof of one claim.
 type Proof =
     {
+        /// Only the kernel makes one, so nothing else can make a proof. The other fields are for the report.
+        Theorem: Theorems.Theorem
         /// the claim first, unless it is `NoErrors`
         Lemmas: Lemma list
         Needs: Premise list
@@ -181,9 +141,6 @@ type Counterexample =
         Suggestions: Suggestion list
     }
 
-/// A construct that the translation replaced by an arbitrary value.
-type Approximation = { Construct: string; Span: Span }
-
 /// Why there is no proof.
 [<RequireQualifiedAccess>]
 type Obstacle =
@@ -212,10 +169,6 @@ type Status =
     | DepthReached of busiest: string list
     | BudgetSpent of busiest: string list
     | NotChecked of Obstacle
-
-/// How `ObligationResult.Detail` ends if a loop invariant is open before the first iteration.
-[<Literal>]
-let OnEntry = "on entry to the loop"
 
 /// One lemma at one step.
 type ObligationResult =

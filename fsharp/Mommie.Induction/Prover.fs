@@ -6,6 +6,7 @@ open System.Diagnostics
 open System.Threading
 open Mommie.Core.Model.Tree
 open Mommie.Proof.Solver
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Sessions
@@ -27,20 +28,19 @@ type private Goal =
 
 let private supplyOf
     (problem: Problem)
-    (steps: GroundStep list)
     (written: Candidate list)
     (lemmas: Lemmas)
     : Supply.Supply =
     match lemmas with
-    | Lemmas.Written _ -> Supply.Supply(steps, written, [], ClauseSearch.Samples(lazy [||]))
+    | Lemmas.Written _ -> Supply.Supply(problem.Theory, written, [], ClauseSearch.Samples(lazy [||]))
     | Lemmas.Stored text ->
         let stored =
             [
                 for lemma in StoredLemmas.read problem text ->
-                    candidate steps (Origin.Stored lemma.Template) lemma.From 10 lemma.Formula
+                    Candidate(problem.Theory, lemma.Formula, Origin.Stored lemma.Template, lemma.From, 10)
             ]
 
-        Supply.Supply(steps, written @ stored, [], ClauseSearch.Samples(lazy [||]))
+        Supply.Supply(problem.Theory, written @ stored, [], ClauseSearch.Samples(lazy [||]))
     | Lemmas.Inferred collect ->
         let texts =
             termsOf problem.System
@@ -55,9 +55,9 @@ let private supplyOf
 
         let provenance =
             Provenance.lemmasOf problem.System
-            |> List.map (candidate steps Origin.Provenance "" 28)
+            |> List.map (fun formula -> Candidate(problem.Theory, formula, Origin.Provenance, "", 28))
 
-        Supply.Supply(steps, written @ provenance, Supply.searchesOf problem samples, samples)
+        Supply.Supply(problem.Theory, written @ provenance, Supply.searchesOf problem samples, samples)
 
 let private limited (cancel: CancellationToken) (limit: TimeSpan) : CancellationTokenSource =
     let source = CancellationTokenSource.CreateLinkedTokenSource cancel
@@ -164,12 +164,12 @@ let private checkWritten
     (sessions: Session list)
     (request: Request)
     (aids: Aids)
-    (consistency: Certificates.Section)
+    (judge: Certificates.Judge)
     : Result =
     let problem = sessions.Head.Problem
-    let names = List.map Written.Conclusions.titleOf request.Claims
-    let catalogue = Written.Goals.Catalogue(problem.System, names, aids.Refuted)
-    let checker = Written.Checking.Checker(sessions, catalogue, aids, request)
+    let names = request.Claims |> List.map _.Title
+    let catalogue = Written.Goals.Catalogue(problem.Theory, names, aids.Refuted)
+    let checker = Written.Checking.Checker(sessions, catalogue, judge.Ledger, aids, request)
 
     let within (limit: TimeSpan) (work: unit -> 'a) : 'a =
         use source = limited request.Cancel limit
@@ -193,7 +193,7 @@ let private checkWritten
     within request.TimeLimit (fun () -> checker.Run names)
 
     let reporter =
-        Written.Conclusions.Reporter(sessions, catalogue, checker, consistency, aids.Counterexamples, explaining)
+        Written.Conclusions.Reporter(sessions, catalogue, checker, judge, aids.Counterexamples, explaining)
 
     let verdicts = reporter.Verdicts(request.Claims, aids.Only.IsSome)
 
@@ -207,17 +207,17 @@ let private checkWritten
         Hazards = if aids.Only.IsSome then [] else hazards problem request
     }
 
-let private decide (sessions: Session list) (request: Request) (consistency: Certificates.Section) : Result =
+let private decide (sessions: Session list) (request: Request) (judge: Certificates.Judge) : Result =
     let problem = sessions.Head.Problem
-    let steps = List.map groundStep (problem.System.Initial :: problem.System.Steps)
+
 
     let written =
         [
             for invariant in problem.System.Invariants ->
-                invariant.Name, candidate steps (Origin.Written invariant) "" 32 invariant.Formula
+                invariant.Name, Candidate(problem.Theory, invariant.Formula, Origin.Written invariant, "", 32)
         ]
 
-    let supply = supplyOf problem steps (List.map snd written) request.Lemmas
+    let supply = supplyOf problem (List.map snd written) request.Lemmas
     let scheduler = Scheduler.Scheduler(problem, supply, sessions)
 
     let goalOf (claim: Claim) : Goal =
@@ -231,13 +231,13 @@ let private decide (sessions: Session list) (request: Request) (consistency: Cer
         | Claim.NoErrors ->
             {
                 Claim = claim
-                Candidate = noErrors steps
+                Candidate = Candidate(problem.Theory, Formulas.yes, Origin.NoErrors, "", 0)
                 Clock = Stopwatch()
             }
 
     let goals = List.map goalOf request.Claims
     pursue problem scheduler request goals
-    let reporter = Verdicts.Reporter(sessions, steps, supply, scheduler, consistency)
+    let reporter = Verdicts.Reporter(sessions, supply, scheduler, judge)
     let verdicts = List.map (conclude problem reporter request) goals
 
     {
@@ -263,7 +263,7 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
         | _, Some _ -> invalidArg (nameof request) "lemmas are not inferred for a proof file"
         |> Mommie.Core.Semantics.Lowering.forProver
 
-    let problem = Problem(solver, Translate.systemOf lowered, request.Cancel)
+    let problem = Problem(solver, Translate.systemOf lowered, Interruption.Signal request.Cancel)
     // fsharplint:disable-next-line RedundantNewKeyword
     let sessions = List.init (max 1 request.Workers) (fun _ -> new Session(problem))
 
@@ -319,12 +319,16 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
                 }
 
     let attempt (evidence: Consistency.Evidence) : Result =
-        let section = Certificates.consistency evidence.Model
+        let judge (aids: Aids) : Certificates.Judge =
+            {
+                Ledger = Theorems.Ledger(problem.Theory, aids.Given, aids.Salt)
+                Instance = List.map snd evidence.Model.Premises @ evidence.Model.Assertions
+            }
 
         let result =
             match request.Lemmas with
-            | Lemmas.Written aids -> checkWritten sessions request aids section
-            | _ -> decide sessions request section
+            | Lemmas.Written aids -> checkWritten sessions request aids (judge aids)
+            | _ -> decide sessions request (judge unaided)
 
         // A contradiction that one proof has found makes the others vacuous too.
         if List.exists isContradictory result.Verdicts then

@@ -9,20 +9,20 @@ open Mommie.Induction
 /// A claim with what its messages need.
 type Subject =
     {
-        Claim: Outcome.Claim
+        Claim: Claims.Claim
         /// the INVARIANT, or the whole file
         Place: Span
         ProgramFile: string
         Seconds: float
     }
 
-let subject (source: SourceText) (program: Program) (claim: Outcome.Claim) (time: TimeSpan) : Subject =
+let subject (source: SourceText) (program: Program) (claim: Claims.Claim) (time: TimeSpan) : Subject =
     {
         Claim = claim
         Place =
             [ for p in program.Properties -> p.Name, p.Span ]
             @ Mommie.Core.Model.Proofs.loops program
-            |> List.tryFind (fun (name, _) -> Outcome.Claim.Invariant name = claim)
+            |> List.tryFind (fun (name, _) -> Claims.Claim.Invariant name = claim)
             |> Option.map snd
             |> Option.defaultValue (Load.wholeFile source.Path)
         ProgramFile = source.Path
@@ -30,23 +30,23 @@ let subject (source: SourceText) (program: Program) (claim: Outcome.Claim) (time
     }
 
 /// The claim as messages name it.
-let describe (claim: Outcome.Claim) : string =
+let describe (claim: Claims.Claim) : string =
     match claim with
-    | Outcome.Claim.Invariant name -> name
-    | Outcome.Claim.NoErrors -> "the absence of errors"
+    | Claims.Claim.Invariant name -> name
+    | Claims.Claim.NoErrors -> "the absence of errors"
 
 /// The claim as obligations name it.
-let titleOf (claim: Outcome.Claim) : string =
+let titleOf (claim: Claims.Claim) : string =
     match claim with
-    | Outcome.Claim.Invariant name -> name
-    | Outcome.Claim.NoErrors -> Outcome.NoErrorsName
+    | Claims.Claim.Invariant name -> name
+    | Claims.Claim.NoErrors -> Claims.NoErrorsName
 
 let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
     {
         Invariant =
             match subject.Claim with
-            | Outcome.Claim.Invariant name -> name
-            | Outcome.Claim.NoErrors -> null
+            | Claims.Claim.Invariant name -> name
+            | Claims.Claim.NoErrors -> null
         Span = Convert.span subject.Place
         Verdict = verdict
         Seconds = subject.Seconds
@@ -75,7 +75,7 @@ let private lemma (l: Outcome.Lemma) : LemmaReport =
 let proved (subject: Subject) (proof: Outcome.Proof) (confirmedBy: string list) : ClaimReport =
     let own, others =
         proof.Lemmas
-        |> List.partition (fun l -> l.IsWritten && Outcome.Claim.Invariant l.Name = subject.Claim)
+        |> List.partition (fun l -> l.IsWritten && Claims.Claim.Invariant l.Name = subject.Claim)
 
     { bare subject ProofVerdict.Proved with
         Lemmas = Convert.list lemma others
@@ -93,7 +93,7 @@ let private warning (subject: Subject) (code: string) (reason: string) : Diagnos
     Diagnostic.warning code subject.Place $"{describe subject.Claim} is undecided: {reason}"
 
 /// A proof that the second solver rejects.
-let contradicted (subject: Subject) (first: string) (second: string) (question: Outcome.Question) : ClaimReport =
+let contradicted (subject: Subject) (first: string) (second: string) (question: Claims.Question) : ClaimReport =
     let expected, found =
         if question.IsSatisfiable then
             "sat", "unsat"
@@ -107,15 +107,15 @@ let contradicted (subject: Subject) (first: string) (second: string) (question: 
             |> Convert.diagnostic
     }
 
-let private suggestion (refuted: Outcome.Claim list) (suggested: Outcome.Suggestion) : string option =
+let private suggestion (refuted: Claims.Claim list) (suggested: Outcome.Suggestion) : string option =
     match suggested with
-    | Outcome.Suggestion.Invariant name when List.contains (Outcome.Claim.Invariant name) refuted -> None
+    | Outcome.Suggestion.Invariant name when List.contains (Claims.Claim.Invariant name) refuted -> None
     | Outcome.Suggestion.Invariant text
     | Outcome.Suggestion.Lemma text -> Some text
 
 let private counterexample
     (programFile: string)
-    (refuted: Outcome.Claim list)
+    (refuted: Claims.Claim list)
     (c: Outcome.Counterexample)
     : InductionCounterexample =
     {
@@ -141,7 +141,7 @@ let private counterexample
 /// An obligation as a report has it.
 let obligation
     (programFile: string)
-    (refuted: Outcome.Claim list)
+    (refuted: Claims.Claim list)
     (result: Outcome.ObligationResult, found: Outcome.Counterexample option)
     : LemmaObligation =
     let status, lemmas =
@@ -170,7 +170,7 @@ let withoutObligation (program: Program) (lemma: string) (step: string) : LemmaO
         Step = step
         Status = "no obligation"
         Detail =
-            if lemma = Outcome.NoErrorsName then
+            if lemma = Claims.NoErrorsName then
                 "nothing can fail"
             elif Mommie.Core.Model.Proofs.loops program |> List.exists (fst >> (=) lemma) then
                 "the step does not run this loop"
@@ -253,7 +253,7 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
         match failure.Counterexample with
         | _ when
             opened
-            |> List.exists (fun o -> o.Detail.EndsWith(Outcome.OnEntry, StringComparison.Ordinal))
+            |> List.exists (fun o -> o.Detail.EndsWith(Claims.OnEntry, StringComparison.Ordinal))
             ->
             "The loop invariant must hold before the first iteration: weaken that conjunct, or add a lemma that implies it."
         | _ when opened |> List.exists (fun o -> o.Detail <> "") ->
@@ -298,7 +298,7 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
 /// No `refuted` INVARIANT is suggested as a lemma.
 let undecided
     (options: ProveOptions)
-    (refuted: Outcome.Claim list)
+    (refuted: Claims.Claim list)
     (subject: Subject)
     (failure: Outcome.Failure)
     : ClaimReport =

@@ -12,7 +12,7 @@ open Mommie.Induction
 type Opinion =
     | Confirms
     | Unknown of reason: string
-    | Contradicts of Outcome.Question
+    | Contradicts of Claims.Question
 
 // Per proof. A solver that needs longer counts as one that does not know.
 let private timeLimit = TimeSpan.FromMinutes 2.0
@@ -24,7 +24,7 @@ let secondTo (first: Solver.ISolver) : string =
     else
         "cvc5"
 
-let private answer (session: Solver.ISession) (question: Outcome.Question) : Solver.Answer =
+let private answer (session: Solver.ISession) (question: Claims.Question) : Solver.Answer =
     try
         session.CheckWith question.Text
     with :? InvalidOperationException ->
@@ -32,7 +32,7 @@ let private answer (session: Solver.ISession) (question: Outcome.Question) : Sol
         Solver.Unknown "the solver stopped"
 
 // A later answer may still contradict the proof, so an unknown does not end the questions.
-let private judge (session: Solver.ISession) (questions: Outcome.Question list) : Opinion =
+let private judge (session: Solver.ISession) (questions: Claims.Question list) : Opinion =
     (Opinion.Confirms, questions)
     ||> List.fold (fun opinion question ->
         match opinion with
@@ -44,7 +44,7 @@ let private judge (session: Solver.ISession) (questions: Outcome.Question list) 
             | given when (given = Solver.Sat) = question.IsSatisfiable -> opinion
             | _ -> Opinion.Contradicts question)
 
-let private ask (solver: Solver.ISolver) (cancel: CancellationToken) (script: Outcome.Script) : Opinion =
+let private ask (solver: Solver.ISolver) (cancel: CancellationToken) (script: Claims.Script) : Opinion =
     use stop = CancellationTokenSource.CreateLinkedTokenSource cancel
     stop.CancelAfter timeLimit
     use session = (Solver.until cancel solver).Open(script.Body, Solver.defaultLimit)
@@ -60,7 +60,7 @@ let opinions
     (solver: Solver.ISolver)
     (workers: int)
     (cancel: CancellationToken)
-    (scripts: Outcome.Script list)
+    (scripts: Claims.Script list)
     : Opinion list =
     let all = Array.ofList scripts
     let found = Array.create all.Length (Opinion.Unknown "it was not asked")

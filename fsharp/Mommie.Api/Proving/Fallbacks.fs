@@ -43,9 +43,9 @@ let private withLemmas (lemmas: string list) (result: Outcome.Result) : Outcome.
         }
 
 /// The program's own claims that another attempt may prove.
-let private openClaims (job: Job) ((result, refuted): Findings) : Outcome.Claim list =
+let private openClaims (job: Job) ((result, refuted): Findings) : Claims.Claim list =
     let own =
-        Outcome.Claim.NoErrors :: List.map Outcome.Claim.Invariant (goalNames job.Alone)
+        Claims.Claim.NoErrors :: List.map Claims.Claim.Invariant (goalNames job.Alone)
 
     let listed =
         [
@@ -53,12 +53,12 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Outcome.Claim 
         ]
 
     // The file gives its proof, which is only unfinished. Scripts read what it waits for.
-    let isUnderWay (claim: Outcome.Claim) (obstacle: Outcome.Obstacle) : bool =
+    let isUnderWay (claim: Claims.Claim) (obstacle: Outcome.Obstacle) : bool =
         match obstacle with
         | Outcome.Obstacle.Waiting lemmas ->
             List.contains (ClaimReports.titleOf claim) listed
             && lemmas
-               |> List.exists (fun lemma -> not (List.contains (Outcome.Claim.Invariant lemma) own))
+               |> List.exists (fun lemma -> not (List.contains (Claims.Claim.Invariant lemma) own))
         | _ -> false
 
     [
@@ -75,7 +75,7 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Outcome.Claim 
 
 /// The first result with the proofs that only the second has.
 let private merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Result =
-    let isNew (claim: Outcome.Claim, verdict: Outcome.Verdict, _: TimeSpan) : bool =
+    let isNew (claim: Claims.Claim, verdict: Outcome.Verdict, _: TimeSpan) : bool =
         verdict.IsProved && not (proofsOf first |> List.exists (fst >> (=) claim))
 
     let added = List.filter isNew second.Verdicts
@@ -145,7 +145,7 @@ let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Fin
 /// Skips attempts that have failed for this very program, so that only the first run waits for them while a user edits the proof file.
 /// The note in the cache matches no obligation's key, so it can only cost a proof.
 let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) (before: Findings) : Findings =
-    let noteOn (claim: Outcome.Claim) : string =
+    let noteOn (claim: Claims.Claim) : string =
         let subject =
             $"{salt} {job.Options.TimeLimit} {job.Options.Infer} {ClaimReports.titleOf claim}\n{job.Source.WholeText}"
 
@@ -166,7 +166,7 @@ let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) 
 let private resumed
     (job: Job, solver: Solver.ISolver)
     (written: Outcome.Aids)
-    (recovered: (Outcome.Claim * Outcome.Proof) list)
+    (recovered: (Claims.Claim * Outcome.Proof) list)
     (result: Outcome.Result)
     : Outcome.Result =
     let given = List.map (fst >> ClaimReports.titleOf) recovered
@@ -176,7 +176,7 @@ let private resumed
         | Outcome.Obstacle.Waiting lemmas -> lemmas |> List.exists (fun lemma -> List.contains lemma given)
         | _ -> false
 
-    let inheriting (claim: Outcome.Claim, verdict: Outcome.Verdict, time: TimeSpan) =
+    let inheriting (claim: Claims.Claim, verdict: Outcome.Verdict, time: TimeSpan) =
         match verdict with
         | Outcome.Verdict.Proved proof ->
             let used =
@@ -196,7 +196,7 @@ let private resumed
     match failuresOf result |> List.filter (snd >> isReady) |> List.map fst with
     | [] -> result
     | claims ->
-        let lemmas = Outcome.Lemmas.Written { written with Given = given }
+        let lemmas = Outcome.Lemmas.Written { written with Given = [ for _, proof in recovered -> proof.Theorem ] }
 
         let second =
             Prover.prove

@@ -45,11 +45,11 @@ type InvariantCertificate =
 
         $"; fingerprint {hash}"
 
-    static let section (claim: Outcome.Claim, script: Outcome.Script) : string =
+    static let section (claim: Claims.Claim, script: Claims.Script) : string =
         let title =
             match claim with
-            | Outcome.Claim.Invariant name -> $"INVARIANT {name}"
-            | Outcome.Claim.NoErrors -> "no evaluation error or failed ASSERT"
+            | Claims.Claim.Invariant name -> $"INVARIANT {name}"
+            | Claims.Claim.NoErrors -> "no evaluation error or failed ASSERT"
 
         [
             $"\n; ==== {title}"
@@ -81,7 +81,7 @@ type InvariantCertificate =
         (
             program: Syntax.Tree.Program,
             proved: string list,
-            proofs: (Outcome.Claim * Outcome.Script) list,
+            proofs: (Claims.Claim * Claims.Script) list,
             lemmas: string
         ) : EmittedFile list =
         let rest =

@@ -16,19 +16,19 @@ open Mommie.Api.ProofAttempts
 let private SearchShare = 60.0
 
 /// The claims that have a row whether or not they are proved: the program's own, and those that were named.
-let private isListed (job: Job) (claim: Outcome.Claim) : bool =
+let private isListed (job: Job) (claim: Claims.Claim) : bool =
     let isOwn (name: string) (declaration: Syntax.Tree.Declaration) : bool =
         match declaration with
         | Syntax.Tree.Invariant(declared, _, _, _) -> declared.Text = name
         | _ -> false
 
     match claim with
-    | Outcome.Claim.Invariant name ->
+    | Claims.Claim.Invariant name ->
         List.contains claim (requested job)
         && (not (isEverything job) || List.exists (isOwn name) job.Written.Declarations)
-    | Outcome.Claim.NoErrors -> false
+    | Claims.Claim.NoErrors -> false
 
-let private retire: Outcome.Claim = Outcome.Claim.Invariant Refutations.RetireName
+let private retire: Claims.Claim = Claims.Claim.Invariant Refutations.RetireName
 
 /// The first RETIRE of a record that a trigger of the same node uses.
 let private firstRetire (program: Model.Tree.Program) : Span option =
@@ -47,19 +47,19 @@ let private firstRetire (program: Model.Tree.Program) : Span option =
         ]
 
 /// The INVARIANTs that counterexamples to induction suggest as lemmas.
-let private suggested (result: Outcome.Result) : Outcome.Claim list =
+let private suggested (result: Outcome.Result) : Claims.Claim list =
     [
         for _, failure in failuresOf result do
             for suggestion in failure.Counterexample |> Option.toList |> List.collect _.Suggestions do
                 match suggestion with
-                | Outcome.Suggestion.Invariant name -> Outcome.Claim.Invariant name
+                | Outcome.Suggestion.Invariant name -> Claims.Claim.Invariant name
                 | Outcome.Suggestion.Lemma _ -> ()
     ]
 
 /// Searches for violations of the open goals, and of the suggested INVARIANTs, which may not have been asked for.
 let private searchAgain
     (job: Job)
-    (goals: Outcome.Claim list)
+    (goals: Claims.Claim list)
     (result: Outcome.Result)
     (known: Refutations.Found list)
     : Refutations.Found list =
@@ -93,7 +93,7 @@ let private decide
         List.distinct (
             claims
             @ [
-                Outcome.Claim.NoErrors
+                Claims.Claim.NoErrors
                 if (firstRetire job.Typed).IsSome then
                     retire
             ]
@@ -133,9 +133,9 @@ let private decide
             (if isMisled then first job solver samples found else result), found
 
 /// A proof establishes its written lemmas too. If a run violates one, the prover or the checker is unsound.
-let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (refuted: Refutations.Found list) : unit =
-    let isRestoration (premise: Outcome.Premise) : bool =
-        premise.Text.StartsWith(Outcome.RestorationPrefix, StringComparison.Ordinal)
+let private ensureConsistent (proofs: (Claims.Claim * Outcome.Proof) list) (refuted: Refutations.Found list) : unit =
+    let isRestoration (premise: Claims.Premise) : bool =
+        premise.Text.StartsWith(Claims.RestorationPrefix, StringComparison.Ordinal)
 
     let established =
         [
@@ -145,7 +145,7 @@ let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (ref
 
                 for lemma in proof.Lemmas do
                     if lemma.IsWritten then
-                        Outcome.Claim.Invariant lemma.Name
+                        Claims.Claim.Invariant lemma.Name
         ]
 
     for found in refuted do
@@ -156,8 +156,8 @@ let private ensureConsistent (proofs: (Outcome.Claim * Outcome.Proof) list) (ref
 let private secondOpinions
     (job: Job)
     (name: string)
-    (proofs: (Outcome.Claim * Outcome.Script) list)
-    : Map<Outcome.Claim, Confirmation.Opinion> option =
+    (proofs: (Claims.Claim * Claims.Script) list)
+    : Map<Claims.Claim, Confirmation.Opinion> option =
     Solver.find (Solver.Program name)
     |> Result.toOption
     |> Option.map (fun found ->
@@ -172,9 +172,9 @@ let private secondOpinions
 
 /// The opinion of a whole proof is the worst of those of its parts.
 let private combined
-    (proofs: (Outcome.Claim * Outcome.Proof) list)
-    (opinions: Map<Outcome.Claim, Confirmation.Opinion>)
-    : Map<Outcome.Claim, Confirmation.Opinion> =
+    (proofs: (Claims.Claim * Outcome.Proof) list)
+    (opinions: Map<Claims.Claim, Confirmation.Opinion>)
+    : Map<Claims.Claim, Confirmation.Opinion> =
     let severity (opinion: Confirmation.Opinion) : int =
         match opinion with
         | Confirmation.Opinion.Confirms -> 0
@@ -190,7 +190,7 @@ let private combined
                 |> List.maxBy severity
         ]
 
-let private unconfirmed (job: Job) (second: string) (opinions: Map<Outcome.Claim, Confirmation.Opinion>) =
+let private unconfirmed (job: Job) (second: string) (opinions: Map<Claims.Claim, Confirmation.Opinion>) =
     [
         for KeyValue(claim, opinion) in opinions do
             match opinion with
@@ -203,7 +203,7 @@ let private unconfirmed (job: Job) (second: string) (opinions: Map<Outcome.Claim
             | Confirmation.Opinion.Contradicts _ -> ()
     ]
 
-let private certificate (job: Job) (result: Outcome.Result) (proofs: (Outcome.Claim * Outcome.Proof) list) =
+let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Claim * Outcome.Proof) list) =
     // A partial result must not replace complete files.
     if
         proofs.IsEmpty
@@ -283,13 +283,13 @@ let private conclude
                  job
                  second
                  [
-                     for index, script in List.indexed result.Pending -> Outcome.Claim.Invariant $"{index}", script
+                     for index, script in List.indexed result.Pending -> Claims.Claim.Invariant $"{index}", script
                  ])
         |> Option.fold (fun _ found -> List.ofSeq found.Values) []
 
     let subject = ClaimReports.subject job.Source job.Typed
 
-    let ofProver (claim: Outcome.Claim, verdict: Outcome.Verdict, time: TimeSpan) : ClaimReport =
+    let ofProver (claim: Claims.Claim, verdict: Outcome.Verdict, time: TimeSpan) : ClaimReport =
         match verdict, opinions.TryFind claim with
         | Outcome.Verdict.Undecided failure, _ ->
             ClaimReports.undecided job.Options (refuted |> List.map _.Refutes) (subject claim time) failure
@@ -299,7 +299,7 @@ let private conclude
             ClaimReports.proved (subject claim time) proof [ second ]
         | Outcome.Verdict.Proved proof, _ -> ClaimReports.proved (subject claim time) proof []
 
-    let report (claim: Outcome.Claim) : ClaimReport option =
+    let report (claim: Claims.Claim) : ClaimReport option =
         match refuted |> List.tryFind (fun found -> found.Refutes = claim) with
         | Some found -> Some(ClaimReports.refuted (subject claim found.After) found.By)
         | None ->
@@ -321,7 +321,7 @@ let private conclude
             |> List.filter (isListed job)
             |> List.choose report
             |> List.toArray
-        NoErrors = Option.toObj (report Outcome.Claim.NoErrors)
+        NoErrors = Option.toObj (report Claims.Claim.NoErrors)
         Retire =
             match report retire, firstRetire job.Typed with
             | None, Some place when isEverything job ->

@@ -30,7 +30,7 @@ let aids (job: Job) (solver: Solver.ISolver) (refuted: Refutations.Found list) :
     }
 
 /// A request with the job's limits. `activity` begins its progress lines.
-let request (job: Job) (activity: string) (claims: Outcome.Claim list) (lemmas: Outcome.Lemmas) : Outcome.Request =
+let request (job: Job) (activity: string) (claims: Claims.Claim list) (lemmas: Outcome.Lemmas) : Outcome.Request =
     {
         Claims = claims
         Lemmas = lemmas
@@ -65,15 +65,15 @@ let first
     Prover.prove solver job.Typed (request job "proving" (without refuted (requested job)) lemmas)
 
 /// The claims that a result proves.
-let proofsOf (result: Outcome.Result) : (Outcome.Claim * Outcome.Proof) list =
+let proofsOf (result: Outcome.Result) : (Claims.Claim * Outcome.Proof) list =
     result.Verdicts
-    |> List.choose (fun (claim, verdict, _) ->
+    |> List.choose (fun (_, verdict, _) ->
         match verdict with
-        | Outcome.Verdict.Proved proof -> Some(claim, proof)
+        | Outcome.Verdict.Proved proof -> Some(proof.Theorem.Claim, proof)
         | Outcome.Verdict.Undecided _ -> None)
 
 /// The claims that it leaves undecided.
-let failuresOf (result: Outcome.Result) : (Outcome.Claim * Outcome.Failure) list =
+let failuresOf (result: Outcome.Result) : (Claims.Claim * Outcome.Failure) list =
     result.Verdicts
     |> List.choose (fun (claim, verdict, _) ->
         match verdict with
@@ -81,10 +81,10 @@ let failuresOf (result: Outcome.Result) : (Outcome.Claim * Outcome.Failure) list
         | Outcome.Verdict.Undecided failure -> Some(claim, failure))
 
 /// The lemmas with open obligations that other claims wait for.
-let awaited (result: Outcome.Result) : Outcome.Claim list =
+let awaited (result: Outcome.Result) : Claims.Claim list =
     [
         for _, failure in failuresOf result do
             match failure.Obstacle with
-            | Outcome.Obstacle.Waiting names -> yield! List.map Outcome.Claim.Invariant names
+            | Outcome.Obstacle.Waiting names -> yield! List.map Claims.Claim.Invariant names
             | _ -> ()
     ]

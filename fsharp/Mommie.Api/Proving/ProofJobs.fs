@@ -68,7 +68,7 @@ let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (option
         for name in Seq.distinct options.Invariants do
             for error in Load.unknown "MOM8016" "INVARIANT" source.Path known [ name ] do
                 error |> Diagnostic.withMend (hint name + defaultArg error.Mend "")
-        yield! Load.unknown "MOM8016" "lemma" source.Path (goalNames program @ [ Outcome.NoErrorsName ]) options.Lemmas
+        yield! Load.unknown "MOM8016" "lemma" source.Path (goalNames program @ [ Claims.NoErrorsName ]) options.Lemmas
         yield! unknownStep source program options
     ]
 
@@ -80,7 +80,7 @@ let isEverything (job: Job) : bool =
     job.Options.Invariants.Count = 0 && not (isPartial job)
 
 /// The claims that the options select.
-let requested (job: Job) : Outcome.Claim list =
+let requested (job: Job) : Claims.Claim list =
     let selected =
         if isPartial job then
             job.Options.Lemmas
@@ -90,9 +90,9 @@ let requested (job: Job) : Outcome.Claim list =
     [
         for name in goalNames job.Typed do
             if isEverything job || Seq.contains name selected then
-                Outcome.Claim.Invariant name
-        if isEverything job || Seq.contains Outcome.NoErrorsName selected then
-            Outcome.Claim.NoErrors
+                Claims.Claim.Invariant name
+        if isEverything job || Seq.contains Claims.NoErrorsName selected then
+            Claims.Claim.NoErrors
     ]
 
 /// The number of solver threads.
@@ -107,5 +107,5 @@ let show (job: Job) (status: string) : unit =
     job.Progress.Report(Mommie.Api.Progress.Status status)
 
 /// The claims that no run refutes.
-let without (refuted: Refutations.Found list) (claims: Outcome.Claim list) : Outcome.Claim list =
+let without (refuted: Refutations.Found list) (claims: Claims.Claim list) : Claims.Claim list =
     claims |> List.except (refuted |> List.map _.Refutes)

@@ -11,7 +11,7 @@ open Mommie.Induction
 /// A refuted claim.
 type Found =
     {
-        Refutes: Outcome.Claim
+        Refutes: Claims.Claim
         By: RefutingRun
         /// how long the search took
         After: TimeSpan
@@ -21,17 +21,17 @@ type Found =
 [<Literal>]
 let RetireName = "(RETIRE)"
 
-let private goal (claim: Outcome.Claim) : Refutation.Goal =
+let private goal (claim: Claims.Claim) : Refutation.Goal =
     match claim with
-    | Outcome.Claim.Invariant RetireName -> Refutation.Goal.Retire
-    | Outcome.Claim.Invariant name -> Refutation.Goal.Invariant name
-    | Outcome.Claim.NoErrors -> Refutation.Goal.NoErrors
+    | Claims.Claim.Invariant RetireName -> Refutation.Goal.Retire
+    | Claims.Claim.Invariant name -> Refutation.Goal.Invariant name
+    | Claims.Claim.NoErrors -> Refutation.Goal.NoErrors
 
-let private claim (goal: Refutation.Goal) : Outcome.Claim =
+let private claim (goal: Refutation.Goal) : Claims.Claim =
     match goal with
-    | Refutation.Goal.Invariant name -> Outcome.Claim.Invariant name
-    | Refutation.Goal.NoErrors -> Outcome.Claim.NoErrors
-    | Refutation.Goal.Retire -> Outcome.Claim.Invariant RetireName
+    | Refutation.Goal.Invariant name -> Claims.Claim.Invariant name
+    | Refutation.Goal.NoErrors -> Claims.Claim.NoErrors
+    | Refutation.Goal.Retire -> Claims.Claim.Invariant RetireName
 
 let private found (source: SourceText) (program: Program) (time: TimeSpan) (refuted: Refutation.Refuted) : Found =
     let withModel =
@@ -58,7 +58,7 @@ let quick
     (cancel: CancellationToken)
     (source: SourceText)
     (program: Program)
-    (claims: Outcome.Claim list)
+    (claims: Claims.Claim list)
     : Found list * Sample.Sample list =
     let clock = Stopwatch.StartNew()
     let refuted, samples = Refutation.quick cancel program (List.map goal claims)
@@ -70,7 +70,7 @@ let thorough
     (budget: TimeSpan)
     (source: SourceText)
     (program: Program)
-    (claims: Outcome.Claim list)
+    (claims: Claims.Claim list)
     : Found list =
     let clock = Stopwatch.StartNew()
     let refuted = Refutation.thorough cancel budget program (List.map goal claims)

@@ -3,7 +3,7 @@
 /// A solver is given an obligation's formula, its hypotheses and the axioms, the declarations of their sorts, and `Background.factsAbout`
 /// each term. A digest covers all of these, and gets the last two from the functions that write them for the solver. So no change to a
 /// program can alter a query and keep its key.
-module internal Mommie.Induction.Written.Cache
+module internal Mommie.Induction.Cache
 
 open System
 open System.Collections.Concurrent
@@ -12,16 +12,16 @@ open Mommie.Induction
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.TransitionSystem
-open Mommie.Induction.Written.Goals
+open Mommie.Induction.Obligations
 
-/// Part of every key. Format 1 left out the names of fields.
-let private format: string = "obligations 2"
+/// Part of every key. Formats 1 and 2 recorded obligations that no kernel had checked.
+let private format: string = "obligations 3"
 
 /// An obligation that an earlier run has proved.
 type Entry =
     {
-        /// the digests of the hypotheses that it used
-        Hypotheses: string list
+        /// for each duty, the digests of the hypotheses that it used
+        Assumed: string list list
         /// the indices of the axioms whose premises it needs
         Premises: int list
     }
@@ -33,12 +33,12 @@ let read (text: string) : Map<string, Entry> =
 
     Map
         [
-            for line in Records.linesOf text do
+            for line in text.Split('\n', StringSplitOptions.TrimEntries) do
                 match line.Split ';' with
                 | [| key; hypotheses; premises; "" |] when items premises |> List.forall (UInt16.TryParse >> fst) ->
                     key,
                     {
-                        Hypotheses = items hypotheses
+                        Assumed = hypotheses.Split '|' |> Seq.tail |> Seq.map items |> List.ofSeq
                         Premises = List.map int (items premises)
                     }
                 | _ -> ()
@@ -48,7 +48,9 @@ let read (text: string) : Map<string, Entry> =
 let print (entries: Map<string, Entry>) : string =
     [
         for KeyValue(key, entry) in entries ->
-            $"""{key};{String.concat "," entry.Hypotheses};{entry.Premises |> List.map string<int> |> String.concat ","};"""
+            let assumed = entry.Assumed |> List.map (String.concat "," >> (+) "|") |> String.concat ""
+
+            $"""{key};{assumed};{entry.Premises |> List.map string<int> |> String.concat ","};"""
             + "\n"
     ]
     |> String.concat ""
@@ -66,12 +68,14 @@ type private Import =
 type Keys(system: TransitionSystem, salt: string) =
     let program = system.Program
     let imports = ConcurrentDictionary<Symbol, Import>()
+    let hypotheses = ConcurrentDictionary<Term, string>(HashIdentity.Reference)
+    let duties = ConcurrentDictionary<Duty, string>(HashIdentity.Reference)
 
     /// The facts about an application depend on its arguments only by containing them, so one with placeholders stands for all.
     let importOf (symbol: Symbol) : Import =
         let placeholders =
             symbol.Parameters
-            |> List.mapi (fun index -> Grounding.auxiliary $"argument{index}")
+            |> List.mapi (fun index -> Formulas.auxiliary $"argument{index}")
 
         let application = Formulas.apply symbol placeholders
         let facts = Background.factsAbout program application
@@ -79,7 +83,7 @@ type Keys(system: TransitionSystem, salt: string) =
         {
             Digest = Digests.ofTexts [ Digests.ofTerm application; Digests.ofTerm facts ]
             Symbols = symbolsOf facts
-            Sorts = Grounding.sortsOf program [ application; facts ]
+            Sorts = Signatures.sortsOf program [ application; facts ]
         }
 
     let importsOf (formula: Term) : Import list =
@@ -98,10 +102,10 @@ type Keys(system: TransitionSystem, salt: string) =
         let imported = importsOf formula
 
         let sorts =
-            set (Grounding.sortsOf program [ formula ] @ List.collect _.Sorts imported)
+            set (Signatures.sortsOf program [ formula ] @ List.collect _.Sorts imported)
 
         let declarations =
-            Mommie.Proof.Ground.preamble (Grounding.signatureOf program (List.ofSeq sorts))
+            Mommie.Proof.Ground.preamble (Signatures.signatureOf program (List.ofSeq sorts))
 
         Digests.ofTexts (Digests.ofTerm formula :: declarations :: List.map _.Digest imported)
 
@@ -114,14 +118,9 @@ type Keys(system: TransitionSystem, salt: string) =
             ))
 
     /// Of a closed formula, with everything that it brings into a query.
-    member _.OfFormula(formula: Term) : string = ofFormula formula
+    member _.OfHypothesis(formula: Term) : string = hypotheses.GetOrAdd(formula, ofFormula)
 
-    /// Of a task, without the hypotheses that it may choose.
-    member _.OfTask(task: Task) : string =
-        Digests.ofTexts
-            [
-                background.Value
-                for case in task.Cases.Value do
-                    let facts = case.Facts |> List.map _.Formula
-                    Digests.ofTexts (List.map ofFormula (case.Duty.FormulaWith facts :: facts))
-            ]
+    /// Of duties, without the hypotheses that they may choose. A query has the definitions that the duty and its loop facts use.
+    member _.OfDuties(all: Duty list) : string =
+        let ofDuty (duty: Duty) : string = ofFormula (duty.FormulaWith(List.map snd duty.LoopFacts))
+        Digests.ofTexts (background.Value :: [ for duty in all -> duties.GetOrAdd(duty, ofDuty) ])

@@ -1,111 +1,70 @@
-/// Gives closed formulas to a quantifier-free solver. Each binder becomes a symbol, constrained by valid instances only.
-module internal Mommie.Induction.Grounding
+/// Each symbol that a query adds has an interpretation that makes its facts true. That of a binder is the binder's value, that of a
+/// Skolem constant is a witness if there is one, and that of a switch is the truth value of its formula.
+module internal Mommie.Induction.Facts
 
 open System.Collections.Generic
-open Mommie.Core.Model.Tree
 open Mommie.Proof.Ground
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
+open Mommie.Induction.Obligations
 
-type private Node = Mommie.Proof.Ground.Node
+[<RequireQualifiedAccess; ReferenceEquality>]
+type Subject =
+    | Duty of Duty * Term list
+    | Formula of Term
 
-let private innerSorts (program: Program) (sort: Sort) : Sort list =
-    match sort with
-    | Sort.Set item -> [ item ]
-    | Sort.Seq item -> [ item ]
-    | Sort.Map(key, item) -> [ key; item ]
-    | _ -> Vocabulary.constructorsOf program sort |> List.collect _.Fields |> List.map snd
+[<RequireQualifiedAccess>]
+type Basis =
+    | Nothing
+    | Axiom of int
+    | Hypothesis of Hypothesis
 
-/// The sorts of the terms, and those inside them.
-let sortsOf (program: Program) (terms: Term list) : Sort list =
-    let rec close (known: Set<Sort>) (sort: Sort) : Set<Sort> =
-        if known.Contains sort then
-            known
-        else
-            List.fold close (known.Add sort) (innerSorts program sort)
+/// The identity of a query. Two queries may give one name to different things, so their facts must not meet.
+[<ReferenceEquality>]
+type Scope = { Theory: Theory; Subject: Subject }
 
-    terms
-    |> List.collect subterms
-    |> List.collect (fun term -> term.Sort :: List.map (fun (var: Var) -> var.Sort) (boundBy term.Op))
-    |> List.fold close (Set [ Sort.Principal ])
-    |> Set.toList
-
-let signatureOf (program: Program) (sorts: Sort list) : Signature =
-    let declaration (constructor: Constructor) : string * (string * string) list =
-        constructorName constructor,
-        constructor.Fields
-        |> List.mapi (fun k (_, sort) -> selectorName constructor k, sortName sort)
-
-    let uninterpreted, datatypes =
-        sorts
-        |> List.except [ Sort.Bool; Sort.Int ]
-        |> List.partition (Vocabulary.constructorsOf program >> List.isEmpty)
-
-    {
-        Sorts = List.map sortName uninterpreted
-        Datatypes =
-            [
-                for sort in datatypes ->
-                    {
-                        Name = sortName sort
-                        Constructors = List.map declaration (Vocabulary.constructorsOf program sort)
-                    }
-            ]
-    }
-
-/// A constant that occurs in no program.
-let auxiliary (name: string) (sort: Sort) : Term =
-    apply (Symbol(Meaning.Auxiliary $"{name}.{sortName sort}", [], sort, [])) []
-
-/// The outermost closed terms inside a binder that are not formulas.
-let rec closedParts (term: Term) : Term list =
-    [
-        for argument in term.Arguments do
-            if argument.Free.IsEmpty && not argument.Sort.IsBool then
-                yield argument
-            else
-                yield! closedParts argument
-    ]
-
-/// How often a term applies a function from principals to principals in a row.
-let rec private links (term: Term) : int =
-    term.Arguments
-    |> Array.fold
-        (fun most argument ->
-            if argument.Sort.IsPrincipal then
-                max most (1 + links argument)
-            else
-                most)
-        0
-
-/// What is known about a ground term.
 [<Sealed>]
-type Entry(node: Node, generation: int, shape: (Term * Term list) option) =
+type Fact(scope: Scope, node: Node, basis: Basis) =
+    member _.Scope: Scope = scope
     member _.Node: Node = node
-    /// how many rounds of instantiation it took to invent the values in this term
-    member _.Generation: int = generation
-    /// of a quorum or a choice
+    member _.Basis: Basis = basis
+
+let dutyOf (theory: Theory) (facts: Fact list) : Duty option =
+    match facts |> List.map _.Scope |> List.distinct with
+    | [ { Subject = Subject.Duty(duty, _) } as scope ] when scope.Theory = theory -> Some duty
+    | _ -> None
+
+[<Sealed>]
+type Entry(node: Node, shape: (Term * Term list) option) =
+    member _.Node: Node = node
     member _.Shape: (Term * Term list) option = shape
-    /// asserted together with the term
     member val Facts: Term = yes with get, set
-    /// the body of an existential formula at its Skolem constants
     member val Witnessed: Term option = None with get, set
 
-/// The assertions of one query. The names of its auxiliary symbols start with the prefix.
 [<Sealed>]
-type Grounder(program: Program, prefix: string, emit: Node -> unit) =
+type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit, meet: Term -> unit) =
+    let scope = { Theory = theory; Subject = subject }
     let entries = Dictionary<Term, Entry>()
-
-    /// When each numeral first occurred. Only matching counts a numeral as young.
-    let numerals = Dictionary<Term, int>()
     let shapes = Dictionary<Term, string>()
-    let mutable names = 0
+    let mutable names, switches = 0, 0
+
+    let goal, skolems =
+        match subject with
+        | Subject.Duty(duty, wanted) ->
+            duty.FormulaWith(List.map snd duty.LoopFacts |> List.filter (fun fact -> List.contains fact wanted)), HashSet(List.map snd duty.Names)
+        | Subject.Formula formula -> formula, HashSet()
+
+    // No symbol of a program or a theory begins like this.
+    do
+        if not (System.Text.RegularExpressions.Regex.IsMatch(prefix, @"\Aq[0-9a-f.]+\z")) then
+            invalidArg (nameof prefix) "the prefix could clash with a symbol of the program"
 
     let fresh (kind: string) : string =
         names <- names + 1
         $"{kind}!{names}"
 
+    /// Binders that differ only in closed subterms are one function of those.
     let shapeName (kind: string) (shape: Term) : string =
         if not (shapes.ContainsKey shape) then
             shapes[shape] <- prefix + fresh kind
@@ -148,109 +107,120 @@ type Grounder(program: Program, prefix: string, emit: Node -> unit) =
         | Op.Modulo constant -> [ term.Arguments[0]; number constant ]
         | _ -> term.Arguments
 
-    /// The generation of the terms that are created from now on.
-    member val Generation: int = 0 with get, set
-
-    member _.TryFind(term: Term) : Entry option =
-        match entries.TryGetValue term with
-        | true, entry -> Some entry
-        | _ -> None
-
-    member private this.Create(term: Term) : Entry =
+    let rec create (term: Term) : Entry =
         let node (head: Head) (operands: Term seq) : Node =
-            Node(head, [| for operand in operands -> this.EntryOf(operand).Node |], sortName term.Sort)
+            Node(head, [| for operand in operands -> (entryOf operand).Node |], sortName term.Sort)
 
         match term.Op with
         | Op.AtLeast _
         | Op.Choice _ ->
             let shape, arguments = shapeOf term
             let name = shapeName (if term.Op.IsAtLeast then "quorum" else "choice") shape
-            let made = node (Head.Function name) arguments
-            Entry(made, this.GenerationOfNew term, Some(shape, arguments))
-        | _ ->
-            let made = node (headOf term) (operandsOf term)
-            Entry(made, this.GenerationOfNew term, None)
+            Entry(node (Head.Function name) arguments, Some(shape, arguments))
+        | _ -> Entry(node (headOf term) (operandsOf term), None)
 
-    /// A term that only names a part of what exists already is as old as its arguments.
-    member private this.GenerationOfNew(term: Term) : int =
-        match term.Op with
-        | Op.Apply symbol when symbol.Meaning.IsAuxiliary -> this.Generation
-        // Each principal brings variables, which may name further principals. So does a constant map such as `next[next[p]]`.
-        | Op.Apply _ when term.Sort.IsPrincipal && (term.ReadsState || links term >= 2) -> this.Generation
-        // The record that a digest names holds further digests.
-        | Op.Select(constructor, _) when constructor.Sort.IsDigest -> this.Generation
-        | Op.Add
-        | Op.Choice _ -> this.Generation
-        | Op.Number _ ->
-            numerals[term] <- this.Generation
-            0
-        | _ -> this.GenerationOf term
-
-    member this.EntryOf(term: Term) : Entry =
+    and entryOf (term: Term) : Entry =
         match entries.TryGetValue term with
         | true, entry -> entry
         | _ ->
-            let created = this.Create term
+            let created = create term
 
             // The facts about an operand may have mentioned the term itself.
             if entries.TryAdd(term, created) then
+                meet term
+
                 if term.Op.IsExists || term.Op.IsAtLeast then
-                    closedParts term |> List.iter (this.EntryOf >> ignore)
+                    closedParts term |> List.iter (entryOf >> ignore)
 
                 created.Facts <-
                     match term.Op with
                     | Op.Choice var -> substitute [ (var, term) ] term.Arguments[0]
-                    | _ -> Background.factsAbout program term
+                    | _ -> Background.factsAbout theory.System.Program term
 
-                this.Assert created.Facts
+                state created.Facts
 
             entries[term]
 
-    /// Asserts that an existential formula has witnesses if it holds.
-    member this.Skolemise(formula: Term) : unit =
-        let entry = this.EntryOf formula
-
-        if entry.Witnessed.IsNone then
-            let witnesses =
-                [ for var in boundBy formula.Op -> var, auxiliary (fresh "w") var.Sort ]
-
-            let body = substitute witnesses formula.Arguments[0]
-            entry.Witnessed <- Some body
-            this.EntryOf body |> ignore
-            this.Assert(implies formula body)
-
-    member private this.SkolemisePositive(formula: Term) : unit =
+    and skolemise (formula: Term) : unit =
         match formula.Op with
         | Op.And
-        | Op.Or -> Array.iter this.SkolemisePositive formula.Arguments
-        | Op.Exists _ -> this.Skolemise formula
+        | Op.Or -> Array.iter skolemise formula.Arguments
+        | Op.Exists vars when (entryOf formula).Witnessed.IsNone ->
+            let witnesses = [ for var in vars -> var, auxiliary (fresh "w") var.Sort ]
+            let body = substitute witnesses formula.Arguments[0]
+            skolems.UnionWith(List.map snd witnesses)
+            (entryOf formula).Witnessed <- Some body
+            entryOf body |> ignore
+            state (implies formula body)
         | _ -> ()
 
-    member this.Assert(formula: Term) : unit =
+    and state (formula: Term) : unit =
         if formula <> yes then
-            emit (this.EntryOf formula).Node
-            this.SkolemisePositive formula
+            tell (Fact(scope, (entryOf formula).Node, Basis.Nothing))
+            skolemise formula
 
-    /// The same for a solution of `k + c = t`, which is as young as `t`. Otherwise a recurrence would unroll without end.
-    member this.GenerationOfSolution(term: Term) : int =
-        let offsets =
-            if term.Op.IsAdd || term.Op.IsNumber then
-                [ 0L; 1L; -1L; 2L; -2L ]
-            else
-                []
+    let switched (formula: Term) : Node =
+        switches <- switches + 1
+        let switch = auxiliary $"use!{switches}" Sort.Bool
+        entryOf formula |> ignore
+        state (implies switch formula)
+        (entryOf switch).Node
 
-        let nearest =
-            offsets
-            |> List.map (fun offset -> Formulas.plus offset term)
-            |> List.tryFind entries.ContainsKey
-            |> Option.defaultValue term
+    let known: Proposals.Known =
+        {
+            Has = entries.ContainsKey
+            IsSkolem = skolems.Contains
+            Choices = fun () -> entries.Keys |> Seq.filter (fun term -> not (boundBy term.Op).IsEmpty) |> Seq.collect subterms |> Seq.filter _.Op.IsChoice |> Seq.distinct
+        }
 
-        numerals.GetValueOrDefault(nearest, this.GenerationOf nearest)
+    let admits (term: Term) (proposed: Term list) : bool =
+        term.Free.IsEmpty
+        && match subject with
+           | Subject.Duty(duty, _) -> List.forall (Proposals.admits theory duty known) proposed
+           | Subject.Formula _ -> true
 
-    /// The generation of a term, which need not have been asserted.
-    member this.GenerationOf(term: Term) : int =
+    member _.Goal: Term = goal
+
+    member _.TryFind(term: Term) : Entry option =
         match entries.TryGetValue term with
-        | true, entry -> entry.Generation
-        | _ ->
-            term.Arguments
-            |> Array.fold (fun highest argument -> max highest (this.GenerationOf argument)) 0
+        | true, entry -> Some entry
+        | _ -> None
+
+    member _.Start() : Fact list =
+        [
+            for index, axiom in List.indexed theory.System.Axioms do
+                if axiom.Premise.IsSome then
+                    yield Fact(scope, switched axiom.Formula, Basis.Axiom index)
+                else
+                    state axiom.Formula
+
+            state goal
+        ]
+
+    member _.Assume(hypothesis: Hypothesis, formula: Term) : Fact option =
+        match subject with
+        | Subject.Duty(duty, _) -> theory.Grant(duty, hypothesis) |> Option.map fst |> Option.filter ((=) formula)
+        | Subject.Formula _ -> Some formula
+        |> Option.map (fun granted -> Fact(scope, switched granted, Basis.Hypothesis hypothesis))
+
+    member _.Wish(formula: Term) : Node option =
+        if admits formula [ formula ] then Some(switched formula) else None
+
+    member _.Observe(term: Term) : bool =
+        if admits term [ term ] then
+            entryOf term |> ignore
+
+        entries.ContainsKey term
+
+    member _.Derive(valid: Schemas.Valid) : bool =
+        let isAdmitted = admits valid.Formula valid.Proposed
+
+        if isAdmitted then
+            state valid.Formula
+        elif not (isNull (System.Environment.GetEnvironmentVariable "KERNEL_DEBUG")) then eprintfn "REFUSED" //DEBUG
+
+        isAdmitted
+
+    member _.Skolemise(formula: Term) : unit =
+        if entries.ContainsKey formula then
+            skolemise formula

@@ -14,6 +14,10 @@ let truth (value: bool) : Term = if value then yes else no
 let apply (symbol: Symbol) (arguments: Term list) : Term =
     Term(Op.Apply symbol, Array.ofList arguments, symbol.Result)
 
+/// A constant that occurs in no program.
+let auxiliary (name: string) (sort: Sort) : Term =
+    apply (Symbol(Meaning.Auxiliary $"{name}.{sortName sort}", [], sort, [])) []
+
 let select (constructor: Constructor) (index: int) (value: Term) : Term =
     match value.Op with
     | Op.Construct made when made = constructor -> value.Arguments[index]
@@ -253,6 +257,17 @@ let choose (var: Var) (condition: Term) : Term =
 /// A value that satisfies the specification, which some value must.
 let specified (var: Var) (specification: Term) : Term =
     Term(Op.Choice var, [| specification |], var.Sort)
+
+/// That the set of an `AtLeast` has the principal.
+let isCounted (quorum: Term) (principal: Term) : Term =
+    substitute [ ((boundBy quorum.Op).Head, principal) ] quorum.Arguments[0]
+
+/// Replaces the outermost subterms for which `replacement` answers, under binders too.
+let rec replace (replacement: Term -> Term option) (term: Term) : Term =
+    match replacement term with
+    | Some replaced -> replaced
+    | None when term.Arguments.Length = 0 -> term
+    | None -> descend (fun renaming -> substitute renaming >> replace replacement) term
 
 /// Replaces applications of state symbols. `meaningOf` receives arguments that have been rewritten already.
 let rec rewriteState (meaningOf: Symbol -> Term list -> Term) (term: Term) : Term =

@@ -41,7 +41,7 @@ type Op =
     | Exists of Var list
     /// The principals that satisfy the first argument have at least the second as their size.
     | AtLeast of Var * Measure
-    /// Some value that satisfies the argument. Whoever builds one must know that there is such a value.
+    /// Some value that satisfies the argument. The translation builds one only if there is such a value, and `Proposals` admits no other.
     | Choice of Var
 
 /// The variables that an operator binds.
@@ -170,3 +170,13 @@ let disjuncts (formula: Term) : Term list =
     | Op.Or -> List.ofArray formula.Arguments
     | Op.Truth false -> []
     | _ -> [ formula ]
+
+/// The outermost closed terms inside a binder that are not formulas.
+let rec closedParts (term: Term) : Term list =
+    [
+        for argument in term.Arguments do
+            if argument.Free.IsEmpty && not argument.Sort.IsBool then
+                yield argument
+            else
+                yield! closedParts argument
+    ]

@@ -40,7 +40,7 @@ type Forger(session: Session) =
 
     let isSatisfiable (formula: Term) : bool =
         if not (answers.ContainsKey formula) then
-            let query: Question<Candidates.Candidate> = question formula (deepening [])
+            let query: Question<Candidates.Candidate> = about formula (deepening [])
             answers[formula] <- not (ask session query).IsRefuted
 
         answers[formula]

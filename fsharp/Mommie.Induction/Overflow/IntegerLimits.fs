@@ -5,6 +5,7 @@ open System.Collections.Generic
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 
 /// The value of `3` or `-3`.

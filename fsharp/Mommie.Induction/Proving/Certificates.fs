@@ -1,11 +1,10 @@
-/// The final check: the ground proofs of all duties as one script, which a new solver session has to accept.
+/// Selects the facts of a ground proof that its final check needs.
 module internal Mommie.Induction.Certificates
 
 open System.Collections.Generic
-open System.Text
 open Mommie.Proof.Solver
 open Mommie.Proof.Ground
-open Mommie.Induction.Outcome
+open Mommie.Induction.Facts
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 
@@ -13,9 +12,7 @@ open Mommie.Induction.Instantiation
 type Section =
     {
         Title: string
-        Assertions: Node list
-        IsSatisfiable: bool
-        Needs: Premise list
+        Assertions: Fact list
         /// the premises and hypotheses are refuted without the goal
         IsVacuous: bool
     }
@@ -33,20 +30,20 @@ let trim (session: Session) (title: string) (proof: GroundProof<'h>) : Section =
         proof.Assertions
         |> List.mapi (fun index assertion -> assertion, switchNamed $"keep!{index}")
 
-    let always = List.map snd proof.Hypotheses
+    let always = nodesOf proof.Hypotheses
     let everything = always @ List.map snd tracked
 
     for assertion, switch in tracked do
-        solver.Assert(guarded switch assertion)
+        solver.Assert(guarded switch assertion.Node)
 
     let premises =
-        if solver.Check(everything @ List.map snd proof.Premises) = Unsat then
+        if solver.Check(everything @ nodesOf proof.Premises) = Unsat then
             minimise solver everything proof.Premises
         else
             proof.Premises
 
     let assertions =
-        if solver.Check(everything @ List.map snd premises) = Unsat then
+        if solver.Check(everything @ nodesOf premises) = Unsat then
             let core = HashSet(solver.Core())
             tracked |> List.filter (snd >> nameOf >> core.Contains)
         else
@@ -56,53 +53,19 @@ let trim (session: Session) (title: string) (proof: GroundProof<'h>) : Section =
     let isVacuous () : bool =
         let others =
             tracked
-            |> List.filter (fun (assertion, _) -> not (obj.ReferenceEquals(assertion, proof.Goal)))
+            |> List.filter (fun (assertion, _) -> not (obj.ReferenceEquals(assertion.Node, proof.Goal)))
 
-        solver.Check(always @ List.map snd others @ List.map snd proof.Premises) = Unsat
+        solver.Check(always @ List.map snd others @ nodesOf proof.Premises) = Unsat
 
     {
         Title = title
         IsVacuous = premises |> List.exists (fst >> _.Span.IsSome) && isVacuous ()
-        Assertions = always @ List.map snd premises @ List.map fst assertions
-        IsSatisfiable = false
-        Needs = List.map fst premises
+        Assertions = List.map snd proof.Hypotheses @ List.map snd premises @ List.map fst assertions
     }
 
-/// The premises have a model, as far as they were instantiated.
-let consistency (proof: GroundProof<'h>) : Section =
-    {
-        Title = "ASSUME and FAULTS admit an instance"
-        Assertions = List.map snd proof.Premises @ proof.Assertions
-        IsSatisfiable = true
-        Needs = []
-        IsVacuous = false
-    }
+/// The kernel's record of one run, and the facts that show that the premises have a model, as far as they were instantiated.
+type Judge = { Ledger: Theorems.Ledger; Instance: Fact list }
 
-let scriptOf (signature: Signature) (sections: Section list) : Script =
-    let write (section: Section) : Question =
-        let text = StringBuilder()
-        let writer = Writer text
-        List.iter writer.Assert section.Assertions
-
-        {
-            Title = section.Title.ReplaceLineEndings " "
-            Text = text.ToString()
-            IsSatisfiable = section.IsSatisfiable
-        }
-
-    {
-        Body = preamble signature
-        Questions = List.map write sections
-    }
-
-/// Why the solver does not accept the script, if it does not.
-let objection (solver: ISolver) (script: Script) : string option =
-    use session = solver.Open(script.Body, defaultLimit)
-
-    script.Questions
-    |> List.tryPick (fun question ->
-        match session.CheckWith question.Text, question.IsSatisfiable with
-        | Sat, true
-        | Unsat, false -> None
-        | Unknown reason, _ -> Some $"the final check has no answer to \"{question.Title}\": {reason}"
-        | _ -> Some $"the final check contradicts the search at \"{question.Title}\"")
+/// The script of the final check, and the solver's objection to it, if any.
+let check (problem: Problem) (judge: Judge) (sections: Section list) : Claims.Script * string option =
+    judge.Ledger.Check(until problem.Stop problem.Solver, judge.Instance, [ for section in sections -> section.Title, section.Assertions ])

@@ -10,6 +10,7 @@ open System.Threading
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.TransitionSystem
+open Mommie.Induction.Obligations
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 open Mommie.Induction.Candidates
@@ -126,7 +127,7 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
         let askWith (rounds: int) (resources: Resource<Candidate> list) : Reply<Candidate> =
             ask
                 session
-                { question duty.Formula (resourcesFor duty resources) with
+                { question (Mommie.Induction.Facts.Subject.Duty(duty, [])) (resourcesFor duty resources) with
                     Rounds = rounds
                     Preferred = preferred
                     Observed = List.map snd duty.Names

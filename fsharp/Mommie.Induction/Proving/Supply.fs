@@ -22,7 +22,7 @@ let searchesOf (problem: Problem) (samples: Samples) : FrameSearch list =
 
 /// Safe to use from several threads.
 [<Sealed>]
-type Supply(steps: GroundStep list, initial: Candidate list, searches: FrameSearch list, samples: Samples) =
+type Supply(theory: Obligations.Theory, initial: Candidate list, searches: FrameSearch list, samples: Samples) =
     let known = Dictionary<Term, Candidate>()
     let mutable all: Candidate list = List.sortBy _.Cost initial
 
@@ -32,7 +32,7 @@ type Supply(steps: GroundStep list, initial: Candidate list, searches: FrameSear
         lock known (fun () ->
             if not (known.ContainsKey formula) then
                 let cost = min rank (search.CostOf literals)
-                known[formula] <- candidate steps (Origin.Searched(search, literals)) from cost formula
+                known[formula] <- Candidate(theory, formula, Origin.Searched(search, literals), from, cost)
                 all <- List.sortBy _.Cost (known[formula] :: all)
 
             known[formula])

@@ -11,6 +11,7 @@ open Mommie.Induction.Values
 open Mommie.Induction.Structures
 open Mommie.Induction.Evaluation
 open Mommie.Induction.TransitionSystem
+open Mommie.Induction.Obligations
 open Mommie.Induction.Relevance
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
@@ -52,7 +53,7 @@ let private observed (duty: Duty) : Term list =
         if duty.Obligation.IsSome || duty.Step.Name.IsNone then
             []
         else
-            duty.Step.Updates |> List.collect (snd >> _.Value >> Grounding.closedParts)
+            duty.Step.Updates |> List.collect (snd >> _.Value >> closedParts)
 
     List.map snd duty.Names @ bound @ updated
 
@@ -91,7 +92,7 @@ let private smallestModel
         match
             ask
                 session
-                { question (conj [ formula; limit ]) (resources @ wishes) with
+                { about (conj [ formula; limit ]) (resources @ wishes) with
                     Assumed = assumed
                     Observed = observed duty
                 }
@@ -380,7 +381,7 @@ let private describe
         )
 
     let node =
-        List.tryHead (groundStep duty.Step).Constants
+        List.tryHead duty.Constants
         |> Option.map (fun (_, me) -> description.TextOf me)
 
     let values =
@@ -414,7 +415,9 @@ let private describe
             else
                 changesOf description duty.Step
         Violated =
-            (duty.Obligation |> Option.fold (fun _ obligation -> obligation.Failure) claim)
+            (match duty.Check with
+             | Some(check, _) -> $"{check.Label}: {detailOf session.Problem.System.Program duty}"
+             | None -> duty.Obligation |> Option.fold (fun _ obligation -> obligation.Failure) claim)
             + (if values.IsEmpty then
                    ""
                else

@@ -1,12 +1,14 @@
-/// Turns the outcome of the search into verdicts. A claim is proved only if its final check passes.
+/// Turns the outcome of the search into verdicts. Whether a claim is proved is for the kernel to say.
 module internal Mommie.Induction.Verdicts
 
 open System.Collections.Concurrent
 open System.Collections.Generic
 open Mommie.Proof.Ground
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.Terms
 open Mommie.Induction.TransitionSystem
+open Mommie.Induction.Obligations
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 open Mommie.Induction.Candidates
@@ -20,9 +22,13 @@ let undecided (obstacle: Obstacle) : Verdict =
             Open = []
         }
 
-/// The premises among `used` in the order of the program, and the standing assumptions.
-let needsOf (problem: Problem) (claim: Claim) (used: Premise list) : Premise list =
-    let program = problem.System.Program
+/// The search took a proof for complete, and the kernel does not.
+let incomplete: Verdict =
+    undecided (Obstacle.SolverFailed "the proof lacks an obligation, which is a bug of the prover")
+
+/// The theorem's premises in the order of the program, and the standing assumptions.
+let needsOf (problem: Problem) (theorem: Theorems.Theorem) : Premise list =
+    let program, claim, used = problem.System.Program, theorem.Claim, theorem.Premises
 
     (problem.System.Axioms
      |> List.choose _.Premise
@@ -60,15 +66,13 @@ let templateOf (candidate: Candidate) : string =
     | Origin.Loop _
     | Origin.NoErrors -> ""
 
-/// `consistency` is the section that shows that the premises can hold.
 [<Sealed>]
 type Reporter
     (
         sessions: Session list,
-        steps: GroundStep list,
         supply: Supply.Supply,
         scheduler: Scheduler.Scheduler,
-        consistency: Certificates.Section
+        judge: Certificates.Judge
     ) =
     let problem = sessions.Head.Problem
     let program = problem.System.Program
@@ -124,13 +128,13 @@ type Reporter
 
             (ask
                 session
-                { question step.Guard resources with
+                { about step.Guard resources with
                     Preferred = Scheduler.generousSizes problem.System
                 })
                 .IsRefuted
 
         lazy
-            (let transitions = List.map _.Closed steps.Tail
+            (let transitions = problem.Theory.Steps
 
              List.zip transitions (mapOn sessions isImpossible transitions)
              |> List.filter snd
@@ -146,19 +150,20 @@ type Reporter
             ]
 
         let checks = mapOn sessions sectionOf duties
-        let script = Certificates.scriptOf problem.Signature (consistency :: checks)
-        let needs = checks |> List.collect _.Needs
+        let script, objection = Certificates.check problem judge checks
 
-        match Certificates.objection (Mommie.Proof.Solver.until problem.Stop problem.Solver) script with
-        | Some reason ->
+        match objection, judge.Ledger.Conclude claim with
+        | Some reason, _ ->
             problem.Stop.ThrowIfCancellationRequested()
             undecided (Obstacle.SolverFailed reason)
-        | None when checks |> List.exists _.IsVacuous -> undecided Obstacle.Contradictory
-        | None ->
+        | None, _ when checks |> List.exists _.IsVacuous -> undecided Obstacle.Contradictory
+        | None, None -> incomplete
+        | None, Some theorem ->
             Verdict.Proved
                 {
                     Lemmas = parts |> List.filter (fst >> _.Origin.IsNoErrors >> not) |> List.map lemmaOf
-                    Needs = needsOf problem claim needs
+                    Theorem = theorem
+                    Needs = needsOf problem theorem
                     Parts = []
                     Script = script
                     ImpossibleSteps = impossibleSteps.Value

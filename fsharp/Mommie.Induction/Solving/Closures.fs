@@ -1,7 +1,4 @@
-/// Induction over a CLOSURE: it lies within every set that contains its start and is closed under its steps.
-///
-/// That holds of any set, so only the choice of the set is a heuristic. If a member of the closure is a counterexample to the goal,
-/// the set is that of the members that are not.
+/// Proposes properties for `Schemas.induction`. If a member of a closure is a counterexample to the goal, the property is not to be one.
 module internal Mommie.Induction.Closures
 
 open Mommie.Induction.Symbols
@@ -14,36 +11,6 @@ let private applies (accepts: Meaning -> bool) (term: Term) : bool =
     match term.Op with
     | Op.Apply symbol -> accepts symbol.Meaning
     | _ -> false
-
-/// The variable of a closure's specification, and the conjuncts that say that it contains the start and is closed.
-let private rulesOf (collection: Term) : (Var * Term) option =
-    match collection.Op with
-    | Op.Choice stored when List.contains (Vocabulary.isLeast (variable stored)) (conjuncts collection.Arguments[0]) ->
-        let isRule (conjunct: Term) : bool =
-            not (List.contains (Vocabulary.isLeast (variable stored)) (subterms conjunct))
-
-        Some(stored, conj (List.filter isRule (conjuncts collection.Arguments[0])))
-    | _ -> None
-
-/// Replaces the outermost subterms for which `replacement` answers, under binders too.
-let rec private replace (replacement: Term -> Term option) (term: Term) : Term =
-    match replacement term with
-    | Some replaced -> replaced
-    | None when term.Arguments.Length = 0 -> term
-    | None -> descend (fun renaming -> substitute renaming >> replace replacement) term
-
-/// If the members of the closure that are in `wanted` satisfy its rules, then the item is in `wanted` or not in the closure.
-let private induction (closure: Term) (stored: Var, rules: Term) (wanted: Lambda) (item: Term) : Term =
-    let rec narrowed (part: Term) : Term option =
-        if applies _.IsContains part && part.Arguments[0] = variable stored then
-            let x = replace narrowed part.Arguments[1]
-            Some(conj [ Vocabulary.contains closure x; wanted.At x ])
-        elif mentions [ stored ] part then
-            None
-        else
-            Some part
-
-    implies (conj [ replace narrowed rules; Vocabulary.contains closure item ]) (wanted.At item)
 
 /// The terms that stand for the item, each with its part of any other value. A tuple or record may have one for each field.
 let private occurrences (item: Term) (other: Term) : (Term * Term) list =
@@ -88,11 +55,11 @@ let inductions (goal: Term) (model: Model) : Instance list =
         for atom in model.Applications |> Seq.filter (applies _.IsContains) do
             let closure = atom.Arguments[0]
 
-            for rules in Option.toList (rulesOf closure) do
+            if Schemas.isClosure closure then
                 for item in namesOf atom.Arguments[1] do
                     for wanted in Option.toList (unlike (goal :: model.Witnessed) closure item) ->
                         {
                             Triggers = [ atom ]
-                            Formula = induction closure rules wanted item
+                            Valid = Schemas.induction closure wanted item
                         }
     ]

@@ -5,6 +5,7 @@ open System.Threading
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.ResolvedModel
 open Mommie.Checking
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
@@ -50,32 +51,13 @@ let private hasEvaluatedInstance (patience: CancellationToken) (program: Program
     |> Seq.append program.Models
     |> Seq.exists (fun model -> ResolvedModel(program, model).Refusal.IsNone)
 
-/// None if it is undefined or may overflow.
-let private compute (meaning: Meaning) (a: int64) (b: int64) : int64 option =
-    let isSmall (x: int64) : bool = x = int64 (int x)
-
-    match meaning with
-    | _ when not (isSmall a && isSmall b) -> None
-    | Meaning.Product -> Some(a * b)
-    | Meaning.Quotient when b <> 0L -> Some(quotient a b)
-    | Meaning.Remainder when b <> 0L -> Some(remainder a b)
-    | _ -> None
-
 /// The true value of each product, quotient and remainder at the model's operands.
 let private arithmetic (model: Relevance.Model) : Relevance.Instance list =
     [
         for term in model.Applications do
             match term.Op, term.Arguments with
             | Op.Apply symbol, [| a; b |] when isNonlinear symbol.Meaning ->
-                let x, y = model.ValueOf a, model.ValueOf b
-
-                for value in Option.toList (compute symbol.Meaning x y) do
-                    if value <> model.ValueOf term then
-                        {
-                            Triggers = [ term ]
-                            Formula =
-                                implies (conj [ equal a (number x); equal b (number y) ]) (equal term (number value))
-                        }
+                { Relevance.Triggers = [ term ]; Valid = Schemas.arithmetic term (model.ValueOf a, model.ValueOf b) }
             | _ -> ()
     ]
 
@@ -83,25 +65,8 @@ let private arithmetic (model: Relevance.Model) : Relevance.Instance list =
 let private members (model: Relevance.Model) : Relevance.Instance list =
     [
         for quorum, holds, size in model.Quorums do
-            if
-                holds
-                && (measureOf quorum).IsHeads
-                && size > 1L
-                && model.GenerationOf quorum = 0
-            then
-                let count = min size mostMembers
-                let var = (boundBy quorum.Op).Head
-                let vars = List.init (int count) (fun _ -> renamed var)
-
-                let each =
-                    [ for one in vars -> substitute [ (var, variable one) ] quorum.Arguments[0] ]
-
-                {
-                    Triggers = [ quorum ]
-                    Formula =
-                        exists vars (conj (distinct (List.map variable vars) :: each))
-                        |> implies (conj [ quorum; atMost (number count) quorum.Arguments[1] ])
-                }
+            if holds && size > 1L && model.GenerationOf quorum = 0 then
+                { Relevance.Triggers = [ quorum ]; Valid = Schemas.members quorum (int (min size mostMembers)) }
     ]
 
 /// That each chain such as `boss[boss[p]]` returns to one of its own values. A finite model then closes quickly.
@@ -143,7 +108,7 @@ let check (session: Session) (patience: CancellationToken) : Result<Evidence, Ob
     let inexact = premisesWhere isInexact problem
 
     let bounded (depth: int) (doubtful: Premise list) : Result<Evidence, Obstacle> =
-        match ask session (question problem.System.AssumptionsAreDefined (deepeningTo depth [ Extensionality ])) with
+        match ask session (about problem.System.AssumptionsAreDefined (deepeningTo depth [ Extensionality ])) with
         | Satisfied(_, model) -> Ok { Model = model; Doubtful = doubtful }
         | Refuted _ -> Error Obstacle.Contradictory
         | TooLarge -> Error(Obstacle.SolverFailed "the solver cannot decide whether the ASSUMEs admit an instance")
@@ -155,7 +120,7 @@ let check (session: Session) (patience: CancellationToken) : Result<Evidence, Ob
 
         try
             try
-                ask session (question problem.System.AssumptionsAreDefined exhaustive)
+                ask session (about problem.System.AssumptionsAreDefined exhaustive)
             with :? System.OperationCanceledException when not stop.IsCancellationRequested ->
                 TooLarge
         finally

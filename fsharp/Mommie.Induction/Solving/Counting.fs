@@ -1,10 +1,4 @@
-/// Derives the facts about quorums that a model violates.
-///
-/// All are instances of one inequality. Let k sets A lie in a set U, and let no member of all A be outside all sets B.
-/// Then every x adds at least 0 to (k - 1) |U| + sum |B| - sum |A|. So if the bounds on these sizes leave less than
-/// what some distinct principals add, there is such a member after all.
-///
-/// The sizes may be weights, if all are by the same map. Then x adds that many times its own weight, which is not negative either.
+/// Proposes the instances of `Schemas.counting` that a model violates.
 module internal Mommie.Induction.Counting
 
 open Mommie.Induction.Symbols
@@ -38,9 +32,9 @@ type Member =
 /// How much of the inequality to try.
 [<RequireQualifiedAccess>]
 type Effort =
-    /// up to two sets A and one set B
+    /// up to two sets inside and one outside
     | Common
-    /// up to three sets A, two sets B and two named principals; also the members of roles
+    /// up to three sets inside, two outside and two named principals; also the members of roles
     | Full
 
 /// The signs are +1 for upper bounds, and -1 for lower ones.
@@ -52,12 +46,9 @@ type private Choice =
         Universe: BoundedSet option
     }
 
-let private marker: Term = Grounding.auxiliary "member" Sort.Principal
+let private marker: Term = Formulas.auxiliary "member" Sort.Principal
 
-let private isIn (quorum: Term) (principal: Term) : Term =
-    substitute [ ((boundBy quorum.Op).Head, principal) ] quorum.Arguments[0]
-
-let conditionsOf (quorum: Term) : Term list = conjuncts (isIn quorum marker)
+let conditionsOf (quorum: Term) : Term list = conjuncts (isCounted quorum marker)
 
 let private isSubset (inner: BoundedSet) (outer: BoundedSet) : bool =
     outer.Conditions
@@ -87,46 +78,15 @@ let private weighted (choice: Choice) : (int64 * BoundedSet) list =
         for set in Option.toList choice.Universe -> int64 (choice.Inside.Length - 1), set
     ]
 
-let private instanceOf (measure: Measure) (choice: Choice) (named: Term list) : Instance =
-    let sum (terms: Term list) : Term = List.fold add (number 0L) terms
-    let terms = weighted choice
+let private instanceOf (choice: Choice) (named: Term list) : Instance =
+    let bounds: Schemas.Bounds =
+        {
+            Inside = List.map _.Quorum choice.Inside
+            Outside = List.map _.Quorum choice.Outside
+            Universe = Option.map _.Quorum choice.Universe
+        }
 
-    let bound (set: BoundedSet) : Term =
-        if set.IsLower then
-            set.Quorum.Arguments[1]
-        else
-            plus -1L set.Quorum.Arguments[1]
-
-    let room = sum [ for weight, set in terms -> scale weight (bound set) ]
-
-    let taken =
-        sum
-            [
-                for principal in named do
-                    for weight, set in terms ->
-                        ite (isIn set.Quorum principal) (scale weight (Measures.share measure principal)) (number 0L)
-            ]
-
-    let premises =
-        [ for _, set in terms -> if set.IsLower then set.Quorum else neg set.Quorum ]
-
-    let witness = Var("w", Sort.Principal)
-
-    let isWitness (set: BoundedSet) : Term =
-        equal (isIn set.Quorum (variable witness)) (truth set.IsLower)
-
-    let conclusion =
-        if choice.Inside.IsEmpty then
-            no
-        else
-            // A principal that weighs nothing adds 0 wherever it is.
-            let counts = less (number 0L) (Measures.share measure (variable witness))
-            exists [ witness ] (conj (List.map isWitness (choice.Inside @ choice.Outside) @ [ counts ]))
-
-    {
-        Triggers = [ for _, set in terms -> set.Quorum ]
-        Formula = implies (conj (distinct named :: less room taken :: premises)) conclusion
-    }
+    { Triggers = [ for _, set in weighted choice -> set.Quorum ]; Valid = Schemas.counting bounds named }
 
 /// The fewest principals that make the model violate the choice's inequality, if some do and none is its witness.
 let private violators (measure: Measure) (choice: Choice) (principals: Member[]) (most: int) : Term list option =
@@ -242,7 +202,7 @@ let violatedFacts
 
     let consider (mostNamed: int) (choice: Choice) : unit =
         violators measure choice principals mostNamed
-        |> Option.map (instanceOf measure choice)
+        |> Option.map (instanceOf choice)
         |> Option.filter isNew
         |> Option.iter (fun instance -> found.Add((choice, instance)))
 

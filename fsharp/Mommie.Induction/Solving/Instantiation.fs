@@ -1,21 +1,20 @@
 /// Refutes a closed formula by instantiating quantifiers where a model of the ground part violates them.
 ///
 /// Every query to the solver is quantifier-free, and the depth of instantiation is bounded, so the loop ends.
-/// Unsatisfiability is a proof. A model only shows that the instances so far give none.
+/// The search only proposes: the kernel makes every assertion. A model only shows that the instances so far give no proof.
 module internal Mommie.Induction.Instantiation
 
 open System.Collections.Generic
 open Mommie.Proof.Solver
 open Mommie.Proof.Ground
-open Mommie.Induction.Outcome
+open Mommie.Induction.Claims
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.Structures
+open Mommie.Induction.Facts
 open Mommie.Induction.Relevance
 open Mommie.Induction.Sessions
-
-
 
 let private instancesPerRound: int = 10
 let private instancesPerUniversal: int = 40
@@ -24,6 +23,7 @@ let private pairsPerRound: int = 8
 /// A closed formula that a query may assume.
 type IHypothesis =
     abstract Formula: Term
+    abstract Source: Obligations.Hypothesis
     /// A proof drops dearer hypotheses first, if it can do without them.
     abstract Price: int
 
@@ -50,7 +50,7 @@ type Resource<'h> =
 
 type Question<'h> =
     {
-        Formula: Term
+        Subject: Subject
         /// how many models to refine at most; it limits the instances too
         Rounds: int
         /// formulas that a model should satisfy if it can
@@ -68,17 +68,17 @@ type Question<'h> =
 /// Ground assertions, and the switches of those that are hypotheses or premises.
 type GroundProof<'h> =
     {
-        Assertions: Node list
+        Assertions: Fact list
         /// the assertion of the question's formula
         Goal: Node
-        Hypotheses: ('h * Node) list
-        Premises: (Premise * Node) list
+        Hypotheses: ('h * Fact) list
+        Premises: (Premise * Fact) list
     }
 
 /// A question without preferences, with a limit that few proofs come near.
-let question (formula: Term) (resources: Resource<'h> list) : Question<'h> =
+let question (subject: Subject) (resources: Resource<'h> list) : Question<'h> =
     {
-        Formula = formula
+        Subject = subject
         Rounds = 400
         Preferred = []
         Observed = []
@@ -86,6 +86,9 @@ let question (formula: Term) (resources: Resource<'h> list) : Question<'h> =
         Prefix = None
         Resources = resources
     }
+
+/// The same about a formula. Its answer serves a report, and is part of no proof.
+let about (formula: Term) (resources: Resource<'h> list) : Question<'h> = question (Subject.Formula formula) resources
 
 type Reply<'h> =
     /// has only the hypotheses that it needs
@@ -99,40 +102,21 @@ let nameOf (switch: Node) : string =
     | Head.Function name -> name
     | other -> string<Head> other
 
-/// Drops switches that unsatisfiability does not need, trying the last first. The solver has just answered `Unsat`.
-let minimise (solver: IIncremental) (always: Node list) (switches: ('a * Node) list) : ('a * Node) list =
-    let inCore (candidates: ('a * Node) list) : ('a * Node) list =
-        let core = HashSet(solver.Core())
-        candidates |> List.filter (snd >> nameOf >> core.Contains)
+let nodesOf (switches: ('a * Fact) seq) : Node list = [ for _, switch in switches -> switch.Node ]
 
-    let rec reduce (needed: ('a * Node) list) (untried: ('a * Node) list) : ('a * Node) list =
+/// Drops switches that unsatisfiability does not need, trying the last first. The solver has just answered `Unsat`.
+let minimise (solver: IIncremental) (always: Node list) (switches: ('a * Fact) list) : ('a * Fact) list =
+    let inCore (candidates: ('a * Fact) list) : ('a * Fact) list =
+        let core = HashSet(solver.Core())
+        candidates |> List.filter (snd >> _.Node >> nameOf >> core.Contains)
+
+    let rec reduce (needed: ('a * Fact) list) (untried: ('a * Fact) list) : ('a * Fact) list =
         match untried with
         | [] -> needed
-        | _ :: rest when solver.Check(always @ List.map snd (needed @ rest)) = Unsat -> reduce needed (inCore rest)
+        | _ :: rest when solver.Check(always @ nodesOf (needed @ rest)) = Unsat -> reduce needed (inCore rest)
         | first :: rest -> reduce (first :: needed) rest
 
     reduce [] (List.rev (inCore switches))
-
-let rec private hasCollection (program: Mommie.Core.Model.Tree.Program) (sort: Sort) : bool =
-    match sort with
-    | Sort.Set _
-    | Sort.Seq _
-    | Sort.Map _ -> true
-    // A recursive record contains itself in an OPTION or a collection.
-    | Sort.Record _
-    | Sort.Tuple _ ->
-        (Vocabulary.constructorsOf program sort).Head.Fields
-        |> List.exists (snd >> hasCollection program)
-    | _ -> false
-
-/// What makes two values equal, if they are or contain stored collections. Values outside a domain are not compared.
-let private sameContents (program: Mommie.Core.Model.Tree.Program) (a: Term) (b: Term) : Term option =
-    if not (hasCollection program a.Sort) then
-        None
-    elif a.Sort.IsRecord || a.Sort.IsTuple then
-        Some(conj (List.map2 equal (Vocabulary.components program a) (Vocabulary.components program b)))
-    else
-        Some(Values.sameValue (Values.unfold (Values.Scalar a)) (Values.unfold (Values.Scalar b)))
 
 /// Why a question has no proof, beyond its reply.
 type Statistics<'h> =
@@ -147,23 +131,24 @@ type Statistics<'h> =
 type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session, question: Question<'h>) =
     let problem = session.Problem
     let solver = session.Solver()
-    let assertions = ResizeArray<Node>()
+    let assertions = ResizeArray<Fact>()
+    let generations = Generations.Generations()
 
-    let emit (node: Node) : unit =
-        assertions.Add node
-        solver.Assert node
+    let tell (fact: Fact) : unit =
+        assertions.Add fact
+        solver.Assert fact.Node
 
-    let grounder =
-        Grounding.Grounder(problem.System.Program, defaultArg question.Prefix $"q{problem.NextQuery()}.", emit)
+    let query =
+        Query(problem.Theory, question.Subject, defaultArg question.Prefix $"q{problem.NextQuery()}.", tell, generations.Meet)
 
     let roots = ResizeArray<Term>()
     let instances = ResizeArray<Instance>()
     let asserted = HashSet<Term>()
-    let hypotheses = ResizeArray<'h * Node>()
-    let premises = ResizeArray<Premise * Node>()
+    let hypotheses = ResizeArray<'h * Fact>()
+    let premises = ResizeArray<Premise * Fact>()
     let preferences = ResizeArray<Node>()
     let preferred = HashSet<Term>()
-    let mutable switches = 0
+    let offered = HashSet<'h>()
     let mutable depth = 0
     let mutable guessing = Guessing.Elements
     let mutable isCut = false
@@ -173,26 +158,28 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let candidates =
         Dictionary<Term * Guessing, (int * Term[]) list>(HashIdentity.Structural)
 
-    let switched (formula: Term) : Node =
-        switches <- switches + 1
-        let switch = Grounding.auxiliary $"use!{switches}" Sort.Bool
-        grounder.Generation <- 0
-        grounder.EntryOf formula |> ignore
-        grounder.Assert(implies switch formula)
-        (grounder.EntryOf switch).Node
+    let assume (hypothesis: 'h) : unit =
+        generations.Current <- 0
+        offered.Add hypothesis |> ignore
+
+        for switch in Option.toList (query.Assume(hypothesis.Source, hypothesis.Formula)) do
+            hypotheses.Add((hypothesis, switch))
+            roots.Add hypothesis.Formula
 
     let prefer (formulas: Term list) : bool =
         let added = List.filter preferred.Add formulas
-        preferences.AddRange(List.map switched added)
+        generations.Current <- 0
+        preferences.AddRange(List.choose query.Wish added)
         not added.IsEmpty
 
     let addInstance (generation: int, instance: Instance) : unit =
         problem.Stop.ThrowIfCancellationRequested()
 
         if asserted.Add instance.Formula then
-            grounder.Generation <- generation
-            grounder.Assert instance.Formula
-            instances.Add instance
+            generations.Current <- generation
+            
+            if query.Derive instance.Valid then
+                instances.Add instance
 
     let isNew (instance: Instance) : bool =
         instance.Formula <> yes && not (asserted.Contains instance.Formula)
@@ -205,9 +192,9 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                    max
                        highest
                        (if guessing.IsMatches then
-                            grounder.GenerationOfSolution term
+                            generations.OfSolution term
                         else
-                            grounder.GenerationOf term))
+                            generations.Of term))
                0)
 
     /// The new instances of a false existential formula that the structure violates.
@@ -217,7 +204,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
             {
                 Triggers = [ universal ]
-                Formula = implies (substitute bindings universal.Arguments[0]) universal
+                Valid = Schemas.instance universal bindings
             }
 
         let find () : (int * Term[]) list =
@@ -245,7 +232,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             {
                 Quorum = quorum
                 IsLower = isLower
-                Generation = grounder.GenerationOf quorum
+                Generation = generations.Of quorum
                 Bound = if isLower then size else size - 1L
                 Conditions = conditions
                 Members = Array.map isMember principals
@@ -274,19 +261,14 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
     let inductions (model: Model) : (int * Instance) list =
         [
-            for instance in List.filter isNew (Closures.inductions question.Formula model) -> 1, instance
+            for instance in List.filter isNew (Closures.inductions query.Goal model) -> 1, instance
         ]
 
     /// The instance matters while its triggers do.
     let extensional (triggers: Term list) (a: Term) (b: Term) : (int * Instance) option =
-        sameContents problem.System.Program a b
-        |> Option.map (fun same ->
-            generationAfter triggers,
-            {
-                Triggers = triggers
-                Formula = implies same (equal a b)
-            })
-        |> Option.filter (snd >> isNew)
+        Some { Triggers = triggers; Valid = Schemas.extensionality problem.System.Program a b }
+        |> Option.filter isNew
+        |> Option.map (fun instance -> generationAfter triggers, instance)
 
     let extensionality (model: Model) : (int * Instance) list =
         List.ofSeq model.Differences
@@ -294,13 +276,13 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
     let coincidences (model: Model) : (int * Instance) list =
         let mayAgree (a: Term) (b: Term) : bool =
-            sameContents problem.System.Program a b
+            Schemas.sameContents problem.System.Program a b
             |> Option.exists (fun same ->
                 Evaluation.evaluate (problem.Compiler true) model.Structure same <> ValueSome 0L)
 
         let stored =
             model.Collections
-            |> List.filter (fun term -> grounder.GenerationOf term <= depth)
+            |> List.filter (fun term -> generations.Of term <= depth)
 
         seq {
             for index, a in List.indexed stored do
@@ -319,7 +301,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                     |> Seq.map (fun case ->
                         {
                             Triggers = [ range.Formula ]
-                            Formula = implies case range.Formula
+                            Valid = case
                         })
                     |> Seq.truncate (instancesPerRound * question.Rounds + 1)
                     |> Seq.filter isNew
@@ -348,7 +330,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let assumeViolated (structure: Structure) (most: int) (candidates: 'h seq) : bool =
         let violated =
             candidates
-            |> Seq.filter (fun candidate -> not (hypotheses.Exists(fun (assumed, _) -> assumed = candidate)))
+            |> Seq.filter (offered.Contains >> not)
             |> Seq.distinct
             |> Seq.choose (fun candidate ->
                 objections structure candidate |> Option.map (fun found -> candidate, found))
@@ -356,8 +338,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             |> List.ofSeq
 
         for hypothesis, found in violated do
-            hypotheses.Add((hypothesis, switched hypothesis.Formula))
-            roots.Add hypothesis.Formula
+            assume hypothesis
             List.iter addInstance found
 
         not violated.IsEmpty
@@ -392,15 +373,15 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         candidates.Clear()
 
         for formula in model.Unwitnessed do
-            grounder.Generation <- grounder.GenerationOf formula
-            grounder.Skolemise formula
+            generations.Current <- generations.Of formula
+            query.Skolemise formula
 
         model.Unwitnessed.Count > 0 || List.exists draw question.Resources
 
-    let proof (used: ('h * Node) list) : GroundProof<'h> =
+    let proof (used: ('h * Fact) list) : GroundProof<'h> =
         {
             Assertions = List.ofSeq assertions
-            Goal = (grounder.EntryOf question.Formula).Node
+            Goal = (query.TryFind query.Goal).Value.Node
             Hypotheses = used
             Premises = List.ofSeq premises
         }
@@ -416,10 +397,10 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
     let rec run (round: int) : Reply<'h> =
         problem.Stop.ThrowIfCancellationRequested()
-        let given = [ for _, switch in premises -> switch ]
+        let given = nodesOf premises
 
         let answer =
-            solver.Check(given @ [ for _, switch in hypotheses -> switch ] @ List.ofSeq preferences)
+            solver.Check(given @ nodesOf hypotheses @ List.ofSeq preferences)
 
         match answer with
         | Unknown _ -> TooLarge
@@ -444,7 +425,8 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             let model =
                 Model(
                     problem.Universe,
-                    grounder,
+                    query,
+                    generations,
                     solver,
                     List.exists (fun (r: Resource<'h>) -> r.IsGuessed) question.Resources
                 )
@@ -501,21 +483,12 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         }
 
     member _.Run() : Reply<'h> =
-        for axiom in problem.System.Axioms do
-            roots.Add axiom.Formula
-
-            match axiom.Premise with
-            | Some premise -> premises.Add((premise, switched axiom.Formula))
-            | None -> grounder.Assert axiom.Formula
-
-        grounder.Assert question.Formula
-
-        for hypothesis in question.Assumed do
-            hypotheses.Add((hypothesis, switched hypothesis.Formula))
-            roots.Add hypothesis.Formula
-
-        roots.AddRange(question.Formula :: question.Observed)
-        roots |> Seq.iter (grounder.EntryOf >> ignore)
+        let axioms = problem.System.Axioms
+        premises.AddRange(List.zip (axioms |> List.choose _.Premise) (query.Start()))
+        roots.AddRange(axioms |> List.map _.Formula)
+        List.iter assume question.Assumed
+        roots.AddRange(query.Goal :: question.Observed)
+        roots.RemoveAll(query.Observe >> not) |> ignore
         prefer question.Preferred |> ignore
         run 0
 

@@ -55,14 +55,12 @@ let shortness (range: Range) : Term list =
         for most in [ 512L; 64L; 16L; 4L ] -> atMost range.High (plus most range.Low)
     ]
 
-/// The formula at each member of the range, given the values of its ends. Each implies the formula.
-let cases (valueOf: Term -> int64) (range: Range) : Term seq =
-    let others = List.except [ range.Variable ] (boundBy range.Formula.Op)
-
+/// The formula's instance at each member of the range, given the values of its ends.
+let cases (valueOf: Term -> int64) (range: Range) : Schemas.Valid seq =
     let last =
         min (bigint (valueOf range.High) - bigint (valueOf range.Low)) (bigint System.Int32.MaxValue)
 
     seq {
         for offset in range.First .. int64 (max last -2I) + range.Last ->
-            exists others (substitute [ (range.Variable, plus offset range.Low) ] range.Formula.Arguments[0])
+            Schemas.instance range.Formula [ (range.Variable, plus offset range.Low) ]
     }

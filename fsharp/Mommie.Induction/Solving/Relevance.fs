@@ -8,14 +8,17 @@ open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.Structures
-open Mommie.Induction.Grounding
+open Mommie.Induction.Facts
 
 /// A valid formula that was asserted. It matters only while its triggers do.
-type Instance = { Triggers: Term list; Formula: Term }
+type Instance =
+    { Triggers: Term list; Valid: Schemas.Valid }
+
+    member this.Formula: Term = this.Valid.Formula
 
 /// The relevant part of one model. It must be complete before the next assertion.
 [<Sealed>]
-type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOccurrences: bool) =
+type Model(universe: Universe, query: Query, generations: Generations.Generations, solver: IIncremental, keepsOccurrences: bool) =
     let structure = Structure(fun _ _ -> ValueNone)
     let values = Dictionary<Term, int64>()
     let relevant = HashSet<Term>()
@@ -34,7 +37,7 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOc
         | Named("false", []) -> 0L
         | Named(label, parts) -> universe.Intern(label, [| for part in parts -> encode part |])
 
-    let entryOf (term: Term) : Entry = grounder.TryFind term |> Option.get
+    let entryOf (term: Term) : Entry = query.TryFind term |> Option.get
 
     let rec valueOf (term: Term) : int64 =
         match values.TryGetValue term with
@@ -78,7 +81,7 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOc
 
     let recordMentions (quorum: Term) : unit =
         for symbol, atom in Joins.statementsIn quorum do
-            let isKnown (argument: Term) : bool = (grounder.TryFind argument).IsSome
+            let isKnown (argument: Term) : bool = (query.TryFind argument).IsSome
 
             let codes =
                 atom.Arguments
@@ -176,7 +179,7 @@ type Model(universe: Universe, grounder: Grounder, solver: IIncremental, keepsOc
                 recordMentions term
 
     member _.Structure: Structure = structure
-    member _.GenerationOf(term: Term) : int = grounder.GenerationOf term
+    member _.GenerationOf(term: Term) : int = generations.Of term
     /// existential formulas that are false
     member _.Universals: IReadOnlyList<Term> = universals
     /// existential formulas that are true and have no Skolem constants yet

@@ -13,17 +13,21 @@ open Mommie.Induction.TransitionSystem
 
 /// What all threads share.
 [<Sealed>]
-type Problem(solver: Solver.ISolver, system: TransitionSystem, stop: CancellationToken) =
-    let sorts = Grounding.sortsOf system.Program (termsOf system)
+type Problem(solver: Solver.ISolver, system: TransitionSystem, stop: Interruption.Signal) =
+    let theory = Obligations.Theory system
     let queries = ref 0
 
     member _.Solver: Solver.ISolver = solver
     member _.System: TransitionSystem = system
-    member _.Sorts: Symbols.Sort list = sorts
-    member val Signature: Signature = Grounding.signatureOf system.Program sorts
+    member _.Theory: Obligations.Theory = theory
+    member _.Sorts: Symbols.Sort list = theory.Sorts
+    member _.Signature: Signature = theory.Signature
     member val Universe: Universe = Universe()
     /// set when the time is up or the user interrupts
-    member val Stop: CancellationToken = stop with get, set
+    member _.Stop
+        with get (): CancellationToken = stop.Token
+        and set (token: CancellationToken) = stop.Token <- token
+
     /// for the solver's random choices
     member val Seed: uint32 = 0u with get, set
     member _.Queries: int = queries.Value

@@ -222,7 +222,7 @@ let private call (at: Position) (span: Span) (name: string) (arguments: Expr lis
 /// The types of ghosts rest on no written invariant, since every proof rests on them.
 let private assumedBy (at: Position) (invariant: Maintenance) : (string * Term) list =
     at.Maintained
-    |> List.filter (fun (label, _) -> invariant.Name <> Outcome.LoopGhostTypes || label = invariant.Name)
+    |> List.filter (fun (label, _) -> invariant.Name <> Claims.LoopGhostTypes || label = invariant.Name)
 
 let private check (at: Position) (failure: string) (visited: Value) (invariant: Maintenance) : unit =
     let condition, sources = invariant.Holds at.Env visited
@@ -459,7 +459,7 @@ and private maintain
     let holdsAt (position: Position) (visited: Value) (invariant: Maintenance) : Term =
         fst (invariant.Holds position.Env visited)
 
-    List.iter (check entry Outcome.OnEntry progress.AtEntry) invariants
+    List.iter (check entry Claims.OnEntry progress.AtEntry) invariants
 
     let current =
         [

@@ -183,7 +183,7 @@ let maintenanceOf
         if typed entry (Scalar yes) <> yes then
             yield
                 {
-                    Name = Outcome.LoopGhostTypes
+                    Name = Claims.LoopGhostTypes
                     At = loop.Span
                     Reads = Set.empty
                     Holds = fun env visited -> typed env visited, []

@@ -3,7 +3,7 @@ module internal Mommie.Induction.TransitionSystem
 
 open Mommie.Core.Text
 open Mommie.Core.Model.Tree
-open Mommie.Induction.Outcome
+open Mommie.Induction.Claims
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas

@@ -129,7 +129,7 @@ let private axiomsOf (env: Env) : Axiom list =
                     Some
                         {
                             Text =
-                                $"{Outcome.RestorationPrefix} {pair.Restores}({pair.Saves}()), "
+                                $"{Claims.RestorationPrefix} {pair.Restores}({pair.Saves}()), "
                                 + $"the application behaves as it did when {pair.Saves} was called"
                             Span = None
                         }
@@ -169,7 +169,7 @@ let private ghostTypes (env: Env) : Invariant option =
     |> Option.filter ((<>) yes)
     |> Option.map (fun formula ->
         {
-            Name = Outcome.GhostTypes
+            Name = Claims.GhostTypes
             Span = Mommie.Core.Text.Span.none
             Formula = formula
             Log = env.Log

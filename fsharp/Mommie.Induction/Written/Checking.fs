@@ -6,6 +6,7 @@ open System.Collections.Concurrent
 open System.Collections.Generic
 open System.Diagnostics
 open Mommie.Induction
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.Sessions
 open Mommie.Induction.Candidates
@@ -21,21 +22,15 @@ let usesOf (status: Status) : string list option =
 
 /// The state of one run.
 [<Sealed>]
-type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: Request) =
+type Checker(sessions: Session list, catalogue: Catalogue, ledger: Theorems.Ledger, aids: Aids, request: Request) =
     let problem: Problem = sessions.Head.Problem
     let goals = Dictionary<string, Goal>()
     let outcomes = ConcurrentDictionary<Task, Outcome>(HashIdentity.Reference)
     let times = ConcurrentDictionary<string, TimeSpan>()
     let recorded = Records.readUses aids.Uses
     let cache = Cache.read aids.Cache
-    let digester = Cache.Keys(problem.System, aids.Salt)
-    let digests = ConcurrentDictionary<Candidate, string>(HashIdentity.Reference)
-    let keys = ConcurrentDictionary<Task, string>(HashIdentity.Reference)
 
-    let digestOf (hypothesis: Candidate) : string =
-        digests.GetOrAdd(hypothesis, fun h -> digester.OfFormula h.Formula)
-
-    let keyOf (task: Task) : string = keys.GetOrAdd(task, digester.OfTask)
+    let dutiesOf (task: Task) : Obligations.Duty list = task.Cases.Value |> List.map _.Duty
 
     let recordedFor (task: Task) : string list =
         [ task.StepName; StepNames.short task.StepName ]
@@ -47,21 +42,14 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
         let available =
             task.Itself @ List.concat task.Tiers @ List.collect _.Facts task.Cases.Value
 
-        let find (digest: string) : Candidate option =
-            available |> List.tryFind (digestOf >> (=) digest)
-
-        (if cache.IsEmpty then None else cache.TryFind(keyOf task))
-        |> Option.filter (fun entry -> List.forall (find >> Option.isSome) entry.Hypotheses)
-        |> Option.map (fun entry ->
-            let used = List.choose find entry.Hypotheses
+        (if cache.IsEmpty then None else ledger.Recall(cache, dutiesOf task, available |> List.map _.Source |> List.distinct))
+        |> Option.map (fun sources ->
+            let used = [ for source in sources -> available |> List.find (fun h -> h.Source = source) ]
             let names = List.map nameOf used @ List.collect _.Assumed task.Cases.Value
 
             {
                 Status = Status.Unchanged(List.except [ task.Goal ] names)
                 Used = used
-                Needs =
-                    entry.Premises
-                    |> List.choose (fun index -> List.tryItem index problem.System.Axioms |> Option.bind _.Premise)
                 Sections = []
                 Stuck = None
             })
@@ -108,7 +96,6 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
         {
             Status = Status.NotChecked why
             Used = []
-            Needs = []
             Sections = []
             Stuck = None
         }
@@ -145,7 +132,7 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
                                 Tasks =
                                     goal.Tasks
                                     |> List.filter (fun task -> aids.Only |> Option.forall ((|>) task.StepName))
-                                    |> List.filter (fun _ -> not (List.contains name aids.Given))
+                                    |> List.filter (fun _ -> aids.Given |> List.forall (fun given -> given.Claim.Title <> name))
                             }
 
                         goals[name]
@@ -254,24 +241,18 @@ type Checker(sessions: Session list, catalogue: Catalogue, aids: Aids, request: 
                     for step, used in List.sortBy fst (fresh @ kept) -> (name, step), used
             ]
 
-    /// The cache, with the obligations of the goals that pass `isAccepted`.
-    member _.Cache(isAccepted: Goal -> bool) : string =
-        let indexOf (premise: Premise) : int =
-            problem.System.Axioms
-            |> List.findIndex (fun axiom -> axiom.Premise = Some premise)
-
+    /// The cache, with the obligations that have passed the final check.
+    member _.Cache: string =
         let entries =
             [
-                for task in goals.Values |> Seq.filter isAccepted |> Seq.collect _.Tasks do
+                for task in goals.Values |> Seq.collect _.Tasks do
                     // The next run has to find a contradiction again.
                     if (usesOf outcomes[task].Status).IsSome && not (isVacuous task) then
-                        keyOf task,
-                        ({
-                            Hypotheses = List.map digestOf outcomes[task].Used
-                            Premises = outcomes[task].Needs |> List.distinct |> List.map indexOf
-                        }
-                        : Cache.Entry)
+                        yield! Option.toList (ledger.Remember(dutiesOf task))
             ]
 
         // Earlier entries stay, up to a limit, so that undoing a change costs nothing.
         Cache.print (Map((if cache.Count > 20_000 then [] else Map.toList cache) @ entries))
+
+    /// The cache as it was before this run.
+    member _.EarlierCache: string = aids.Cache

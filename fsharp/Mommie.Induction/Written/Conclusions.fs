@@ -1,8 +1,9 @@
-/// Turns checked obligations into verdicts. A goal is proved only if everything that it rests on is, and passes the final check.
+/// Turns checked obligations into verdicts. Whether a goal is proved is for the kernel to say.
 module internal Mommie.Induction.Written.Conclusions
 
 open System
 open Mommie.Induction
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Sessions
@@ -17,12 +18,6 @@ let private claimOf (goal: Goal) : Claim =
     else
         Claim.Invariant goal.Title
 
-/// The name of the goal for a claim.
-let titleOf (claim: Claim) : string =
-    match claim with
-    | Claim.Invariant name -> name
-    | Claim.NoErrors -> NoErrorsName
-
 /// `explaining` runs its argument under the time limit for one counterexample.
 [<Sealed>]
 type Reporter
@@ -30,7 +25,7 @@ type Reporter
         sessions: Session list,
         catalogue: Catalogue,
         checker: Checker,
-        consistency: Certificates.Section,
+        judge: Certificates.Judge,
         maxCounterexamples: int,
         explaining: (unit -> Counterexample option) -> Counterexample option
     ) =
@@ -50,16 +45,10 @@ type Reporter
         let final (_: Session) (goal: Goal) : string * (Script * string option) =
             let sections = goal.Tasks |> List.collect (checker.OutcomeOf >> _.Sections)
 
-            let script =
-                Certificates.scriptOf problem.Signature (if sections.IsEmpty then [] else consistency :: sections)
-
-            let objection =
-                if sections.IsEmpty then
-                    None
-                else
-                    Certificates.objection (Mommie.Proof.Solver.until problem.Stop problem.Solver) script
-
-            goal.Title, (script, objection)
+            if sections.IsEmpty then
+                goal.Title, ({ Body = Mommie.Proof.Ground.preamble problem.Signature; Questions = [] }, None)
+            else
+                goal.Title, Certificates.check problem judge sections
 
         lazy (Map(mapOn sessions final checker.Goals))
 
@@ -82,14 +71,14 @@ type Reporter
 
             (ask
                 session
-                { question step.Guard resources with
+                { about step.Guard resources with
                     Rounds = 8
                     Preferred = Scheduler.generousSizes problem.System
                 })
                 .IsRefuted
 
         lazy
-            (List.zip catalogue.Steps (mapOn sessions isImpossible catalogue.Steps)
+            (List.zip problem.Theory.Steps (mapOn sessions isImpossible problem.Theory.Steps)
              |> List.filter snd
              |> List.choose (fst >> _.Name))
 
@@ -147,7 +136,7 @@ type Reporter
                 Open = opened
             }
 
-    let proved (goal: Goal) (parts: Goal list) : Verdict =
+    let proved (goal: Goal) (parts: Goal list) (theorem: Theorems.Theorem) : Verdict =
         let lemmaOf (part: Goal) : Lemma =
             {
                 Name = part.Title
@@ -164,11 +153,8 @@ type Reporter
                     parts
                     |> List.filter (fun part -> part.Title <> NoErrorsName)
                     |> List.map lemmaOf
-                Needs =
-                    parts
-                    |> List.collect _.Tasks
-                    |> List.collect (checker.OutcomeOf >> _.Needs)
-                    |> Verdicts.needsOf problem (claimOf goal)
+                Theorem = theorem
+                Needs = Verdicts.needsOf problem theorem
                 Parts = List.map claimOf parts.Tail
                 Script = fst scripts.Value[goal.Title]
                 ImpossibleSteps = impossibleSteps.Value
@@ -186,7 +172,7 @@ type Reporter
                 Verdicts.undecided (Obstacle.SolverFailed reason)
             // Every hypothesis is proved, so it holds in the initial state of any instance. If they contradict the premises, there is none.
             | None, [] when List.exists checker.IsVacuous parts -> Verdicts.undecided Obstacle.Contradictory
-            | None, [] -> proved goal parts
+            | None, [] -> judge.Ledger.Conclude(claimOf goal) |> Option.fold (fun _ -> proved goal parts) Verdicts.incomplete
             | None, missing -> Verdicts.undecided (Obstacle.Waiting(List.map _.Title missing))
 
     /// The claims first. With `onlyOpen`, a claim whose selected obligations hold has no verdict.
@@ -212,7 +198,7 @@ type Reporter
                 [
                     for claim, verdict, _ in verdicts do
                         if verdict.IsProved then
-                            titleOf claim
+                            claim.Title
                 ]
 
         [
@@ -222,9 +208,10 @@ type Reporter
                         script
         ]
 
-    /// Only what has passed the final check.
+    /// Only what has passed the final check, and is in a script for the second solver.
     member _.Cache: string =
         try
-            checker.Cache(fun goal -> (snd scripts.Value[goal.Title]).IsNone)
+            scripts.Force() |> ignore
+            checker.Cache
         with :? OperationCanceledException ->
-            checker.Cache(fun _ -> false)
+            checker.EarlierCache

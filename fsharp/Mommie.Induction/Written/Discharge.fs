@@ -3,6 +3,7 @@ module internal Mommie.Induction.Written.Discharge
 
 open Mommie.Induction
 open Mommie.Induction.Outcome
+open Mommie.Induction.Facts
 open Mommie.Induction.Structures
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
@@ -15,7 +16,6 @@ type Outcome =
         Status: Status
         /// the hypotheses that its proof uses
         Used: Candidate list
-        Needs: Premise list
         /// empty unless it was proved in this run
         Sections: Certificates.Section list
         /// the case that is open
@@ -61,8 +61,8 @@ let private attempt
     (recorded: Candidate list, likelyFacts: Candidate list)
     (index: int, case: Case)
     : Reply<Candidate> * Statistics<Candidate> =
-    let formulaWith (facts: Candidate list) : Terms.Term =
-        case.Duty.FormulaWith(List.map (fun (fact: Candidate) -> fact.Formula) facts)
+    let subjectWith (facts: Candidate list) : Subject =
+        Subject.Duty(case.Duty, List.map (fun (fact: Candidate) -> fact.Formula) facts)
 
     let prefix =
         "q"
@@ -75,7 +75,7 @@ let private attempt
         =
         askInDetail
             session
-            { question (formulaWith facts) (resourcesOf (task.Itself @ given) offered |> List.filter usable) with
+            { question (subjectWith facts) (resourcesOf (task.Itself @ given) offered |> List.filter usable) with
                 Rounds = rounds
                 Assumed = facts
                 Prefix = Some prefix
@@ -134,7 +134,6 @@ let discharge (session: Session) (recorded: string list) (excluded: Set<string>)
         {
             Status = status
             Used = []
-            Needs = []
             Sections = []
             Stuck = Some case
         }
@@ -164,7 +163,6 @@ let discharge (session: Session) (recorded: string list) (excluded: Set<string>)
                 prove
                     { sofar with
                         Used = List.distinct (sofar.Used @ List.map fst proof.Hypotheses)
-                        Needs = sofar.Needs @ section.Needs
                         Sections = sofar.Sections @ [ section ]
                     }
                     rest
@@ -178,7 +176,6 @@ let discharge (session: Session) (recorded: string list) (excluded: Set<string>)
             {
                 Status = Status.Holds []
                 Used = []
-                Needs = []
                 Sections = []
                 Stuck = None
             }
@@ -189,7 +186,6 @@ let discharge (session: Session) (recorded: string list) (excluded: Set<string>)
         {
             Status = Status.NotChecked(Obstacle.SolverFailed reason)
             Used = []
-            Needs = []
             Sections = []
             Stuck = None
         }

@@ -5,7 +5,7 @@ open System
 open System.Text.RegularExpressions
 
 /// The lines that are not blank, trimmed.
-let linesOf (text: string) : string[] =
+let private linesOf (text: string) : string[] =
     text.Split([| '\r'; '\n' |], StringSplitOptions.RemoveEmptyEntries ||| StringSplitOptions.TrimEntries)
 
 let private usesLine: Regex = Regex @"^([^/].*?)(?: AT (\S+))? USING (.+)$"

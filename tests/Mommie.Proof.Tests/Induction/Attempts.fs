@@ -9,6 +9,7 @@ open Mommie.Checking.Refutation
 open Mommie.Checking.Sample
 open Mommie.Proof
 open Mommie.Induction
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 
 let private claim (goal: Goal) : Claim =

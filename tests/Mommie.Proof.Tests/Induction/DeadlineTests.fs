@@ -6,6 +6,7 @@ open System.Threading
 open Expecto
 open Mommie.Checking
 open Mommie.Induction
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Proof
 open Mommie.Proof.Tests

@@ -35,7 +35,7 @@ let private expectUnproved (samples: Sample.Sample list) (program: Program) (goa
             for goal in goals ->
                 match goal with
                 | Goal.Invariant name -> name
-                | _ -> Mommie.Induction.Outcome.NoErrorsName
+                | _ -> Mommie.Induction.Claims.NoErrorsName
         ]
 
     let asWritten = Attempts.provedIn (Attempts.check Attempts.plain program names)

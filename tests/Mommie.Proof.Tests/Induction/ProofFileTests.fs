@@ -7,6 +7,7 @@ open Expecto
 open Mommie.Core.Model.Tree
 open Mommie.Checking
 open Mommie.Checking.Refutation
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Proof.Tests
 

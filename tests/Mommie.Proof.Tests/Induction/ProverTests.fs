@@ -8,6 +8,7 @@ open Expecto
 open Mommie.Proof.Solver
 open Mommie.Proof.Tests
 open Mommie.Induction
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 
 /// Unique holds by quorum intersection, and needs lemmas. Nobody is false.

@@ -2,6 +2,7 @@
 module Mommie.Proof.Tests.Induction.VacuityTests
 
 open Expecto
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 
 /// The claim needs `step >= 0`. Assumptions that do not mention `step` get that as a clause of its own.

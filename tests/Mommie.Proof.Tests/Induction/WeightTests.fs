@@ -9,6 +9,7 @@ open Mommie.Checking
 open Mommie.Proof
 open Mommie.Proof.Tests
 open Mommie.Induction
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 
 /// Unique holds if the quorum is by stake.

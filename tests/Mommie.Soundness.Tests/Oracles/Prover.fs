@@ -13,7 +13,7 @@ open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Oracles.Subject
 
 /// Without sampled states, nothing but the encoding keeps a false lemma out.
-let private proofOf (solver: Solver.ISolver) (program: Program) (claim: Outcome.Claim) : Outcome.Proof option =
+let private proofOf (solver: Solver.ISolver) (program: Program) (claim: Claims.Claim) : Outcome.Proof option =
     use deadline =
         new CancellationTokenSource(TimeSpan.FromSeconds(if claim.IsNoErrors then 1.0 else 0.3))
 
@@ -57,7 +57,7 @@ let private compareError (solver: Solver.ISolver) (program: Program) (failure: F
         | Some ErrorKind.RangeTooLarge -> needs "range"
         | _ -> false
 
-    match proofOf solver program Outcome.Claim.NoErrors with
+    match proofOf solver program Claims.Claim.NoErrors with
     | Some proof when isAssumedAway proof -> Subject.Outcome.Excused "the MODEL violates a `needs` line of the proof"
     | proof -> judge $"the absence of errors ({failure.Message})" false proof.IsSome
 
@@ -71,7 +71,7 @@ let private compare (solver: Solver.ISolver) (subject: Subject) : Subject.Outcom
         subject.Claims
         |> List.truncate 1
         |> List.map (fun claim ->
-            proofOf solver (CloseCalls.claiming claim.Formula subject.Program) (Outcome.Claim.Invariant "Claim")
+            proofOf solver (CloseCalls.claiming claim.Formula subject.Program) (Claims.Claim.Invariant "Claim")
             |> Option.isSome
             |> judge (Show.expr subject.Program claim.Formula) claim.Holds)
         |> combine

@@ -1,0 +1,25 @@
+/// Stops work on terms that has no other occasion to look at a time limit.
+module internal Mommie.Induction.Interruption
+
+open System.Threading
+
+/// The token of a run's current phase.
+[<Sealed>]
+type Signal(first: CancellationToken) =
+    member val Token: CancellationToken = first with get, set
+
+let private current: AsyncLocal<Signal option> = AsyncLocal()
+
+/// Runs the work, and the threads that it starts, under the signal.
+let under (signal: Signal) (work: unit -> 'a) : 'a =
+    let outer = current.Value
+    current.Value <- Some signal
+
+    try
+        work ()
+    finally
+        current.Value <- outer
+
+/// Raises OperationCanceledException if the current phase has to stop.
+let poll () : unit =
+    current.Value |> Option.iter _.Token.ThrowIfCancellationRequested()
