@@ -65,7 +65,7 @@ type Request =
     {
         Claims: Claim list
         Lemmas: Lemmas
-        /// for all claims together; the final check of finished proofs may take longer
+        /// for the search, of all claims together; the phases before and after it have their `allowance`
         TimeLimit: TimeSpan
         Workers: int
         /// whether to look for counterexamples to induction and for `Result.Hazards`
@@ -74,6 +74,18 @@ type Request =
         /// called often, from any thread
         Report: Progress -> unit
     }
+
+/// The time for one phase before or after the search. A short limit must not cost a proof that the search has finished.
+let allowance (timeLimit: TimeSpan) : TimeSpan = max timeLimit (TimeSpan.FromSeconds 10.0)
+
+/// A source that is cancelled with the token, or after the time.
+let limited (cancel: CancellationToken) (limit: TimeSpan) : CancellationTokenSource =
+    let source = CancellationTokenSource.CreateLinkedTokenSource cancel
+
+    if limit.TotalMilliseconds < float Int32.MaxValue then
+        source.CancelAfter(max limit TimeSpan.Zero)
+
+    source
 
 /// A lemma of a proof, including the claim itself.
 type Lemma =
@@ -148,6 +160,8 @@ type Obstacle =
     /// its own obligations hold, given these lemmas, which have open ones
     | Waiting of lemmas: string list
     | OutOfTime
+    /// the time ran out before the search began
+    | Untranslated
     | Interrupted
     /// the ASSUMEs and FAULTS admit no instance, so any proof would be vacuous
     | Contradictory
@@ -235,4 +249,6 @@ type Result =
         Pending: Script list
         /// of the whole program, whatever the claims
         Hazards: Hazard list
+        /// the ASSUMEs and FAULTS of which no instance was found; no proof uses them
+        Doubtful: Premise list
     }

@@ -59,26 +59,20 @@ let private supplyOf
 
         Supply.Supply(problem.Theory, written @ provenance, Supply.searchesOf problem samples, samples)
 
-let private limited (cancel: CancellationToken) (limit: TimeSpan) : CancellationTokenSource =
-    let source = CancellationTokenSource.CreateLinkedTokenSource cancel
+/// Runs one phase under its time limit.
+let private within (problem: Problem) (request: Request) (limit: TimeSpan) (work: unit -> 'a) : 'a =
+    let outer = problem.Stop
+    use source = limited request.Cancel limit
+    problem.Stop <- source.Token
 
-    if limit.TotalMilliseconds < float Int32.MaxValue then
-        source.CancelAfter(max limit TimeSpan.Zero)
+    try
+        work ()
+    finally
+        problem.Stop <- outer
 
-    source
-
-/// Cancels a source once the budget has gone by both in the process's CPU time and by the clock, since other threads use CPU too.
-let private cancelAfterCpu (budget: TimeSpan) (source: CancellationTokenSource) : IDisposable =
-    let usedBefore, clock = Environment.CpuUsage.TotalTime, Stopwatch.StartNew()
-
-    let poll (_: obj | null) : unit =
-        try
-            if min (Environment.CpuUsage.TotalTime - usedBefore) clock.Elapsed > budget then
-                source.Cancel()
-        with :? ObjectDisposedException ->
-            ()
-
-    new Timer(poll, null, 50, 50)
+/// Why a phase was stopped.
+let private stopped (request: Request) : Obstacle =
+    if request.Cancel.IsCancellationRequested then Obstacle.Interrupted else Obstacle.OutOfTime
 
 /// Takes the goals in turns that double in length, so that a hard one cannot use up the time of the others.
 let private pursue (problem: Problem) (scheduler: Scheduler.Scheduler) (request: Request) (goals: Goal list) : unit =
@@ -105,6 +99,7 @@ let private pursue (problem: Problem) (scheduler: Scheduler.Scheduler) (request:
         )
 
         goal.Clock.Stop()
+        problem.Stop <- request.Cancel
 
     let rec rounds (length: TimeSpan) : unit =
         if List.exists isOpen goals then
@@ -121,15 +116,7 @@ let private conclude
     : Claim * Verdict * TimeSpan =
     let cancel = request.Cancel
 
-    use source =
-        limited
-            cancel
-            (if goal.Candidate.IsEstablished then
-                 TimeSpan.MaxValue
-             else
-                 explanationLimit request)
-
-    problem.Stop <- source.Token
+    let limit = if goal.Candidate.IsEstablished then allowance request.TimeLimit else explanationLimit request
     goal.Clock.Start()
 
     let unexplained () : Verdict =
@@ -142,7 +129,7 @@ let private conclude
     let verdict =
         try
             if request.Explains || goal.Candidate.IsEstablished then
-                reporter.VerdictOf(goal.Claim, goal.Candidate)
+                within problem request limit (fun () -> reporter.VerdictOf(goal.Claim, goal.Candidate))
             else
                 unexplained ()
         with :? OperationCanceledException ->
@@ -150,13 +137,12 @@ let private conclude
 
     goal.Claim, verdict, goal.Clock.Elapsed
 
-/// Empty after an interruption. The time limit does not apply.
+/// Empty if the phase is stopped. Proofs list the absence of overflow as a premise all the same.
 let private hazards (problem: Problem) (request: Request) : Hazard list =
     use session = new Session(problem)
-    problem.Stop <- request.Cancel
 
     try
-        if request.Explains then Hazards.find session else []
+        if request.Explains then within problem request (allowance request.TimeLimit) (fun () -> Hazards.find session) else []
     with :? OperationCanceledException ->
         []
 
@@ -171,40 +157,36 @@ let private checkWritten
     let catalogue = Written.Goals.Catalogue(problem.Theory, names, aids.Refuted)
     let checker = Written.Checking.Checker(sessions, catalogue, judge.Ledger, aids, request)
 
-    let within (limit: TimeSpan) (work: unit -> 'a) : 'a =
-        use source = limited request.Cancel limit
-        problem.Stop <- source.Token
-
-        try
-            work ()
-        finally
-            problem.Stop <- request.Cancel
-
     let explaining (find: unit -> Counterexample option) : Counterexample option =
         try
             if request.Explains then
-                within (explanationLimit request) find
+                within problem request (explanationLimit request) find
             else
                 None
         with :? OperationCanceledException ->
             None
 
     problem.Seed <- aids.Seed
-    within request.TimeLimit (fun () -> checker.Run names)
+    within problem request request.TimeLimit (fun () -> checker.Run names)
 
     let reporter =
         Written.Conclusions.Reporter(sessions, catalogue, checker, judge, aids.Counterexamples, explaining)
 
-    let verdicts = reporter.Verdicts(request.Claims, aids.Only.IsSome)
+    let cache = within problem request (allowance request.TimeLimit) (fun () -> reporter.Cache)
+
+    let verdicts =
+        within problem request (allowance request.TimeLimit) (fun () ->
+            reporter.Verdicts(request.Claims, aids.Only.IsSome, fun () -> stopped request))
 
     {
         Verdicts = verdicts
         StoredLemmas = StoredLemmas.print []
         Obligations = reporter.Obligations
         Uses = checker.Uses
-        Cache = reporter.Cache
+        Cache = cache
         Pending = reporter.Pending verdicts
         Hazards = if aids.Only.IsSome then [] else hazards problem request
+        Doubtful = []
     }
 
 let private decide (sessions: Session list) (request: Request) (judge: Certificates.Judge) : Result =
@@ -217,7 +199,7 @@ let private decide (sessions: Session list) (request: Request) (judge: Certifica
                 invariant.Name, Candidate(problem.Theory, invariant.Formula, Origin.Written invariant, "", 32)
         ]
 
-    let supply = supplyOf problem (List.map snd written) request.Lemmas
+    let supply = within problem request (allowance request.TimeLimit) (fun () -> supplyOf problem (List.map snd written) request.Lemmas)
     let scheduler = Scheduler.Scheduler(problem, supply, sessions)
 
     let goalOf (claim: Claim) : Goal =
@@ -248,7 +230,60 @@ let private decide (sessions: Session list) (request: Request) (judge: Certifica
         Cache = ""
         Pending = []
         Hazards = hazards problem request
+        Doubtful = []
     }
+
+let private refuse (request: Request) (obstacle: Obstacle) : Result =
+    {
+        Verdicts = [ for claim in request.Claims -> claim, Verdicts.undecided obstacle, TimeSpan.Zero ]
+        StoredLemmas = StoredLemmas.print []
+        Obligations = []
+        Uses = ""
+        Cache = ""
+        Pending = []
+        Hazards = []
+        Doubtful = []
+    }
+
+/// A proof stands if the premises that it uses have an instance. A contradiction that one proof has found makes the others vacuous too.
+let private withoutVacuous (request: Request) (doubtful: Premise list) (result: Result) : Result =
+    let obstacleOf (_: Claim, verdict: Verdict, _: TimeSpan) : Obstacle option =
+        match verdict with
+        | Verdict.Proved proof when proof.Needs |> List.exists (fun premise -> List.contains premise doubtful) -> Some Obstacle.NoInstanceFound
+        | Verdict.Undecided { Obstacle = Obstacle.Contradictory } -> Some Obstacle.Contradictory
+        | _ -> None
+
+    match List.choose obstacleOf result.Verdicts with
+    | [] -> { result with Doubtful = doubtful }
+    | obstacles when List.contains Obstacle.Contradictory obstacles -> refuse request Obstacle.Contradictory
+    | _ ->
+        { result with
+            Verdicts =
+                [
+                    for (claim, verdict, time) as found in result.Verdicts ->
+                        claim, obstacleOf found |> Option.fold (fun _ -> Verdicts.undecided) verdict, time
+                ]
+            Cache = ""
+            Doubtful = doubtful
+        }
+
+let private attempt (sessions: Session list) (request: Request) : Result =
+    let problem = sessions.Head.Problem
+    use patience = limited request.Cancel (allowance request.TimeLimit / 2.0)
+
+    match within problem request (allowance request.TimeLimit) (fun () -> Consistency.check sessions.Head patience.Token) with
+    | Error obstacle -> refuse request obstacle
+    | Ok evidence ->
+        let judge (aids: Aids) : Certificates.Judge =
+            {
+                Ledger = Theorems.Ledger(problem.Theory, aids.Given, aids.Salt)
+                Instance = List.map snd evidence.Model.Premises @ evidence.Model.Assertions
+            }
+
+        match request.Lemmas with
+        | Lemmas.Written aids -> checkWritten sessions request aids (judge aids)
+        | _ -> decide sessions request (judge unaided)
+        |> withoutVacuous request evidence.Doubtful
 
 /// The invariants that the request names must exist. A program with a proof file needs `Lemmas.Written`.
 let prove (solver: ISolver) (written: Program) (request: Request) : Result =
@@ -263,88 +298,24 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
         | _, Some _ -> invalidArg (nameof request) "lemmas are not inferred for a proof file"
         |> Mommie.Core.Semantics.Lowering.forProver
 
-    let problem = Problem(solver, Translate.systemOf lowered, Interruption.Signal request.Cancel)
-    // fsharplint:disable-next-line RedundantNewKeyword
-    let sessions = List.init (max 1 request.Workers) (fun _ -> new Session(problem))
+    use translating = limited request.Cancel (allowance request.TimeLimit)
+    let signal = Interruption.Signal translating.Token
+    let sessions = ResizeArray<Session>()
 
-    let refuse (obstacle: Obstacle) : Result =
-        {
-            Verdicts =
-                [
-                    for claim in request.Claims -> claim, Verdicts.undecided obstacle, TimeSpan.Zero
-                ]
-            StoredLemmas = StoredLemmas.print []
-            Obligations = []
-            Uses = ""
-            Cache = ""
-            Pending = []
-            Hazards = []
-        }
-
-    let isContradictory (_: Claim, verdict: Verdict, _: TimeSpan) : bool =
-        match verdict with
-        | Verdict.Undecided failure -> failure.Obstacle.IsContradictory
-        | Verdict.Proved _ -> false
-
-    /// A contradiction that no proof uses is only found here, so the budget is CPU time, of which a busy machine takes nothing.
-    let consistency (budget: TimeSpan) : Result<Consistency.Evidence, Obstacle> =
-        use patience = limited request.Cancel request.TimeLimit
-        use _ = cancelAfterCpu budget patience
-        Consistency.check sessions.Head patience.Token
-
-    let uses (doubtful: Premise list) (_: Claim, verdict: Verdict, _: TimeSpan) : bool =
-        match verdict with
-        | Verdict.Proved proof -> proof.Needs |> List.exists (fun premise -> List.contains premise doubtful)
-        | Verdict.Undecided _ -> false
-
-    /// A proof stands if the premises that it uses have an instance. The search gets the whole time limit only if one depends on it.
-    let withhold (doubtful: Premise list) (result: Result) : Result =
-        if not (List.exists (uses doubtful) result.Verdicts) then
-            result
-        else
-            problem.Stop <- request.Cancel
-
-            match consistency request.TimeLimit with
-            | Error obstacle -> refuse obstacle
-            | Ok evidence ->
-                let judge (claim: Claim, _: Verdict, time: TimeSpan as found) : Claim * Verdict * TimeSpan =
-                    if uses evidence.Doubtful found then
-                        claim, Verdicts.undecided Obstacle.NoInstanceFound, time
-                    else
-                        found
-
-                { result with
-                    Verdicts = List.map judge result.Verdicts
-                    Cache = ""
-                }
-
-    let attempt (evidence: Consistency.Evidence) : Result =
-        let judge (aids: Aids) : Certificates.Judge =
-            {
-                Ledger = Theorems.Ledger(problem.Theory, aids.Given, aids.Salt)
-                Instance = List.map snd evidence.Model.Premises @ evidence.Model.Assertions
-            }
-
-        let result =
-            match request.Lemmas with
-            | Lemmas.Written aids -> checkWritten sessions request aids (judge aids)
-            | _ -> decide sessions request (judge unaided)
-
-        // A contradiction that one proof has found makes the others vacuous too.
-        if List.exists isContradictory result.Verdicts then
-            refuse Obstacle.Contradictory
-        else
-            withhold evidence.Doubtful result
+    let run () : Result =
+        let problem = Problem(solver, Translate.systemOf lowered, signal)
+        problem.Stop <- request.Cancel
+        // fsharplint:disable-next-line RedundantNewKeyword
+        sessions.AddRange(List.init (max 1 request.Workers) (fun _ -> new Session(problem)))
+        attempt (List.ofSeq sessions) request
 
     try
         try
             match lowered.Refusals with
-            | refusal :: _ -> refuse (Obstacle.Unsupported refusal.Message)
-            | [] ->
-                match consistency (min (request.TimeLimit / 4.0) (TimeSpan.FromSeconds 10.0)) with
-                | Ok evidence -> attempt evidence
-                | Error obstacle -> refuse obstacle
-        with :? OperationCanceledException ->
-            refuse Obstacle.Interrupted
+            | refusal :: _ -> refuse request (Obstacle.Unsupported refusal.Message)
+            | [] -> Interruption.under signal run
+        with
+        | :? OperationCanceledException when sessions.Count = 0 && not request.Cancel.IsCancellationRequested -> refuse request Obstacle.Untranslated
+        | :? OperationCanceledException -> refuse request (stopped request)
     finally
-        sessions |> List.iter _.Discard()
+        sessions |> Seq.iter _.Discard()

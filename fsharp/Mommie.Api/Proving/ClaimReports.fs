@@ -284,6 +284,9 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
         warning subject "MOM3203" "neither a proof nor a run to a violation was found in time"
         |> Diagnostic.withMend "Raise --time-limit, select it with --invariant, or write a lemma as an INVARIANT."
     | Outcome.Obstacle.Interrupted -> warning subject "MOM8009" "the proof was interrupted"
+    | Outcome.Obstacle.Untranslated ->
+        warning subject "MOM3203" "the time ran out while the program was being translated for the solver"
+        |> Diagnostic.withMend "Raise --time-limit, or simplify deeply nested LETs and FUNCTION calls, which the translation expands."
     | Outcome.Obstacle.Contradictory ->
         warning subject "MOM3204" "no instance satisfies ASSUME and FAULTS, so a proof would be vacuous"
         |> Diagnostic.withMend "Correct or remove one of the clauses."
@@ -357,3 +360,20 @@ let hazard (program: Program) (found: Outcome.Hazard) : Diagnostic =
     |> Diagnostic.withRelated found.Source.Span $"the value comes from this {found.Source.Record}"
     |> Diagnostic.withMend
         $"Guard it with {bound} bound, such as `{example}`, or bound the field where {found.Source.Record} is received."
+
+/// The warning for premises of which no instance was found, unless an undecided claim says so already.
+let doubtful (result: Outcome.Result) : Diagnostic list =
+    let isWithheld (_: Claims.Claim, verdict: Outcome.Verdict, _: System.TimeSpan) : bool =
+        match verdict with
+        | Outcome.Verdict.Undecided failure -> failure.Obstacle.IsNoInstanceFound
+        | Outcome.Verdict.Proved _ -> false
+
+    match result.Doubtful |> List.choose _.Span with
+    | first :: _ when not (List.exists isWithheld result.Verdicts) ->
+        Diagnostic.warning
+            "MOM3204"
+            first
+            "no instance that satisfies ASSUME and FAULTS was found: no proof uses this clause, but the program may have no valid configuration"
+        |> Diagnostic.withMend "Correct the clauses, or declare a MODEL whose constants satisfy them."
+        |> List.singleton
+    | _ -> []

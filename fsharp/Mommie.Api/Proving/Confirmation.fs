@@ -44,10 +44,9 @@ let private judge (session: Solver.ISession) (questions: Claims.Question list) :
             | given when (given = Solver.Sat) = question.IsSatisfiable -> opinion
             | _ -> Opinion.Contradicts question)
 
-let private ask (solver: Solver.ISolver) (cancel: CancellationToken) (script: Claims.Script) : Opinion =
-    use stop = CancellationTokenSource.CreateLinkedTokenSource cancel
-    stop.CancelAfter timeLimit
-    use session = (Solver.until cancel solver).Open(script.Body, Solver.defaultLimit)
+let private ask (solver: Solver.ISolver) (cancel: CancellationToken) (deadline: CancellationToken) (script: Claims.Script) : Opinion =
+    use stop = Outcome.limited deadline timeLimit
+    use session = (Solver.until deadline solver).Open(script.Body, Solver.defaultLimit)
     use _ = stop.Token.Register(fun () -> session.Dispose())
 
     match judge session script.Questions with
@@ -60,8 +59,10 @@ let opinions
     (solver: Solver.ISolver)
     (workers: int)
     (cancel: CancellationToken)
+    (limit: TimeSpan)
     (scripts: Claims.Script list)
     : Opinion list =
+    use deadline = Outcome.limited cancel limit
     let all = Array.ofList scripts
     let found = Array.create all.Length (Opinion.Unknown "it was not asked")
     let options = ParallelOptions(MaxDegreeOfParallelism = workers)
@@ -75,7 +76,7 @@ let opinions
                 if all[i].Questions.IsEmpty then
                     Opinion.Confirms
                 else
-                    ask solver cancel all[i]
+                    ask solver cancel deadline.Token all[i]
     )
     |> ignore
 

@@ -66,6 +66,7 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Claims.Claim l
             let isFinal =
                 failure.Obstacle.IsContradictory
                 || failure.Obstacle.IsNoInstanceFound
+                || failure.Obstacle.IsUntranslated && job.Typed.Proof.IsNone
                 || isUnderWay claim failure.Obstacle
 
             if List.contains claim own && not isFinal && not job.Cancel.IsCancellationRequested then
@@ -138,7 +139,7 @@ let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Fin
     match openClaims job (result, refuted) with
     | [] -> result, refuted
     | claims ->
-        let found, samples = Refutations.quick job.Cancel job.Source job.Alone claims
+        let found, samples = Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Alone claims
         let known = refuted @ (if job.Options.Refute then found else [])
         again (job, solver) mainShare (Outcome.Lemmas.Inferred(fun () -> samples)) (result, known)
 

@@ -72,7 +72,7 @@ let private searchAgain
         if unasked.IsEmpty then
             known
         else
-            known @ fst (Refutations.quick job.Cancel job.Source job.Typed unasked)
+            known @ fst (Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed unasked)
 
     let rest =
         without refuted (goals @ unasked)
@@ -111,12 +111,12 @@ let private decide
             result, known
         else
             show job "searching for violations of the undecided claims"
-            result, known @ fst (Refutations.quick job.Cancel job.Source job.Typed undecided)
+            result, known @ fst (Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed undecided)
     else
         show job "searching for violations"
 
         let quick, samples =
-            Refutations.quick job.Cancel job.Source job.Typed (without known goals)
+            Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed (without known goals)
 
         let refuted = known @ quick
         let result = first job solver samples refuted
@@ -166,7 +166,7 @@ let private secondOpinions
 
         proofs
         |> List.map snd
-        |> Confirmation.opinions second (workers job) job.Cancel
+        |> Confirmation.opinions second (workers job) job.Cancel (Outcome.allowance job.Options.TimeLimit)
         |> List.zip (List.map fst proofs)
         |> Map.ofList)
 
@@ -363,6 +363,7 @@ let private conclude
         Certificate = certificate job result accepted |> List.toArray
     },
     ClaimReports.impossibleSteps job.Typed (List.map snd accepted)
+    @ ClaimReports.doubtful result
     @ List.map (ClaimReports.hazard job.Typed) result.Hazards
     @ unconfirmed job second (opinions |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
 

@@ -56,12 +56,14 @@ let private found (source: SourceText) (program: Program) (time: TimeSpan) (refu
 /// A short search, and the states that it visited.
 let quick
     (cancel: CancellationToken)
+    (limit: TimeSpan)
     (source: SourceText)
     (program: Program)
     (claims: Claims.Claim list)
     : Found list * Sample.Sample list =
     let clock = Stopwatch.StartNew()
-    let refuted, samples = Refutation.quick cancel program (List.map goal claims)
+    use stop = Outcome.limited cancel limit
+    let refuted, samples = Refutation.quick stop.Token program (List.map goal claims)
     refuted |> List.map (found source program clock.Elapsed), samples
 
 /// A search of up to `budget`.

@@ -40,7 +40,10 @@ type GroundStep = { Closed: Step; Constants: (Var * Term) list; Facts: Lazy<(str
 
 let private groundStep (step: Step) : GroundStep =
     let constants = constantsFor "step" step.Parameters
-    let ground = substitute constants
+    let table = dict constants
+
+    let ground (term: Term) : Term =
+        substitute [ for var in List.filter table.ContainsKey term.Free -> var, table[var] ] term
 
     {
         Constants = constants

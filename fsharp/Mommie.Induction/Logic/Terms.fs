@@ -82,8 +82,19 @@ type Term(op: Op, arguments: Term[], sort: Sort) =
         | _, vars when (boundBy op).IsEmpty -> vars
         | _, vars -> List.except (boundBy op) vars
 
+    let size = arguments |> Array.fold (fun (sum: int) (argument: Term) -> min (sum + argument.Size) (Int32.MaxValue / 2)) 1
+
     member _.Op: Op = op
-    member _.Arguments: Term[] = arguments
+
+    /// Shared subterms can make a traversal exponential. Every traversal comes here, so this is where a long one stops.
+    member _.Arguments: Term[] =
+        if size > 50_000 then
+            Interruption.poll ()
+
+        arguments
+
+    /// the number of operators, with each shared subterm counted as often as it occurs; it saturates
+    member _.Size: int = size
     member _.Sort: Sort = sort
     /// in order of first occurrence
     member _.Free: Var list = free

@@ -102,7 +102,8 @@ type Evidence =
         Doubtful: Premise list
     }
 
-/// The error says why nothing can be proved. `patience` ends the search for an instance alone.
+/// The error says why nothing can be proved. The search has a budget of work, and `patience` is only the user's time limit.
+/// Either way, premises without an instance are doubtful.
 let check (session: Session) (patience: CancellationToken) : Result<Evidence, Obstacle> =
     let problem = session.Problem
     let inexact = premisesWhere isInexact problem

@@ -61,8 +61,17 @@ let private entering (condition: Term) (at: Position) : Position =
         Branch = at.Branch @ [ condition ]
     }
 
-let private compact (env: Env) (hint: string) (value: Value) : Value =
+/// Keeps values small, so that the translation of a body is linear in its length.
+let private compact (at: Position) (hint: string) (value: Value) : Value =
+    let env = at.Env
+
     match value with
+    | _ when sizeOfValue value > largestValue ->
+        if not (isNull (System.Environment.GetEnvironmentVariable "KERNEL_DEBUG")) then eprintfn "LARGE %s %d" hint (sizeOfValue value) //DEBUG
+        match named env hint (termOf value) with
+        | small when small.Size <= largestValue -> Scalar small
+        // A name cannot depend on the variable of a loop.
+        | large -> Scalar(approximate env at.Node.Span $"{hint} (which has too many cases in a FOREACH)" large.Sort)
     | Scalar term -> Scalar(named env hint term)
     | Elements(count, items) -> Elements(named env hint count, items)
     | Members _
@@ -72,7 +81,7 @@ let private withVariable (name: string) (value: Value) (at: Position) : Position
     { at with
         Env =
             { at.Env with
-                Variables = at.Env.Variables.Add(name, compact at.Env name value)
+                Variables = at.Env.Variables.Add(name, compact at name value)
             }
     }
 
@@ -300,7 +309,7 @@ and private execute (at: Position) (statement: Statement) : Position =
         let sort = sortOf env.Program binder.Type
 
         { position with
-            Env = binding [ (binder.Name, compact env binder.Name (coerce sort (value sort))) ] position.Env
+            Env = binding [ (binder.Name, compact at binder.Name (coerce sort (value sort))) ] position.Env
         }
 
     match statement.Node with

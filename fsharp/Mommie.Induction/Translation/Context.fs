@@ -58,7 +58,7 @@ type Log(nextUnknown: unit -> int) =
     member val LoopFacts: ResizeArray<string * Term> = ResizeArray()
     /// names for intermediate values, each in terms of the step's parameters and earlier names
     member val Definitions: ResizeArray<Var * Term> = ResizeArray()
-    /// the parameters of a step whose intermediate values get names
+    /// the parameters of the step, once its body is being translated
     member val Parameters: Var list option = None with get, set
     member _.NextUnknown() : int = nextUnknown ()
 
@@ -150,6 +150,9 @@ let approximate (env: Env) (span: Span) (construct: string) (sort: Sort) : Term 
     env.Log.Approximations.Add { Construct = construct; Span = span }
     arbitrary env sort
 
+/// A value of a body that grows beyond this size gets a name, so that the next statement does not copy it.
+let largestValue: int = 4_000
+
 /// A name for a value with case distinctions. Substituting such values into each other would multiply their cases.
 let named (env: Env) (hint: string) (term: Term) : Term =
     let log = env.Log
@@ -160,8 +163,8 @@ let named (env: Env) (hint: string) (term: Term) : Term =
 
     match log.Parameters with
     | Some parameters when
-        List.forall (isParameter parameters) term.Free
-        && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice)
+        (term.Size > largestValue || isFlat env.Program && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice))
+        && List.forall (isParameter parameters) term.Free
         ->
         if not (log.Definitions.Exists(fun (_, value) -> value = term)) then
             log.Definitions.Add((Var(hint, term.Sort), term))

@@ -96,7 +96,7 @@ let private poolUpdates (env: Env) (publications: Bodies.Effect<Bodies.Publicati
 
 /// Adds the effects of a body to a step.
 let private running (env: Env) (node: Node) (body: Statement list) (step: Step) : Step =
-    env.Log.Parameters <- Some step.Parameters |> Option.filter (fun _ -> isFlat env.Program)
+    env.Log.Parameters <- Some step.Parameters
     let final, publications = Bodies.effectsOf env node body
 
     { step with

@@ -39,6 +39,13 @@ let sortOfValue (value: Value) : Sort =
     | Entries(keys, values) -> Sort.Map(keys.Parameter.Sort, values.Body.Sort)
     | Elements(_, items) -> Sort.Seq items.Body.Sort
 
+let sizeOfValue (value: Value) : int =
+    match value with
+    | Scalar term -> term.Size
+    | Members members -> members.Body.Size
+    | Entries(keys, values) -> max keys.Body.Size values.Body.Size
+    | Elements(count, items) -> max count.Size items.Body.Size
+
 /// Applies a substitution to the terms of a value.
 let mapTerms (change: Term -> Term) (value: Value) : Value =
     let inside (mapping: Lambda) : Lambda =

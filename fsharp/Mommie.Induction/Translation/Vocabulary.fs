@@ -198,7 +198,7 @@ let pureSymbol (program: Program) (declared: Extern) : Symbol =
         (declared.Parameters |> List.map _.Type)
         (defaultArg declared.Result TBool)
 
-/// Whether a SEQ variable is a length and items, and intermediate values get names. Inference expects neither.
+/// Whether a SEQ variable is a length and items, and small intermediate values get names too. Inference expects neither.
 let isFlat (program: Program) : bool = program.Proof.IsSome
 
 /// The arguments that select a variable's owner.

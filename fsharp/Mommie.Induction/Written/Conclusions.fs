@@ -176,16 +176,21 @@ type Reporter
             | None, missing -> Verdicts.undecided (Obstacle.Waiting(List.map _.Title missing))
 
     /// The claims first. With `onlyOpen`, a claim whose selected obligations hold has no verdict.
-    member _.Verdicts(claims: Claim list, onlyOpen: bool) : (Claim * Verdict * TimeSpan) list =
+    member _.Verdicts(claims: Claim list, onlyOpen: bool, whyStopped: unit -> Obstacle) : (Claim * Verdict * TimeSpan) list =
         let verdict (goal: Goal) : Claim * Verdict * TimeSpan =
             try
                 claimOf goal, verdictOf goal, checker.TimeOf goal
             with :? OperationCanceledException ->
-                claimOf goal, Verdicts.undecided Obstacle.Interrupted, checker.TimeOf goal
+                claimOf goal, Verdicts.undecided (whyStopped ()), checker.TimeOf goal
 
+        // Counterexamples have time limits of their own, so they come last.
         checker.Goals
         |> List.filter (fun goal -> not onlyOpen || checker.IsOpen goal)
-        |> List.map verdict
+        |> List.indexed
+        |> List.sortBy (snd >> checker.IsOpen)
+        |> List.map (fun (index, goal) -> index, verdict goal)
+        |> List.sortBy fst
+        |> List.map snd
         |> List.sortBy (fun (claim, _, _) -> defaultArg (List.tryFindIndex ((=) claim) claims) claims.Length)
 
     member _.Obligations: ObligationResult list =
