@@ -123,4 +123,13 @@ let tests: Test =
         [
             for what, assumptions, expected in cases do
                 test what { Expect.equal (obstacleOf (program assumptions)) expected "obstacle" }
+
+            test "a clause without an instance is reported although no proof uses it" {
+                let doubtful (assumptions: string) : int =
+                    (Attempts.check Attempts.plain (Attempts.combined (program assumptions) "PROOF OF Delays") [ "Claim" ]).Doubtful.Length
+
+                let ports = "CONST SET<Int> ports; ASSUME ports SUBSETEQ { 1, 2 }; "
+                Expect.equal (doubtful (ports + "ASSUME COUNT(ports) == 3;")) 1 "too few ports"
+                Expect.equal (doubtful (ports + "ASSUME COUNT(ports) <= 3;")) 0 "enough"
+            }
         ]
