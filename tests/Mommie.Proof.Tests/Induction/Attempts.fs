@@ -21,7 +21,7 @@ let private claim (goal: Goal) : Claim =
 let private solver: Lazy<Result<Solver.ISolver, string>> =
     lazy (Solver.find Solver.InProcess)
 
-let private verdict (budget: TimeSpan) (samples: Sample list) (program: Program) (goal: Goal) : Verdict =
+let private verdict (explains: bool) (budget: TimeSpan) (lemmas: Lemmas) (program: Program) (goal: Goal) : Verdict =
     let deadline = Environment.CpuUsage.TotalTime + budget
     let exhausted = new CancellationTokenSource()
 
@@ -34,10 +34,10 @@ let private verdict (budget: TimeSpan) (samples: Sample list) (program: Program)
     let request: Request =
         {
             Claims = [ claim goal ]
-            Lemmas = Lemmas.Inferred(fun () -> samples)
+            Lemmas = lemmas
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
-            Explains = true
+            Explains = explains
             Cancel = exhausted.Token
             Report = ignore
         }
@@ -54,12 +54,16 @@ let private verdict (budget: TimeSpan) (samples: Sample list) (program: Program)
 let proved (budget: TimeSpan) (samples: Sample list) (program: Program) (goals: Goal list) : Goal list =
     goals
     |> List.filter (fun goal ->
-        match verdict budget samples program goal with
+        match verdict true budget (Lemmas.Inferred(fun () -> samples)) program goal with
         | Verdict.Proved _ -> true
         | Verdict.Undecided {
                                 Obstacle = Obstacle.SolverFailed reason
                             } -> failtest $"{goal}: {reason}"
         | Verdict.Undecided _ -> false)
+
+/// The verdict within such a budget, without a search for counterexamples or hazards.
+let unexplained (budget: TimeSpan) (lemmas: Lemmas) (program: Program) (goal: Goal) : Verdict =
+    verdict false budget lemmas program goal
 
 /// The program combined with a proof file, or the errors of that.
 let combine (program: string) (proof: string) : Result<Program, Mommie.Core.Text.Diagnostic list> =
