@@ -76,7 +76,8 @@ type Request =
     }
 
 /// The time for one phase before or after the search. A short limit must not cost a proof that the search has finished.
-let allowance (timeLimit: TimeSpan) : TimeSpan = max timeLimit (TimeSpan.FromSeconds 10.0)
+let allowance (timeLimit: TimeSpan) : TimeSpan =
+    max timeLimit (TimeSpan.FromSeconds 10.0)
 
 /// A source that is cancelled with the token, or after the time.
 let limited (cancel: CancellationToken) (limit: TimeSpan) : CancellationTokenSource =

@@ -26,11 +26,7 @@ type private Goal =
         Clock: Stopwatch
     }
 
-let private supplyOf
-    (problem: Problem)
-    (written: Candidate list)
-    (lemmas: Lemmas)
-    : Supply.Supply =
+let private supplyOf (problem: Problem) (written: Candidate list) (lemmas: Lemmas) : Supply.Supply =
     match lemmas with
     | Lemmas.Written _ -> Supply.Supply(problem.Theory, written, [], ClauseSearch.Samples(lazy [||]))
     | Lemmas.Stored text ->
@@ -72,7 +68,10 @@ let private within (problem: Problem) (request: Request) (limit: TimeSpan) (work
 
 /// Why a phase was stopped.
 let private stopped (request: Request) : Obstacle =
-    if request.Cancel.IsCancellationRequested then Obstacle.Interrupted else Obstacle.OutOfTime
+    if request.Cancel.IsCancellationRequested then
+        Obstacle.Interrupted
+    else
+        Obstacle.OutOfTime
 
 /// Takes the goals in turns that double in length, so that a hard one cannot use up the time of the others.
 let private pursue (problem: Problem) (scheduler: Scheduler.Scheduler) (request: Request) (goals: Goal list) : unit =
@@ -116,7 +115,12 @@ let private conclude
     : Claim * Verdict * TimeSpan =
     let cancel = request.Cancel
 
-    let limit = if goal.Candidate.IsEstablished then allowance request.TimeLimit else explanationLimit request
+    let limit =
+        if goal.Candidate.IsEstablished then
+            allowance request.TimeLimit
+        else
+            explanationLimit request
+
     goal.Clock.Start()
 
     let unexplained () : Verdict =
@@ -142,20 +146,20 @@ let private hazards (problem: Problem) (request: Request) : Hazard list =
     use session = new Session(problem)
 
     try
-        if request.Explains then within problem request (allowance request.TimeLimit) (fun () -> Hazards.find session) else []
+        if request.Explains then
+            within problem request (allowance request.TimeLimit) (fun () -> Hazards.find session)
+        else
+            []
     with :? OperationCanceledException ->
         []
 
-let private checkWritten
-    (sessions: Session list)
-    (request: Request)
-    (aids: Aids)
-    (judge: Certificates.Judge)
-    : Result =
+let private checkWritten (sessions: Session list) (request: Request) (aids: Aids) (judge: Certificates.Judge) : Result =
     let problem = sessions.Head.Problem
     let names = request.Claims |> List.map _.Title
     let catalogue = Written.Goals.Catalogue(problem.Theory, names, aids.Refuted)
-    let checker = Written.Checking.Checker(sessions, catalogue, judge.Ledger, aids, request)
+
+    let checker =
+        Written.Checking.Checker(sessions, catalogue, judge.Ledger, aids, request)
 
     let explaining (find: unit -> Counterexample option) : Counterexample option =
         try
@@ -172,7 +176,8 @@ let private checkWritten
     let reporter =
         Written.Conclusions.Reporter(sessions, catalogue, checker, judge, aids.Counterexamples, explaining)
 
-    let cache = within problem request (allowance request.TimeLimit) (fun () -> reporter.Cache)
+    let cache =
+        within problem request (allowance request.TimeLimit) (fun () -> reporter.Cache)
 
     let verdicts =
         within problem request (allowance request.TimeLimit) (fun () ->
@@ -199,7 +204,10 @@ let private decide (sessions: Session list) (request: Request) (judge: Certifica
                 invariant.Name, Candidate(problem.Theory, invariant.Formula, Origin.Written invariant, "", 32)
         ]
 
-    let supply = within problem request (allowance request.TimeLimit) (fun () -> supplyOf problem (List.map snd written) request.Lemmas)
+    let supply =
+        within problem request (allowance request.TimeLimit) (fun () ->
+            supplyOf problem (List.map snd written) request.Lemmas)
+
     let scheduler = Scheduler.Scheduler(problem, supply, sessions)
 
     let goalOf (claim: Claim) : Goal =
@@ -235,7 +243,10 @@ let private decide (sessions: Session list) (request: Request) (judge: Certifica
 
 let private refuse (request: Request) (obstacle: Obstacle) : Result =
     {
-        Verdicts = [ for claim in request.Claims -> claim, Verdicts.undecided obstacle, TimeSpan.Zero ]
+        Verdicts =
+            [
+                for claim in request.Claims -> claim, Verdicts.undecided obstacle, TimeSpan.Zero
+            ]
         StoredLemmas = StoredLemmas.print []
         Obligations = []
         Uses = ""
@@ -249,7 +260,8 @@ let private refuse (request: Request) (obstacle: Obstacle) : Result =
 let private withoutVacuous (request: Request) (doubtful: Premise list) (result: Result) : Result =
     let obstacleOf (_: Claim, verdict: Verdict, _: TimeSpan) : Obstacle option =
         match verdict with
-        | Verdict.Proved proof when proof.Needs |> List.exists (fun premise -> List.contains premise doubtful) -> Some Obstacle.NoInstanceFound
+        | Verdict.Proved proof when proof.Needs |> List.exists (fun premise -> List.contains premise doubtful) ->
+            Some Obstacle.NoInstanceFound
         | Verdict.Undecided { Obstacle = Obstacle.Contradictory } -> Some Obstacle.Contradictory
         | _ -> None
 
@@ -271,7 +283,9 @@ let private attempt (sessions: Session list) (request: Request) : Result =
     let problem = sessions.Head.Problem
     use patience = limited request.Cancel (allowance request.TimeLimit / 2.0)
 
-    match within problem request (allowance request.TimeLimit) (fun () -> Consistency.check sessions.Head patience.Token) with
+    match
+        within problem request (allowance request.TimeLimit) (fun () -> Consistency.check sessions.Head patience.Token)
+    with
     | Error obstacle -> refuse request obstacle
     | Ok evidence ->
         let judge (aids: Aids) : Certificates.Judge =
@@ -315,7 +329,8 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
             | refusal :: _ -> refuse request (Obstacle.Unsupported refusal.Message)
             | [] -> Interruption.under signal run
         with
-        | :? OperationCanceledException when sessions.Count = 0 && not request.Cancel.IsCancellationRequested -> refuse request Obstacle.Untranslated
+        | :? OperationCanceledException when sessions.Count = 0 && not request.Cancel.IsCancellationRequested ->
+            refuse request Obstacle.Untranslated
         | :? OperationCanceledException -> refuse request (stopped request)
     finally
         sessions |> Seq.iter _.Discard()

@@ -35,12 +35,6 @@ let describe (claim: Claims.Claim) : string =
     | Claims.Claim.Invariant name -> name
     | Claims.Claim.NoErrors -> "the absence of errors"
 
-/// The claim as obligations name it.
-let titleOf (claim: Claims.Claim) : string =
-    match claim with
-    | Claims.Claim.Invariant name -> name
-    | Claims.Claim.NoErrors -> Claims.NoErrorsName
-
 let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
     {
         Invariant =
@@ -286,7 +280,8 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
     | Outcome.Obstacle.Interrupted -> warning subject "MOM8009" "the proof was interrupted"
     | Outcome.Obstacle.Untranslated ->
         warning subject "MOM3203" "the time ran out while the program was being translated for the solver"
-        |> Diagnostic.withMend "Raise --time-limit, or simplify deeply nested LETs and FUNCTION calls, which the translation expands."
+        |> Diagnostic.withMend
+            "Raise --time-limit, or simplify deeply nested LETs and FUNCTION calls, which the translation expands."
     | Outcome.Obstacle.Contradictory ->
         warning subject "MOM3204" "no instance satisfies ASSUME and FAULTS, so a proof would be vacuous"
         |> Diagnostic.withMend "Correct or remove one of the clauses."

@@ -44,7 +44,12 @@ let private judge (session: Solver.ISession) (questions: Claims.Question list) :
             | given when (given = Solver.Sat) = question.IsSatisfiable -> opinion
             | _ -> Opinion.Contradicts question)
 
-let private ask (solver: Solver.ISolver) (cancel: CancellationToken) (deadline: CancellationToken) (script: Claims.Script) : Opinion =
+let private ask
+    (solver: Solver.ISolver)
+    (cancel: CancellationToken)
+    (deadline: CancellationToken)
+    (script: Claims.Script)
+    : Opinion =
     use stop = Outcome.limited deadline timeLimit
     use session = (Solver.until deadline solver).Open(script.Body, Solver.defaultLimit)
     use _ = stop.Token.Register(fun () -> session.Dispose())

@@ -56,7 +56,7 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Claims.Claim l
     let isUnderWay (claim: Claims.Claim) (obstacle: Outcome.Obstacle) : bool =
         match obstacle with
         | Outcome.Obstacle.Waiting lemmas ->
-            List.contains (ClaimReports.titleOf claim) listed
+            List.contains claim.Title listed
             && lemmas
                |> List.exists (fun lemma -> not (List.contains (Claims.Claim.Invariant lemma) own))
         | _ -> false
@@ -81,7 +81,7 @@ let private merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Re
 
     let added = List.filter isNew second.Verdicts
     let claims = [ for claim, _, _ in added -> claim ]
-    let titles = List.map ClaimReports.titleOf claims
+    let titles = claims |> List.map _.Title
 
     { first with
         Verdicts =
@@ -139,7 +139,9 @@ let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Fin
     match openClaims job (result, refuted) with
     | [] -> result, refuted
     | claims ->
-        let found, samples = Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Alone claims
+        let found, samples =
+            Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Alone claims
+
         let known = refuted @ (if job.Options.Refute then found else [])
         again (job, solver) mainShare (Outcome.Lemmas.Inferred(fun () -> samples)) (result, known)
 
@@ -148,7 +150,7 @@ let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Fin
 let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) (before: Findings) : Findings =
     let noteOn (claim: Claims.Claim) : string =
         let subject =
-            $"{salt} {job.Options.TimeLimit} {job.Options.Infer} {ClaimReports.titleOf claim}\n{job.Source.WholeText}"
+            $"{salt} {job.Options.TimeLimit} {job.Options.Infer} {claim.Title}\n{job.Source.WholeText}"
 
         $"unproved {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes subject), 0, 16)};;;\n"
 
@@ -170,7 +172,7 @@ let private resumed
     (recovered: (Claims.Claim * Outcome.Proof) list)
     (result: Outcome.Result)
     : Outcome.Result =
-    let given = List.map (fst >> ClaimReports.titleOf) recovered
+    let given = [ for claim, _ in recovered -> claim.Title ]
 
     let isReady (failure: Outcome.Failure) : bool =
         match failure.Obstacle with
@@ -197,7 +199,11 @@ let private resumed
     match failuresOf result |> List.filter (snd >> isReady) |> List.map fst with
     | [] -> result
     | claims ->
-        let lemmas = Outcome.Lemmas.Written { written with Given = [ for _, proof in recovered -> proof.Theorem ] }
+        let lemmas =
+            Outcome.Lemmas.Written
+                { written with
+                    Given = [ for _, proof in recovered -> proof.Theorem ]
+                }
 
         let second =
             Prover.prove

@@ -78,12 +78,8 @@ type InvariantCertificate =
         | None, _ -> proof.Text
 
     static member internal Files
-        (
-            program: Syntax.Tree.Program,
-            proved: string list,
-            proofs: (Claims.Claim * Claims.Script) list,
-            lemmas: string
-        ) : EmittedFile list =
+        (program: Syntax.Tree.Program, proved: string list, proofs: (Claims.Claim * Claims.Script) list, lemmas: string)
+        : EmittedFile list =
         let rest =
             $"; {program.Name.Text}: inductive proofs for every size. Run `z3 FILE` or `cvc5 --incremental FILE`.\n"
             + "; Each query states its expected answer; a solver that disagrees reports an error.\n"

@@ -72,7 +72,8 @@ let private searchAgain
         if unasked.IsEmpty then
             known
         else
-            known @ fst (Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed unasked)
+            known
+            @ fst (Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed unasked)
 
     let rest =
         without refuted (goals @ unasked)
@@ -111,12 +112,22 @@ let private decide
             result, known
         else
             show job "searching for violations of the undecided claims"
-            result, known @ fst (Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed undecided)
+
+            result,
+            known
+            @ fst (
+                Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed undecided
+            )
     else
         show job "searching for violations"
 
         let quick, samples =
-            Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed (without known goals)
+            Refutations.quick
+                job.Cancel
+                (Outcome.allowance job.Options.TimeLimit)
+                job.Source
+                job.Typed
+                (without known goals)
 
         let refuted = known @ quick
         let result = first job solver samples refuted
@@ -247,7 +258,7 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Cla
 let private untouched (job: Job) (result: Outcome.Result) : LemmaObligation list =
     let isChecked (name: string) : bool =
         result.Obligations |> List.exists (fun found -> found.Lemma = name)
-        || failuresOf result |> List.exists (fst >> ClaimReports.titleOf >> (=) name)
+        || failuresOf result |> List.exists (fst >> _.Title >> (=) name)
 
     [
         for name in Seq.distinct job.Options.Lemmas do

@@ -48,7 +48,8 @@ let read (text: string) : Map<string, Entry> =
 let print (entries: Map<string, Entry>) : string =
     [
         for KeyValue(key, entry) in entries ->
-            let assumed = entry.Assumed |> List.map (String.concat "," >> (+) "|") |> String.concat ""
+            let assumed =
+                entry.Assumed |> List.map (String.concat "," >> (+) "|") |> String.concat ""
 
             $"""{key};{assumed};{entry.Premises |> List.map string<int> |> String.concat ","};"""
             + "\n"
@@ -122,5 +123,7 @@ type Keys(system: TransitionSystem, salt: string) =
 
     /// Of duties, without the hypotheses that they may choose. A query has the definitions that the duty and its loop facts use.
     member _.OfDuties(all: Duty list) : string =
-        let ofDuty (duty: Duty) : string = ofFormula (duty.FormulaWith(List.map snd duty.LoopFacts))
+        let ofDuty (duty: Duty) : string =
+            ofFormula (duty.FormulaWith(List.map snd duty.LoopFacts))
+
         Digests.ofTexts (background.Value :: [ for duty in all -> duties.GetOrAdd(duty, ofDuty) ])

@@ -52,7 +52,11 @@ type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit,
     let goal, skolems =
         match subject with
         | Subject.Duty(duty, wanted) ->
-            duty.FormulaWith(List.map snd duty.LoopFacts |> List.filter (fun fact -> List.contains fact wanted)), HashSet(List.map snd duty.Names)
+            duty.FormulaWith(
+                List.map snd duty.LoopFacts
+                |> List.filter (fun fact -> List.contains fact wanted)
+            ),
+            HashSet(List.map snd duty.Names)
         | Subject.Formula formula -> formula, HashSet()
 
     // No symbol of a program or a theory begins like this.
@@ -170,7 +174,13 @@ type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit,
         {
             Has = entries.ContainsKey
             IsSkolem = skolems.Contains
-            Choices = fun () -> entries.Keys |> Seq.filter (fun term -> not (boundBy term.Op).IsEmpty) |> Seq.collect subterms |> Seq.filter _.Op.IsChoice |> Seq.distinct
+            Choices =
+                fun () ->
+                    entries.Keys
+                    |> Seq.filter (fun term -> not (boundBy term.Op).IsEmpty)
+                    |> Seq.collect subterms
+                    |> Seq.filter _.Op.IsChoice
+                    |> Seq.distinct
         }
 
     let admits (term: Term) (proposed: Term list) : bool =
@@ -204,7 +214,10 @@ type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit,
         |> Option.map (fun granted -> Fact(scope, switched granted, Basis.Hypothesis hypothesis))
 
     member _.Wish(formula: Term) : Node option =
-        if admits formula [ formula ] then Some(switched formula) else None
+        if admits formula [ formula ] then
+            Some(switched formula)
+        else
+            None
 
     member _.Observe(term: Term) : bool =
         if admits term [ term ] then
@@ -217,7 +230,6 @@ type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit,
 
         if isAdmitted then
             state valid.Formula
-        elif not (isNull (System.Environment.GetEnvironmentVariable "KERNEL_DEBUG")) then eprintfn "REFUSED" //DEBUG
 
         isAdmitted
 

@@ -36,7 +36,12 @@ let private constantsFor (kind: string) (vars: Var list) : (Var * Term) list =
     |> List.mapi (fun index var -> var, auxiliary $"{kind}{index}.{escape var.Name}" var.Sort)
 
 /// A step with constants for its parameters, which its log still has free.
-type GroundStep = { Closed: Step; Constants: (Var * Term) list; Facts: Lazy<(string * Term) list> }
+type GroundStep =
+    {
+        Closed: Step
+        Constants: (Var * Term) list
+        Facts: Lazy<(string * Term) list>
+    }
 
 let private groundStep (step: Step) : GroundStep =
     let constants = constantsFor "step" step.Parameters
@@ -52,14 +57,22 @@ let private groundStep (step: Step) : GroundStep =
             { step with
                 Guard = ground step.Guard
                 Evidence = ground step.Evidence
-                Updates = [ for symbol, update in step.Updates -> symbol, { update with Value = ground update.Value } ]
+                Updates =
+                    [
+                        for symbol, update in step.Updates ->
+                            symbol,
+                            { update with
+                                Value = ground update.Value
+                            }
+                    ]
                 Definitions = [ for name, value in step.Definitions -> ground name, ground value ]
                 Bindings = [ for name, value in step.Bindings -> name, Values.mapTerms ground value ]
             }
     }
 
 [<Sealed>]
-type Duty(ground: GroundStep, vars: Var list, violation: Term, within: Obligation option, check: (LoopCheck * Term) option) =
+type Duty
+    (ground: GroundStep, vars: Var list, violation: Term, within: Obligation option, check: (LoopCheck * Term) option) =
     let names = constantsFor "goal" vars
 
     member _.Step: Step = ground.Closed
@@ -70,7 +83,8 @@ type Duty(ground: GroundStep, vars: Var list, violation: Term, within: Obligatio
 
     // A loop's own conclusions come after its checks, so that none proves itself.
     member _.LoopFacts: (string * Term) list =
-        check |> Option.fold (fun facts (loop, _) -> List.take loop.Preceding facts) ground.Facts.Value
+        check
+        |> Option.fold (fun facts (loop, _) -> List.take loop.Preceding facts) ground.Facts.Value
 
     // Every definition holds of the step, so which ones are chosen matters only to the search.
     member _.FormulaWith(others: Term list) : Term =
@@ -120,7 +134,10 @@ let private arising (violations: (Var list * Term) list) (ground: GroundStep) : 
     ]
 
 let private errors (ground: GroundStep) : Duty list =
-    [ for point in ground.Closed.Log.Obligations -> Duty(ground, point.Variables, neg point.Condition, Some point, None) ]
+    [
+        for point in ground.Closed.Log.Obligations ->
+            Duty(ground, point.Variables, neg point.Condition, Some point, None)
+    ]
     |> List.distinctBy _.Formula
 
 let private loopFailures (label: string) (ground: GroundStep) : Duty list =
@@ -136,8 +153,16 @@ type Theory(system: TransitionSystem) =
     let program = system.Program
     let sorts = Signatures.sortsOf program (termsOf system)
     let steps = List.map groundStep (system.Initial :: system.Steps)
-    let duties = ConcurrentDictionary<Conjecture, (Step * Lazy<Duty list>) list option>()
-    let written = Map [ for i in system.Invariants @ Option.toList system.GhostTypes -> i.Name, i.Formula ]
+
+    let duties =
+        ConcurrentDictionary<Conjecture, (Step * Lazy<Duty list>) list option>()
+
+    let written =
+        Map
+            [
+                for i in system.Invariants @ Option.toList system.GhostTypes -> i.Name, i.Formula
+            ]
+
     let loops = Claims.LoopGhostTypes :: List.map fst (Proofs.loops program)
 
     // The counting inequality needs weights that are not negative.
@@ -145,7 +170,8 @@ type Theory(system: TransitionSystem) =
         match op with
         | Op.Choice _ -> false
         | Op.Apply symbol -> not symbol.Meaning.IsAuxiliary
-        | Op.AtLeast(var, Measure.Weight weights) -> var.Sort.IsPrincipal && List.contains weights (Measures.weightsOf program)
+        | Op.AtLeast(var, Measure.Weight weights) ->
+            var.Sort.IsPrincipal && List.contains weights (Measures.weightsOf program)
         | Op.AtLeast(var, Measure.Heads) -> var.Sort.IsPrincipal
         | Op.Divide divisor
         | Op.Modulo divisor -> divisor > 0L
@@ -167,21 +193,38 @@ type Theory(system: TransitionSystem) =
 
     let isCorollary (conjecture: Conjecture) : bool =
         program.Proof
-        |> Option.exists (_.Lemmas >> List.exists (fun l -> l.IsCorollary && Conjecture.Written l.LemmaName = conjecture))
+        |> Option.exists (
+            _.Lemmas
+            >> List.exists (fun l -> l.IsCorollary && Conjecture.Written l.LemmaName = conjecture)
+        )
 
     let at (matters: Step -> bool) (make: GroundStep -> Duty list) : (Step * Lazy<Duty list>) list =
-        [ for ground in List.filter (_.Closed >> matters) steps -> ground.Closed, deferred (fun () -> make ground) ]
+        [
+            for ground in List.filter (_.Closed >> matters) steps -> ground.Closed, deferred (fun () -> make ground)
+        ]
 
     let ofFormula (conjecture: Conjecture) (formula: Term) : (Step * Lazy<Duty list>) list =
         let violations = List.map neg (conjuncts formula)
-        let always (ways: (Var list * Term) list) = at (fun step -> affects step formula) (arising ways)
+
+        let always (ways: (Var list * Term) list) =
+            at (fun step -> affects step formula) (arising ways)
 
         match conjecture with
         | Conjecture.Never(vars, violation) -> always [ vars, violation ]
         | _ when isCorollary conjecture ->
-            let still = groundStep { system.Initial with Name = Some ""; Updates = []; Log = Log(fun () -> 0) }
+            let still =
+                groundStep
+                    { system.Initial with
+                        Name = Some ""
+                        Updates = []
+                        Log = Log(fun () -> 0)
+                    }
+
             let ways = List.collect (cases []) violations
-            [ still.Closed, lazy [ for vars, violation in ways -> Duty(still, vars, violation, None, None) ] ]
+
+            [
+                still.Closed, lazy [ for vars, violation in ways -> Duty(still, vars, violation, None, None) ]
+            ]
         | _ when program.Proof.IsSome -> always (List.collect (cases []) violations)
         | _ -> violations |> List.collect (fun violation -> always [ prenex violation ])
 
@@ -214,4 +257,5 @@ type Theory(system: TransitionSystem) =
         | _ when duty.Step.Name.IsNone -> None
         | Hypothesis.Holds conjecture -> formulaOf conjecture |> Option.map (fun formula -> formula, conjecture)
         | Hypothesis.LoopFact index ->
-            List.tryItem index duty.LoopFacts |> Option.map (fun (label, fact) -> fact, Conjecture.Loop label)
+            List.tryItem index duty.LoopFacts
+            |> Option.map (fun (label, fact) -> fact, Conjecture.Loop label)

@@ -28,10 +28,22 @@ let rec private aligned (holes: Var list) (pattern: Term) (term: Term) : (Var * 
 
 /// The values that make the term an instance of the choice, if any are found.
 let private instantiating (known: Known) (choice: Term) (term: Term) : Term list option =
-    let holes = dict [ for part in List.filter known.IsSkolem (subterms choice) -> part, variable (Var("hole", part.Sort)) ]
-    let pattern = choice |> abstractOver (fun part -> if holes.ContainsKey part then Some holes[part] else None)
+    let holes =
+        dict
+            [
+                for part in List.filter known.IsSkolem (subterms choice) -> part, variable (Var("hole", part.Sort))
+            ]
+
+    let pattern =
+        choice
+        |> abstractOver (fun part -> if holes.ContainsKey part then Some holes[part] else None)
+
     let values = aligned pattern.Free pattern term
-    if substitute values pattern = term then Some(List.map snd values) else None
+
+    if substitute values pattern = term then
+        Some(List.map snd values)
+    else
+        None
 
 /// Whether the term has a value, of which all that a query would assert is true, whatever its free variables are.
 let rec admits (theory: Theory) (duty: Duty) (known: Known) (term: Term) : bool =

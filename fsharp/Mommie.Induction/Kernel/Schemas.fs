@@ -11,7 +11,12 @@ type Valid(formula: Term, proposed: Term list) =
     member _.Formula: Term = formula
     member _.Proposed: Term list = proposed
 
-type Bounds = { Inside: Term list; Outside: Term list; Universe: Term option }
+type Bounds =
+    {
+        Inside: Term list
+        Outside: Term list
+        Universe: Term option
+    }
 
 let private nothing: Valid = Valid(yes, [])
 
@@ -20,8 +25,14 @@ let private isGround (sort: Sort) (term: Term) : bool = term.Sort = sort && term
 
 let instance (existential: Term) (values: (Var * Term) list) : Valid =
     match existential.Op with
-    | Op.Exists vars when existential.Free.IsEmpty && values |> List.forall (fun (var, value) -> isGround var.Sort value) ->
-        Valid(implies (exists vars (substitute values existential.Arguments[0])) existential, existential :: List.map snd values)
+    | Op.Exists vars when
+        existential.Free.IsEmpty
+        && values |> List.forall (fun (var, value) -> isGround var.Sort value)
+        ->
+        Valid(
+            implies (exists vars (substitute values existential.Arguments[0])) existential,
+            existential :: List.map snd values
+        )
     | _ -> nothing
 
 let rec private hasCollection (program: Program) (sort: Sort) : bool =
@@ -31,7 +42,9 @@ let rec private hasCollection (program: Program) (sort: Sort) : bool =
     | Sort.Map _ -> true
     // A recursive record contains itself in an OPTION or a collection, so this ends.
     | Sort.Record _
-    | Sort.Tuple _ -> (Vocabulary.constructorsOf program sort).Head.Fields |> List.exists (snd >> hasCollection program)
+    | Sort.Tuple _ ->
+        (Vocabulary.constructorsOf program sort).Head.Fields
+        |> List.exists (snd >> hasCollection program)
     | _ -> false
 
 let sameContents (program: Program) (a: Term) (b: Term) : Term option =
@@ -68,13 +81,18 @@ let private inequality (measure: Measure) (bounds: Bounds) (named: Term list) : 
             for quorum in Option.toList bounds.Universe -> int64 (bounds.Inside.Length - 1), quorum, false
         ]
 
-    let slack = sum [ for factor, quorum, holds in sets -> scale factor (plus (if holds then 0L else -1L) quorum.Arguments[1]) ]
+    let slack =
+        sum
+            [
+                for factor, quorum, holds in sets -> scale factor (plus (if holds then 0L else -1L) quorum.Arguments[1])
+            ]
 
     let taken =
         sum
             [
                 for principal in named do
-                    for factor, quorum, _ in sets -> ite (isCounted quorum principal) (scale factor (Measures.share measure principal)) (number 0L)
+                    for factor, quorum, _ in sets ->
+                        ite (isCounted quorum principal) (scale factor (Measures.share measure principal)) (number 0L)
             ]
 
     let isWitness (principal: Term) : Term =
@@ -94,10 +112,13 @@ let counting (bounds: Bounds) (named: Term list) : Valid =
     let anyone = variable (Var("p", Sort.Principal))
 
     let includes (outer: Term) (inner: Term) : bool =
-        (conjuncts (isCounted outer anyone) |> List.except (conjuncts (isCounted inner anyone))).IsEmpty
+        (conjuncts (isCounted outer anyone)
+         |> List.except (conjuncts (isCounted inner anyone)))
+            .IsEmpty
 
     if
-        quorums |> List.forall (fun quorum -> quorum.Op.IsAtLeast && quorum.Free.IsEmpty)
+        quorums
+        |> List.forall (fun quorum -> quorum.Op.IsAtLeast && quorum.Free.IsEmpty)
         && (List.distinctBy measureOf quorums).Length = 1
         && List.forall (isGround Sort.Principal) named
         && match bounds.Universe with
@@ -121,7 +142,9 @@ let members (quorum: Term) (count: int) : Valid =
 // Operands of 32 bits cannot overflow. The remainder is Euclidean, and so never negative.
 let arithmetic (operation: Term) (x: int64, y: int64) : Valid =
     let gives (value: int64) : Valid =
-        let operands = List.map2 equal (List.ofArray operation.Arguments) [ number x; number y ]
+        let operands =
+            List.map2 equal (List.ofArray operation.Arguments) [ number x; number y ]
+
         Valid(implies (conj operands) (equal operation (number value)), [ operation ])
 
     let remainder () : int64 = (x % y + abs y) % y
@@ -143,17 +166,25 @@ let isClosure (set: Term) : bool =
 // A closure is the least set that satisfies its rules, which are the conjuncts of its specification that do not mention `isLeast`
 // (`Traversals.closure`). So if its members with the property satisfy the rules, they are all its members.
 let induction (closure: Term) (property: Lambda) (item: Term) : Valid =
-    if isClosure closure && isGround (Sort.Set item.Sort) closure && isGround property.Parameter.Sort item && (List.except [ property.Parameter ] property.Body.Free).IsEmpty then
+    if
+        isClosure closure
+        && isGround (Sort.Set item.Sort) closure
+        && isGround property.Parameter.Sort item
+        && (List.except [ property.Parameter ] property.Body.Free).IsEmpty
+    then
         let stored = variable (boundBy closure.Op).Head
 
         let narrowed (part: Term) : Term option =
             match part.Arguments with
-            | [| set; x |] when set = stored && part = Vocabulary.contains set x -> Some(conj [ Vocabulary.contains closure x; property.At x ])
+            | [| set; x |] when set = stored && part = Vocabulary.contains set x ->
+                Some(conj [ Vocabulary.contains closure x; property.At x ])
             // Rewriting a choice could falsify its specification. If one mentions the set, the formula is open, and no query takes it.
             | _ when part.Op.IsChoice || not (mentions stored.Free part) -> Some part
             | _ -> None
 
-        let rules = conjuncts closure.Arguments[0] |> List.filter (subterms >> List.contains (Vocabulary.isLeast stored) >> not)
+        let rules =
+            conjuncts closure.Arguments[0]
+            |> List.filter (subterms >> List.contains (Vocabulary.isLeast stored) >> not)
 
         Valid(
             implies (conj [ replace narrowed (conj rules); Vocabulary.contains closure item ]) (property.At item),

@@ -26,21 +26,36 @@ let private statementOf (program: Program) (claim: Claim) : string list =
     ]
 
 /// What a duty's refutation has assumed.
-type private Refutation = { Hypotheses: Hypothesis list; Axioms: int list }
+type private Refutation =
+    {
+        Hypotheses: Hypothesis list
+        Axioms: int list
+    }
 
 let private refutationBy (facts: Fact list) : Refutation =
     (facts, { Hypotheses = []; Axioms = [] })
     ||> List.foldBack (fun fact rest ->
         match fact.Basis with
         | Basis.Nothing -> rest
-        | Basis.Axiom index -> { rest with Axioms = index :: rest.Axioms }
-        | Basis.Hypothesis hypothesis -> { rest with Hypotheses = hypothesis :: rest.Hypotheses })
+        | Basis.Axiom index ->
+            { rest with
+                Axioms = index :: rest.Axioms
+            }
+        | Basis.Hypothesis hypothesis ->
+            { rest with
+                Hypotheses = hypothesis :: rest.Hypotheses
+            })
 
 let private questionOf (isSatisfiable: bool) (title: string, facts: Fact list) : Question =
     let text = StringBuilder()
     let writer = Writer text
     facts |> List.iter (_.Node >> writer.Assert)
-    { Title = title.ReplaceLineEndings " "; Text = text.ToString(); IsSatisfiable = isSatisfiable }
+
+    {
+        Title = title.ReplaceLineEndings " "
+        Text = text.ToString()
+        IsSatisfiable = isSatisfiable
+    }
 
 let private objection (solver: ISolver) (script: Script) : string option =
     use session = solver.Open(script.Body, defaultLimit)
@@ -54,11 +69,17 @@ let private objection (solver: ISolver) (script: Script) : string option =
         | _ -> Some $"the final check contradicts the search at \"{question.Title}\"")
 
 let private allOf (items: 'a option list) : 'a list option =
-    if List.forall Option.isSome items then Some(List.choose id items) else None
+    if List.forall Option.isSome items then
+        Some(List.choose id items)
+    else
+        None
 
 /// Whether the edges among these vertices have no cycle.
 let rec private isAcyclic (edges: 'a -> 'a list) (vertices: 'a list) : bool =
-    match vertices |> List.filter (edges >> List.exists (fun next -> List.contains next vertices)) with
+    match
+        vertices
+        |> List.filter (edges >> List.exists (fun next -> List.contains next vertices))
+    with
     | [] -> true
     | rest -> rest.Length < vertices.Length && isAcyclic edges rest
 
@@ -69,7 +90,14 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
     let refuted = ConcurrentDictionary<Duty, Refutation>(HashIdentity.Reference)
 
     let refutationsOf (duties: Duty list) : (Duty * Refutation) list option =
-        allOf [ for duty in duties -> if refuted.ContainsKey duty then Some(duty, refuted[duty]) else None ]
+        allOf
+            [
+                for duty in duties ->
+                    if refuted.ContainsKey duty then
+                        Some(duty, refuted[duty])
+                    else
+                        None
+            ]
 
     let digestOf (duty: Duty) (hypothesis: Hypothesis) : string option =
         theory.Grant(duty, hypothesis) |> Option.map (fst >> keys.OfHypothesis)
@@ -96,19 +124,27 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
             |> Option.bind (List.collect (snd >> _.Value) >> refutationsOf)
             |> Option.map (fun all ->
                 let axioms = all |> List.collect (snd >> _.Axioms) |> List.distinct
-                List.distinct (List.collect assumedBy all), axioms |> List.choose (fun index -> List.tryItem index system.Axioms |> Option.bind _.Premise))
 
-    member _.Check(solver: ISolver, instance: Fact list, refutations: (string * Fact list) list) : Script * string option =
+                List.distinct (List.collect assumedBy all),
+                axioms
+                |> List.choose (fun index -> List.tryItem index system.Axioms |> Option.bind _.Premise))
+
+    member _.Check
+        (solver: ISolver, instance: Fact list, refutations: (string * Fact list) list)
+        : Script * string option =
         let script =
             {
                 Body = preamble theory.Signature
-                Questions = questionOf true ("ASSUME and FAULTS admit an instance", instance) :: List.map (questionOf false) refutations
+                Questions =
+                    questionOf true ("ASSUME and FAULTS admit an instance", instance)
+                    :: List.map (questionOf false) refutations
             }
 
         let found = objection solver script
 
         for _, facts in (if found.IsNone then refutations else []) do
-            dutyOf theory facts |> Option.iter (fun duty -> refuted[duty] <- refutationBy facts)
+            dutyOf theory facts
+            |> Option.iter (fun duty -> refuted[duty] <- refutationBy facts)
 
         script, found
 
@@ -117,20 +153,37 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
         |> Option.map (fun all ->
             keys.OfDuties duties,
             {
-                Cache.Assumed = [ for duty, refutation in all -> refutation.Hypotheses |> List.map (digestOf duty >> Option.get) ]
+                Cache.Assumed =
+                    [
+                        for duty, refutation in all -> refutation.Hypotheses |> List.map (digestOf duty >> Option.get)
+                    ]
                 Premises = all |> List.collect (snd >> _.Axioms) |> List.distinct
             })
 
-    member _.Recall(cache: Map<string, Cache.Entry>, duties: Duty list, hypotheses: Hypothesis list) : Hypothesis list option =
+    member _.Recall
+        (cache: Map<string, Cache.Entry>, duties: Duty list, hypotheses: Hypothesis list)
+        : Hypothesis list option =
         let granted (duty: Duty) (digests: string list) : Hypothesis list option =
-            allOf [ for digest in digests -> hypotheses |> List.tryFind (digestOf duty >> Option.contains digest) ]
+            allOf
+                [
+                    for digest in digests -> hypotheses |> List.tryFind (digestOf duty >> Option.contains digest)
+                ]
 
         cache.TryFind(keys.OfDuties duties)
         |> Option.filter (fun entry -> entry.Assumed.Length = duties.Length)
         |> Option.bind (fun entry ->
             allOf (List.map2 granted duties entry.Assumed)
             |> Option.map (fun used ->
-                List.iter2 (fun duty own -> refuted[duty] <- { Hypotheses = own; Axioms = entry.Premises }) duties used
+                List.iter2
+                    (fun duty own ->
+                        refuted[duty] <-
+                            {
+                                Hypotheses = own
+                                Axioms = entry.Premises
+                            })
+                    duties
+                    used
+
                 List.distinct (List.concat used)))
 
     member _.Conclude(claim: Claim) : Theorem option =
@@ -146,8 +199,12 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
         // The background facts say that ghosts have their types. A corollary assumes the same state that it is about, so unlike a
         // step it must not assume itself.
         if
-            claim.Title :: [ for types in Option.toList system.GhostTypes -> types.Name ] |> List.forall (theory.Named >> isClosed)
-            && support.Keys |> Seq.filter theory.IsCorollary |> List.ofSeq |> isAcyclic (fun corollary -> fst support[corollary])
+            claim.Title :: [ for types in Option.toList system.GhostTypes -> types.Name ]
+            |> List.forall (theory.Named >> isClosed)
+            && support.Keys
+               |> Seq.filter theory.IsCorollary
+               |> List.ofSeq
+               |> isAcyclic (fun corollary -> fst support[corollary])
         then
             Some(Theorem(system.Program, claim, support.Values |> Seq.collect snd |> Seq.distinct |> List.ofSeq))
         else

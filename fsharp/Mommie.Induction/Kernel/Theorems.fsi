@@ -20,13 +20,15 @@ type internal Ledger =
 
     /// Has a new session of the solver refute each titled list of facts, and records their duties. The script first shows that
     /// `instance` is satisfiable. Nothing is recorded if there is an objection.
-    member Check: solver: ISolver * instance: Fact list * refutations: (string * Fact list) list -> Script * string option
+    member Check:
+        solver: ISolver * instance: Fact list * refutations: (string * Fact list) list -> Script * string option
 
     /// The cache's key and entry for the duties, if all are refuted.
     member Remember: duties: Duty list -> (string * Cache.Entry) option
 
     /// Records duties that an earlier run has refuted, if the formulas that it assumed are among the hypotheses. Returns those.
-    member Recall: cache: Map<string, Cache.Entry> * duties: Duty list * hypotheses: Hypothesis list -> Hypothesis list option
+    member Recall:
+        cache: Map<string, Cache.Entry> * duties: Duty list * hypotheses: Hypothesis list -> Hypothesis list option
 
     /// The theorem, if all duties are refuted, of the claim and of every conjecture that one of those refutations assumes.
     member Conclude: claim: Claim -> Theorem option

@@ -82,7 +82,9 @@ type Term(op: Op, arguments: Term[], sort: Sort) =
         | _, vars when (boundBy op).IsEmpty -> vars
         | _, vars -> List.except (boundBy op) vars
 
-    let size = arguments |> Array.fold (fun (sum: int) (argument: Term) -> min (sum + argument.Size) (Int32.MaxValue / 2)) 1
+    let size =
+        arguments
+        |> Array.fold (fun (sum: int) (argument: Term) -> min (sum + argument.Size) (Int32.MaxValue / 2)) 1
 
     member _.Op: Op = op
 

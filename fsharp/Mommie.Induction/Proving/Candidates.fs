@@ -25,7 +25,8 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
     let source: Hypothesis =
         match origin with
         | Origin.Written invariant -> Hypothesis.Holds(Conjecture.Written invariant.Name)
-        | Origin.Searched(frame, literals) -> Hypothesis.Holds(Conjecture.Never(frame.Premises.Variables, frame.ViolationOf literals))
+        | Origin.Searched(frame, literals) ->
+            Hypothesis.Holds(Conjecture.Never(frame.Premises.Variables, frame.ViolationOf literals))
         | Origin.Provenance
         | Origin.Stored _ -> Hypothesis.Holds(Conjecture.Derived formula)
         | Origin.NoErrors -> Hypothesis.Holds Conjecture.NoErrors
@@ -42,7 +43,8 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
 
     member _.Duties: Duty list =
         match duties, source with
-        | None, Hypothesis.Holds conjecture -> duties <- theory.DutiesOf conjecture |> Option.map (List.collect (snd >> _.Value))
+        | None, Hypothesis.Holds conjecture ->
+            duties <- theory.DutiesOf conjecture |> Option.map (List.collect (snd >> _.Value))
         | _ -> ()
 
         defaultArg duties []

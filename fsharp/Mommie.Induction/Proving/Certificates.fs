@@ -64,8 +64,16 @@ let trim (session: Session) (title: string) (proof: GroundProof<'h>) : Section =
     }
 
 /// The kernel's record of one run, and the facts that show that the premises have a model, as far as they were instantiated.
-type Judge = { Ledger: Theorems.Ledger; Instance: Fact list }
+type Judge =
+    {
+        Ledger: Theorems.Ledger
+        Instance: Fact list
+    }
 
 /// The script of the final check, and the solver's objection to it, if any.
 let check (problem: Problem) (judge: Judge) (sections: Section list) : Claims.Script * string option =
-    judge.Ledger.Check(until problem.Stop problem.Solver, judge.Instance, [ for section in sections -> section.Title, section.Assertions ])
+    judge.Ledger.Check(
+        until problem.Stop problem.Solver,
+        judge.Instance,
+        [ for section in sections -> section.Title, section.Assertions ]
+    )

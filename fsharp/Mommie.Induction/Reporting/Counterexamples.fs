@@ -381,8 +381,7 @@ let private describe
         )
 
     let node =
-        List.tryHead duty.Constants
-        |> Option.map (fun (_, me) -> description.TextOf me)
+        List.tryHead duty.Constants |> Option.map (fun (_, me) -> description.TextOf me)
 
     let values =
         [

@@ -67,13 +67,8 @@ let templateOf (candidate: Candidate) : string =
     | Origin.NoErrors -> ""
 
 [<Sealed>]
-type Reporter
-    (
-        sessions: Session list,
-        supply: Supply.Supply,
-        scheduler: Scheduler.Scheduler,
-        judge: Certificates.Judge
-    ) =
+type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Scheduler.Scheduler, judge: Certificates.Judge)
+    =
     let problem = sessions.Head.Problem
     let program = problem.System.Program
     let numbers = Dictionary<Candidate, int>()

@@ -57,7 +57,10 @@ let private arithmetic (model: Relevance.Model) : Relevance.Instance list =
         for term in model.Applications do
             match term.Op, term.Arguments with
             | Op.Apply symbol, [| a; b |] when isNonlinear symbol.Meaning ->
-                { Relevance.Triggers = [ term ]; Valid = Schemas.arithmetic term (model.ValueOf a, model.ValueOf b) }
+                {
+                    Relevance.Triggers = [ term ]
+                    Valid = Schemas.arithmetic term (model.ValueOf a, model.ValueOf b)
+                }
             | _ -> ()
     ]
 
@@ -66,7 +69,10 @@ let private members (model: Relevance.Model) : Relevance.Instance list =
     [
         for quorum, holds, size in model.Quorums do
             if holds && size > 1L && model.GenerationOf quorum = 0 then
-                { Relevance.Triggers = [ quorum ]; Valid = Schemas.members quorum (int (min size mostMembers)) }
+                {
+                    Relevance.Triggers = [ quorum ]
+                    Valid = Schemas.members quorum (int (min size mostMembers))
+                }
     ]
 
 /// That each chain such as `boss[boss[p]]` returns to one of its own values. A finite model then closes quickly.

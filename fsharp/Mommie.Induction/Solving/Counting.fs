@@ -86,7 +86,10 @@ let private instanceOf (choice: Choice) (named: Term list) : Instance =
             Universe = Option.map _.Quorum choice.Universe
         }
 
-    { Triggers = [ for _, set in weighted choice -> set.Quorum ]; Valid = Schemas.counting bounds named }
+    {
+        Triggers = [ for _, set in weighted choice -> set.Quorum ]
+        Valid = Schemas.counting bounds named
+    }
 
 /// The fewest principals that make the model violate the choice's inequality, if some do and none is its witness.
 let private violators (measure: Measure) (choice: Choice) (principals: Member[]) (most: int) : Term list option =

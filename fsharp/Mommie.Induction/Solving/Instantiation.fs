@@ -88,7 +88,8 @@ let question (subject: Subject) (resources: Resource<'h> list) : Question<'h> =
     }
 
 /// The same about a formula. Its answer serves a report, and is part of no proof.
-let about (formula: Term) (resources: Resource<'h> list) : Question<'h> = question (Subject.Formula formula) resources
+let about (formula: Term) (resources: Resource<'h> list) : Question<'h> =
+    question (Subject.Formula formula) resources
 
 type Reply<'h> =
     /// has only the hypotheses that it needs
@@ -102,7 +103,8 @@ let nameOf (switch: Node) : string =
     | Head.Function name -> name
     | other -> string<Head> other
 
-let nodesOf (switches: ('a * Fact) seq) : Node list = [ for _, switch in switches -> switch.Node ]
+let nodesOf (switches: ('a * Fact) seq) : Node list =
+    [ for _, switch in switches -> switch.Node ]
 
 /// Drops switches that unsatisfiability does not need, trying the last first. The solver has just answered `Unsat`.
 let minimise (solver: IIncremental) (always: Node list) (switches: ('a * Fact) list) : ('a * Fact) list =
@@ -141,7 +143,13 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         solver.Assert fact.Node
 
     let query =
-        Query(problem.Theory, question.Subject, defaultArg question.Prefix $"q{problem.NextQuery()}.", tell, generations.Meet)
+        Query(
+            problem.Theory,
+            question.Subject,
+            defaultArg question.Prefix $"q{problem.NextQuery()}.",
+            tell,
+            generations.Meet
+        )
 
     let roots = ResizeArray<Term>()
     let instances = ResizeArray<Instance>()
@@ -179,7 +187,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
         if asserted.Add instance.Formula then
             generations.Current <- generation
-            
+
             if query.Derive instance.Valid then
                 instances.Add instance
 
@@ -268,7 +276,11 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
 
     /// The instance matters while its triggers do.
     let extensional (triggers: Term list) (a: Term) (b: Term) : (int * Instance) option =
-        Some { Triggers = triggers; Valid = Schemas.extensionality problem.System.Program a b }
+        Some
+            {
+                Triggers = triggers
+                Valid = Schemas.extensionality problem.System.Program a b
+            }
         |> Option.filter isNew
         |> Option.map (fun instance -> generationAfter triggers, instance)
 
@@ -283,8 +295,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                 Evaluation.evaluate (problem.Compiler true) model.Structure same <> ValueSome 0L)
 
         let stored =
-            model.Collections
-            |> List.filter (fun term -> generations.Of term <= depth)
+            model.Collections |> List.filter (fun term -> generations.Of term <= depth)
 
         seq {
             for index, a in List.indexed stored do
@@ -401,8 +412,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         problem.Stop.ThrowIfCancellationRequested()
         let given = nodesOf premises
 
-        let answer =
-            solver.Check(given @ nodesOf hypotheses @ List.ofSeq preferences)
+        let answer = solver.Check(given @ nodesOf hypotheses @ List.ofSeq preferences)
 
         match answer with
         | Unknown _ -> TooLarge

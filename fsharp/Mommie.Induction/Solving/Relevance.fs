@@ -12,13 +12,23 @@ open Mommie.Induction.Facts
 
 /// A valid formula that was asserted. It matters only while its triggers do.
 type Instance =
-    { Triggers: Term list; Valid: Schemas.Valid }
+    {
+        Triggers: Term list
+        Valid: Schemas.Valid
+    }
 
     member this.Formula: Term = this.Valid.Formula
 
 /// The relevant part of one model. It must be complete before the next assertion.
 [<Sealed>]
-type Model(universe: Universe, query: Query, generations: Generations.Generations, solver: IIncremental, keepsOccurrences: bool) =
+type Model
+    (
+        universe: Universe,
+        query: Query,
+        generations: Generations.Generations,
+        solver: IIncremental,
+        keepsOccurrences: bool
+    ) =
     let structure = Structure(fun _ _ -> ValueNone)
     let values = Dictionary<Term, int64>()
     let relevant = HashSet<Term>()

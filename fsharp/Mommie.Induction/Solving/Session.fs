@@ -23,6 +23,7 @@ type Problem(solver: Solver.ISolver, system: TransitionSystem, stop: Interruptio
     member _.Sorts: Symbols.Sort list = theory.Sorts
     member _.Signature: Signature = theory.Signature
     member val Universe: Universe = Universe()
+
     /// set when the time is up or the user interrupts
     member _.Stop
         with get (): CancellationToken = stop.Token

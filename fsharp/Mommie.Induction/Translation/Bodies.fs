@@ -67,7 +67,6 @@ let private compact (at: Position) (hint: string) (value: Value) : Value =
 
     match value with
     | _ when sizeOfValue value > largestValue ->
-        if not (isNull (System.Environment.GetEnvironmentVariable "KERNEL_DEBUG")) then eprintfn "LARGE %s %d" hint (sizeOfValue value) //DEBUG
         match named env hint (termOf value) with
         | small when small.Size <= largestValue -> Scalar small
         // A name cannot depend on the variable of a loop.

@@ -163,7 +163,9 @@ let named (env: Env) (hint: string) (term: Term) : Term =
 
     match log.Parameters with
     | Some parameters when
-        (term.Size > largestValue || isFlat env.Program && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice))
+        (term.Size > largestValue
+         || isFlat env.Program
+            && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice))
         && List.forall (isParameter parameters) term.Free
         ->
         if not (log.Definitions.Exists(fun (_, value) -> value = term)) then

@@ -92,6 +92,7 @@ let affects (step: Step) (formula: Term) : bool =
 let termsOf (system: TransitionSystem) : Term list =
     [
         for axiom in system.Axioms -> axiom.Formula
+        yield system.AssumptionsAreDefined
         for invariant in system.Invariants -> invariant.Formula
         for invariant in Option.toList system.GhostTypes -> invariant.Formula
         for step in system.Initial :: system.Steps do

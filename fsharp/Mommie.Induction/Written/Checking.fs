@@ -42,9 +42,14 @@ type Checker(sessions: Session list, catalogue: Catalogue, ledger: Theorems.Ledg
         let available =
             task.Itself @ List.concat task.Tiers @ List.collect _.Facts task.Cases.Value
 
-        (if cache.IsEmpty then None else ledger.Recall(cache, dutiesOf task, available |> List.map _.Source |> List.distinct))
+        (if cache.IsEmpty then
+             None
+         else
+             ledger.Recall(cache, dutiesOf task, available |> List.map _.Source |> List.distinct))
         |> Option.map (fun sources ->
-            let used = [ for source in sources -> available |> List.find (fun h -> h.Source = source) ]
+            let used =
+                [ for source in sources -> available |> List.find (fun h -> h.Source = source) ]
+
             let names = List.map nameOf used @ List.collect _.Assumed task.Cases.Value
 
             {
@@ -132,7 +137,8 @@ type Checker(sessions: Session list, catalogue: Catalogue, ledger: Theorems.Ledg
                                 Tasks =
                                     goal.Tasks
                                     |> List.filter (fun task -> aids.Only |> Option.forall ((|>) task.StepName))
-                                    |> List.filter (fun _ -> aids.Given |> List.forall (fun given -> given.Claim.Title <> name))
+                                    |> List.filter (fun _ ->
+                                        aids.Given |> List.forall (fun given -> given.Claim.Title <> name))
                             }
 
                         goals[name]

@@ -46,7 +46,12 @@ type Reporter
             let sections = goal.Tasks |> List.collect (checker.OutcomeOf >> _.Sections)
 
             if sections.IsEmpty then
-                goal.Title, ({ Body = Mommie.Proof.Ground.preamble problem.Signature; Questions = [] }, None)
+                goal.Title,
+                ({
+                    Body = Mommie.Proof.Ground.preamble problem.Signature
+                    Questions = []
+                 },
+                 None)
             else
                 goal.Title, Certificates.check problem judge sections
 
@@ -172,11 +177,15 @@ type Reporter
                 Verdicts.undecided (Obstacle.SolverFailed reason)
             // Every hypothesis is proved, so it holds in the initial state of any instance. If they contradict the premises, there is none.
             | None, [] when List.exists checker.IsVacuous parts -> Verdicts.undecided Obstacle.Contradictory
-            | None, [] -> judge.Ledger.Conclude(claimOf goal) |> Option.fold (fun _ -> proved goal parts) Verdicts.incomplete
+            | None, [] ->
+                judge.Ledger.Conclude(claimOf goal)
+                |> Option.fold (fun _ -> proved goal parts) Verdicts.incomplete
             | None, missing -> Verdicts.undecided (Obstacle.Waiting(List.map _.Title missing))
 
     /// The claims first. With `onlyOpen`, a claim whose selected obligations hold has no verdict.
-    member _.Verdicts(claims: Claim list, onlyOpen: bool, whyStopped: unit -> Obstacle) : (Claim * Verdict * TimeSpan) list =
+    member _.Verdicts
+        (claims: Claim list, onlyOpen: bool, whyStopped: unit -> Obstacle)
+        : (Claim * Verdict * TimeSpan) list =
         let verdict (goal: Goal) : Claim * Verdict * TimeSpan =
             try
                 claimOf goal, verdictOf goal, checker.TimeOf goal

@@ -162,7 +162,12 @@ type Catalogue(theory: Theory, requested: string list, refuted: string list) =
     /// The goal with one of `Names`.
     member _.GoalOf(name: string) : Goal =
         let conjecture = theory.Named name
-        let itself = if theory.IsCorollary conjecture then [] else Option.toList (hypotheses.TryFind name)
+
+        let itself =
+            if theory.IsCorollary conjecture then
+                []
+            else
+                Option.toList (hypotheses.TryFind name)
 
         {
             Title = name

@@ -27,12 +27,18 @@ let private translated (typed: Program) : TransitionSystem.TransitionSystem =
 
 /// With inferred lemmas and with a proof file.
 let private bothWays (body: string) : Program list =
-    [ Support.program (program body); Attempts.combined (program body) "PROOF OF T" ]
+    [
+        Support.program (program body)
+        Attempts.combined (program body) "PROOF OF T"
+    ]
 
 let private sizes (body: string) : int64 list =
-    [ for typed in bothWays body -> TransitionSystem.termsOf (translated typed) |> List.sumBy (_.Size >> int64) ]
+    [
+        for typed in bothWays body -> TransitionSystem.termsOf (translated typed) |> List.sumBy (_.Size >> int64)
+    ]
 
-let private counted: string list = [ "high <- high + k;"; "seen <- seen UNION { k };" ]
+let private counted: string list =
+    [ "high <- high + k;"; "seen <- seen UNION { k };" ]
 
 [<Tests>]
 let tests: Test =
@@ -41,8 +47,13 @@ let tests: Test =
         [
             for statement in counted @ [ "last[k] <- GET(last, 0, 1);"; "log <- APPEND(log, k);" ] do
                 test $"consecutive IFs around {statement} are linear" {
-                    for around in [ id; fun (body: string) -> $"FOREACH (j IN SEQ{{ 1, 2 }}) {{ high <- j; {body} }}" ] do
-                        for short, long in List.zip (sizes (around (branches statement 20))) (sizes (around (branches statement 80))) do
+                    for around in
+                        [
+                            id
+                            fun (body: string) -> $"FOREACH (j IN SEQ{{ 1, 2 }}) {{ high <- j; {body} }}"
+                        ] do
+                        for short, long in
+                            List.zip (sizes (around (branches statement 20))) (sizes (around (branches statement 80))) do
                             Expect.isLessThan long (min 1_000_000L (8L * short + 20_000L)) "the size of the step"
                 }
 
@@ -55,7 +66,9 @@ let tests: Test =
 
             test "a traversal of an exponential term stops" {
                 let var = Terms.Var("x", Symbols.Sort.Int)
-                let doubled = List.fold (fun term _ -> Formulas.add term term) (Formulas.variable var) [ 1..20 ]
+
+                let doubled =
+                    List.fold (fun term _ -> Formulas.add term term) (Formulas.variable var) [ 1..20 ]
 
                 Expect.throwsT<OperationCanceledException>
                     (fun () ->

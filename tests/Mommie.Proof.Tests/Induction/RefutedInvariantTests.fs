@@ -5,6 +5,7 @@ open System
 open Expecto
 open Mommie.Core.Model.Tree
 open Mommie.Checking.Refutation
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Proof.Tests.Induction.RefutedInvariants
 open Mommie.Testing
@@ -49,6 +50,7 @@ let private endingOf (verdict: Verdict) : Ending =
             Ending.OutOfWork
         | Obstacle.NotInductive
         | Obstacle.Waiting _ -> Ending.Open
+        | Obstacle.Untranslated
         | Obstacle.OutOfTime
         | Obstacle.Interrupted -> Ending.OutOfTime
         | Obstacle.NoInstanceFound

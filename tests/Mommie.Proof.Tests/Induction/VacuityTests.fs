@@ -126,7 +126,11 @@ let tests: Test =
 
             test "a clause without an instance is reported although no proof uses it" {
                 let doubtful (assumptions: string) : int =
-                    (Attempts.check Attempts.plain (Attempts.combined (program assumptions) "PROOF OF Delays") [ "Claim" ]).Doubtful.Length
+                    (Attempts.check
+                        Attempts.plain
+                        (Attempts.combined (program assumptions) "PROOF OF Delays")
+                        [ "Claim" ])
+                        .Doubtful.Length
 
                 let ports = "CONST SET<Int> ports; ASSUME ports SUBSETEQ { 1, 2 }; "
                 Expect.equal (doubtful (ports + "ASSUME COUNT(ports) == 3;")) 1 "too few ports"

@@ -26,15 +26,23 @@ let private small: int64 list = [ 0L .. 3L ]
 
 let private tables (values: int64 list) : Map<int64, int64> list =
     ([ Map.empty ], small)
-    ||> List.fold (fun earlier key -> earlier @ [ for table in earlier do for value in values -> table.Add(key, value) ])
+    ||> List.fold (fun earlier key ->
+        earlier
+        @ [
+            for table in earlier do
+                for value in values -> table.Add(key, value)
+        ])
 
 /// The smallest come first, so that a choice of a closure is the least.
-let private sets: Element list = tables [ 0L ] |> List.sortBy Map.count |> List.map Table
+let private sets: Element list =
+    tables [ 0L ] |> List.sortBy Map.count |> List.map Table
 
 let private maps: Element list = List.map Table (tables [ 0L; 1L; 3L ])
 
 let private sequences: Element list =
-    tables [ 0L; 1L ] |> List.filter (fun t -> t.Keys |> Seq.forall (fun key -> key < t.Count)) |> List.map Table
+    tables [ 0L; 1L ]
+    |> List.filter (fun t -> t.Keys |> Seq.forall (fun key -> key < t.Count))
+    |> List.map Table
 
 let private elementsOf (sort: Sort) : Element list =
     match sort with
@@ -62,7 +70,9 @@ let holds (random: Random) (formula: Term) : bool =
             let rest = [ 0L .. abs b - 1L ] |> List.find (fun r -> (a - r) % b = 0L)
             Scalar(if symbol.Meaning.IsQuotient then (a - rest) / b else rest)
         | _ ->
-            drawn.TryAdd((symbol.Name, arguments), List.randomChoiceWith random (elementsOf symbol.Result)) |> ignore
+            drawn.TryAdd((symbol.Name, arguments), List.randomChoiceWith random (elementsOf symbol.Result))
+            |> ignore
+
             drawn[symbol.Name, arguments]
 
     let share (measure: Measure) (principal: Element) : int64 =
@@ -74,17 +84,27 @@ let holds (random: Random) (formula: Term) : bool =
         if term.Free.IsEmpty && not (closed.ContainsKey term) then
             closed[term] <- compute [] term
 
-        if term.Free.IsEmpty then closed[term] else compute scope term
+        if term.Free.IsEmpty then
+            closed[term]
+        else
+            compute scope term
 
     and compute (scope: (Var * Element) list) (term: Term) : Element =
-        let operand (index: int) : int64 = (value scope term.Arguments[index]).Number
+        let operand (index: int) : int64 =
+            (value scope term.Arguments[index]).Number
+
         let isTrue (inner: (Var * Element) list) (part: Term) : bool = value inner part = ofBool true
-        let satisfying (var: Var) : Element list = elementsOf var.Sort |> List.filter (fun x -> isTrue ((var, x) :: scope) term.Arguments[0])
+
+        let satisfying (var: Var) : Element list =
+            elementsOf var.Sort
+            |> List.filter (fun x -> isTrue ((var, x) :: scope) term.Arguments[0])
 
         let rec hasWitness (inner: (Var * Element) list) (vars: Var list) : bool =
             match vars with
             | [] -> isTrue inner term.Arguments[0]
-            | var :: rest -> elementsOf var.Sort |> List.exists (fun x -> hasWitness ((var, x) :: inner) rest)
+            | var :: rest ->
+                elementsOf var.Sort
+                |> List.exists (fun x -> hasWitness ((var, x) :: inner) rest)
 
         match term.Op with
         | Op.Variable var -> scope |> List.find (fst >> (=) var) |> snd

@@ -32,7 +32,8 @@ INVARIANT Rich : FORALL p IN P : (1 IN CLOSURE t IN 0 .. 5 FROM { 0 } : p.seen)
 let private theoryOf (program: Program) : Theory =
     Theory(Translate.systemOf (Mommie.Core.Semantics.Lowering.forProver program))
 
-let private plain () : Theory = theoryOf (Mommie.Proof.Tests.Support.program source)
+let private plain () : Theory =
+    theoryOf (Mommie.Proof.Tests.Support.program source)
 
 let private dutiesOf (theory: Theory) (name: string) : Duty list =
     (theory.DutiesOf(theory.Named name)).Value |> List.collect (snd >> _.Value)
@@ -49,11 +50,16 @@ let private assuming (theory: Theory) (names: string list) (duty: Duty) : Fact l
     factsOf theory (Subject.Duty(duty, [])) (fun query _ ->
         [
             for invariant in theory.System.Invariants |> List.filter (fun i -> List.contains i.Name names) do
-                yield! Option.toList (query.Assume(Hypothesis.Holds(Conjecture.Written invariant.Name), invariant.Formula))
+                yield!
+                    Option.toList (
+                        query.Assume(Hypothesis.Holds(Conjecture.Written invariant.Name), invariant.Formula)
+                    )
+
                 let violation = neg invariant.Formula
 
                 for _, constant in duty.Names do
-                    query.Derive(Schemas.instance violation [ for var in boundBy violation.Op -> var, constant ]) |> ignore
+                    query.Derive(Schemas.instance violation [ for var in boundBy violation.Op -> var, constant ])
+                    |> ignore
         ])
 
 /// Whether the solver refutes the facts.
@@ -69,18 +75,26 @@ let private attempted (theory: Theory) (attempts: (string * string list) list) :
     let ledger = Theorems.Ledger(theory, [], "")
 
     for name, assumed in attempts do
-        dutiesOf theory name |> List.iter (assuming theory assumed >> submit ledger >> ignore)
+        dutiesOf theory name
+        |> List.iter (assuming theory assumed >> submit ledger >> ignore)
 
     ledger
 
-let private isProved (name: string) (ledger: Theorems.Ledger) : bool = (ledger.Conclude(Claim.Invariant name)).IsSome
+let private isProved (name: string) (ledger: Theorems.Ledger) : bool =
+    (ledger.Conclude(Claim.Invariant name)).IsSome
 
 /// Replaces one subterm by another of its sort, as `Closures.unlike` does.
 let private mutated (random: Random) (terms: Term[]) : Term =
     let whole = Array.randomChoiceWith random terms
     let part = List.randomChoiceWith random (subterms whole)
     let others = terms |> Array.filter (fun term -> term.Sort = part.Sort)
-    let other = if others.Length = 0 then part else Array.randomChoiceWith random others
+
+    let other =
+        if others.Length = 0 then
+            part
+        else
+            Array.randomChoiceWith random others
+
     whole |> replace (fun inner -> if inner = part then Some other else None)
 
 let private proposals: Test list =
@@ -103,17 +117,30 @@ let private proposals: Test list =
                 |> submit (Theorems.Ledger(theory, [], ""))
 
             let seeds = [ 1 .. Tier.pick 12 300 ]
-            Expect.exists seeds (isRefuted (Subject.Formula duty.Formula)) "they refute a query that takes terms on trust"
+
+            Expect.exists
+                seeds
+                (isRefuted (Subject.Formula duty.Formula))
+                "they refute a query that takes terms on trust"
+
             Expect.isEmpty (List.filter (isRefuted (Subject.Duty(duty, []))) seeds) "seeds"
         }
 
         test "no proposal names a future Skolem constant, or weighs by any map" {
             let theory = plain ()
-            let query = Query(theory, Subject.Duty(List.last (dutiesOf theory "Small"), []), "q1.", ignore, ignore)
-            let any = Symbol(Meaning.Constant "debts", [], Sort.Map(Sort.Principal, Sort.Int), [])
+
+            let query =
+                Query(theory, Subject.Duty(List.last (dutiesOf theory "Small"), []), "q1.", ignore, ignore)
+
+            let any =
+                Symbol(Meaning.Constant "debts", [], Sort.Map(Sort.Principal, Sort.Int), [])
+
             Expect.isTrue (query.Observe(number 7L)) "a numeral"
             Expect.isFalse (query.Observe(auxiliary "w!1" Sort.Principal)) "the constant"
-            Expect.isFalse (query.Observe(atLeast (Measure.Weight any) (Var("p", Sort.Principal)) yes (number 1L))) "the map"
+
+            Expect.isFalse
+                (query.Observe(atLeast (Measure.Weight any) (Var("p", Sort.Principal)) yes (number 1L)))
+                "the map"
         }
 
         test "a lemma holds no choice and no auxiliary symbol" {
@@ -128,7 +155,9 @@ let private conclusions: Test list =
             [
                 "an inductive claim is proved", [ "Natural", [ "Natural" ] ], true
                 "an open step is noticed", [ "Small", [ "Small" ] ], false
-                "the initial state assumes nothing", [ "Never", [ "Never"; "Small" ]; "Small", [ "Never"; "Small" ] ], false
+                "the initial state assumes nothing",
+                [ "Never", [ "Never"; "Small" ]; "Small", [ "Never"; "Small" ] ],
+                false
                 "a lemma without a proof is noticed", [ "Small", [ "Small"; "Never" ] ], false
             ] do
             test what { Expect.equal (attempted (plain ()) attempts |> isProved (fst attempts.Head)) expected "proved" }
@@ -157,9 +186,16 @@ let private conclusions: Test list =
 
         test "a cached duty still rests on what it assumed" {
             let first, second = plain (), plain ()
-            let cached = (attempted first [ "Small", [ "Small"; "Never" ] ]).Remember(dutiesOf first "Small")
-            let cache, ledger = Cache.read (Cache.print (Map [ cached.Value ])), attempted second []
-            let recall (names: string list) = ledger.Recall(cache, dutiesOf second "Small", List.map (Conjecture.Written >> Hypothesis.Holds) names)
+
+            let cached =
+                (attempted first [ "Small", [ "Small"; "Never" ] ]).Remember(dutiesOf first "Small")
+
+            let cache, ledger =
+                Cache.read (Cache.print (Map [ cached.Value ])), attempted second []
+
+            let recall (names: string list) =
+                ledger.Recall(cache, dutiesOf second "Small", List.map (Conjecture.Written >> Hypothesis.Holds) names)
+
             Expect.isNone (recall [ "Small" ]) "without one hypothesis"
             Expect.isSome (recall [ "Small"; "Never" ]) "with both"
             Expect.isFalse (isProved "Small" ledger) "proved"

@@ -10,7 +10,8 @@ open Mommie.Induction.Formulas
 open Mommie.Induction.Values
 open Mommie.Testing
 
-let private program: Lazy<Mommie.Core.Model.Tree.Program> = lazy Mommie.Proof.Tests.Support.program "PROGRAM T ROLE Peer P;"
+let private program: Lazy<Mommie.Core.Model.Tree.Program> =
+    lazy Mommie.Proof.Tests.Support.program "PROGRAM T ROLE Peer P;"
 
 let private symbol (name: string) (result: Sort) (arguments: Term list) : Term =
     apply (Symbol(Meaning.Pure name, arguments |> List.map _.Sort, result, [])) arguments
@@ -19,8 +20,12 @@ let private symbol (name: string) (result: Sort) (arguments: Term list) : Term =
 [<Sealed>]
 type private Proposer(random: Random) =
     member _.Among(items: 'a list) : 'a = List.randomChoiceWith random items
-    member _.UpTo(most: int, make: unit -> 'a) : 'a list = List.init (random.Next(most + 1)) (ignore >> make)
-    member _.Constant(sort: Sort) : Term = symbol $"{sortName sort}{random.Next 3}" sort []
+
+    member _.UpTo(most: int, make: unit -> 'a) : 'a list =
+        List.init (random.Next(most + 1)) (ignore >> make)
+
+    member _.Constant(sort: Sort) : Term =
+        symbol $"{sortName sort}{random.Next 3}" sort []
 
     member this.Literal(terms: Term list) : Term =
         let atom = symbol $"r{random.Next 3}" Sort.Bool [ this.Among terms ]
@@ -39,7 +44,9 @@ type private Proposer(random: Random) =
         | _ -> forall [ var ] (this.Condition(variable var :: terms, depth - 1))
 
     member this.Measure() : Measure =
-        let stake = Symbol(Meaning.Constant "stake", [], Sort.Map(Sort.Principal, Sort.Int), [])
+        let stake =
+            Symbol(Meaning.Constant "stake", [], Sort.Map(Sort.Principal, Sort.Int), [])
+
         this.Among [ Measure.Heads; Measure.Weight stake ]
 
     member this.Quorum(measure: Measure) : Term =
@@ -69,32 +76,64 @@ let tests: Test =
             isValid "an instance" 1_000 (fun draw ->
                 let vars = [ Var("a", Sort.Int); Var("b", Sort.Int) ]
                 let body = conj [ for _ in 1..2 -> draw.Condition(List.map variable vars, 2) ]
-                let value () : Term = draw.Among [ draw.Constant Sort.Int; number 1L; variable vars[1]; draw.Constant(Sort.Set Sort.Int) ]
-                Schemas.instance (draw.Among [ exists vars body; exists vars body; forall vars body ]) [ draw.Among vars, value () ])
+
+                let value () : Term =
+                    draw.Among
+                        [
+                            draw.Constant Sort.Int
+                            number 1L
+                            variable vars[1]
+                            draw.Constant(Sort.Set Sort.Int)
+                        ]
+
+                Schemas.instance
+                    (draw.Among [ exists vars body; exists vars body; forall vars body ])
+                    [ draw.Among vars, value () ])
 
             isValid "extensionality" 1_000 (fun draw ->
-                let sort = draw.Among [ Sort.Set Sort.Int; Sort.Seq Sort.Int; Sort.Map(Sort.Int, Sort.Int); Sort.Int ]
+                let sort =
+                    draw.Among [ Sort.Set Sort.Int; Sort.Seq Sort.Int; Sort.Map(Sort.Int, Sort.Int); Sort.Int ]
+
                 Schemas.extensionality program.Value (draw.Constant sort) (draw.Constant sort))
 
             isValid "the counting inequality" 20_000 (fun draw ->
                 let usual = draw.Measure()
-                let quorum () : Term = draw.Quorum(draw.Among [ usual; usual; usual; draw.Measure() ])
+
+                let quorum () : Term =
+                    draw.Quorum(draw.Among [ usual; usual; usual; draw.Measure() ])
 
                 Schemas.counting
-                    { Inside = draw.UpTo(3, quorum); Outside = draw.UpTo(2, quorum); Universe = List.tryHead (draw.UpTo(2, quorum)) }
+                    {
+                        Inside = draw.UpTo(3, quorum)
+                        Outside = draw.UpTo(2, quorum)
+                        Universe = List.tryHead (draw.UpTo(2, quorum))
+                    }
                     (draw.UpTo(2, fun () -> draw.Constant Sort.Principal)))
 
-            isValid "distinct members" 500 (fun draw -> Schemas.members (draw.Quorum(draw.Measure())) (draw.Among [ -1 .. 3 ]))
+            isValid "distinct members" 500 (fun draw ->
+                Schemas.members (draw.Quorum(draw.Measure())) (draw.Among [ -1 .. 3 ]))
 
             isValid "arithmetic" 500 (fun draw ->
                 let x, y = draw.Among [ -7L .. 7L ], draw.Among [ -3L .. 3L ]
                 let meaning = draw.Among [ Meaning.Product; Meaning.Quotient; Meaning.Remainder ]
-                Schemas.arithmetic (Vocabulary.nonlinear meaning (number x) (draw.Among [ number y; draw.Constant Sort.Int ])) (x, y))
+
+                Schemas.arithmetic
+                    (Vocabulary.nonlinear meaning (number x) (draw.Among [ number y; draw.Constant Sort.Int ]))
+                    (x, y))
 
             isValid "induction over a closure" 500 (fun draw ->
-                let some () : Lambda = lambda "x" Sort.Int (fun x -> draw.Condition([ x ], 1))
-                let steps: Traversals.Table = { Keys = some (); Entry = fun x -> Scalar(symbol "next" (Sort.Set Sort.Int) [ x ]) }
-                let closure = (domainOf (Traversals.closure program.Value (some ()) steps)).Body.Arguments[0]
+                let some () : Lambda =
+                    lambda "x" Sort.Int (fun x -> draw.Condition([ x ], 1))
+
+                let steps: Traversals.Table =
+                    {
+                        Keys = some ()
+                        Entry = fun x -> Scalar(symbol "next" (Sort.Set Sort.Int) [ x ])
+                    }
+
+                let closure =
+                    (domainOf (Traversals.closure program.Value (some ()) steps)).Body.Arguments[0]
+
                 let any = Var("s", Sort.Set Sort.Int)
                 let inhabited = specified any (isInhabited (domainOf (Scalar(variable any))))
                 Schemas.induction (draw.Among [ closure; closure; inhabited ]) (some ()) (draw.Constant Sort.Int))
