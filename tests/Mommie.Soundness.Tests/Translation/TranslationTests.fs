@@ -1,0 +1,180 @@
+/// The prover's transition system must allow whatever the reference semantics does. No solver takes part.
+///
+/// MOMMIE_SEEDS=FIRST:COUNT selects the generated programs. With a COUNT of 1, a program that fails is shrunk and printed.
+module Mommie.Soundness.Tests.Translation.TranslationTests
+
+open System
+open System.IO
+open System.Threading
+open Expecto
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Testing
+open Mommie.Testing.Random
+open Mommie.Soundness.Tests
+open Mommie.Soundness.Tests.Translation.Satisfaction
+open Mommie.Soundness.Tests.Translation.Comparison
+
+/// A program, with its name and the seed of its walks.
+type private Case = string * int * Program
+
+type private Counts = Campaign.Tally<Check * Verdict>
+
+let private checks: Check list =
+    [
+        Check.InitialState
+        Check.Firing
+        Check.FiringOnLie
+        Check.Restart
+        Check.FailingStep
+        Check.Axiom
+        Check.BackgroundFact
+        Check.FalseInvariant
+        Check.Choice
+    ]
+
+let private countOf (counts: Counts) (check: Check) (isCounted: Verdict -> bool) : int =
+    counts.All
+    |> List.sumBy (fun ((own, verdict), count) -> if own = check && isCounted verdict then count else 0)
+
+/// Writes past the test runner, which hides the output of a test that passes.
+let private print (heading: string) (counts: Counts) : unit =
+    use output = new StreamWriter(Console.OpenStandardError())
+    output.WriteLine $"{heading}\n     hold on sample undecided      fail"
+
+    for check in checks do
+        let count: (Verdict -> bool) -> int = countOf counts check
+
+        output.WriteLine
+            $"%9d{count _.IsHolds} %9d{count _.IsHoldsOnSample} %9d{count _.IsUndecided} %9d{count _.IsFails}  {check}"
+
+    for (check, verdict), count in List.sort counts.All do
+        match verdict with
+        | Verdict.Undecided reason -> output.WriteLine $"%9d{count}  {check} undecided: {reason}"
+        | _ -> ()
+
+/// Whether the program could be walked, and its first complaint.
+let private examine (effort: Effort) (counts: Counts) ((name, seed, program): Case) : bool * string option =
+    let complaints = ResizeArray<string>()
+
+    let report (check: Check) (verdict: Verdict) : unit =
+        counts.Add((check, verdict), 1)
+
+        match verdict with
+        | Verdict.Fails complaint -> complaints.Add $"{name}, {complaint}"
+        | _ -> ()
+
+    try
+        let isWalked = compare effort seed report program
+        isWalked, Seq.tryHead complaints
+    with error ->
+        false, Some $"{name}: {error}"
+
+/// Nothing fails. So that this means something, most programs are walked, and most checks of each required kind hold exactly.
+let private agree (effort: Effort) (required: Check list) (cases: Case seq) : unit =
+    let counts = Counts()
+
+    let results =
+        [ for (name, _, _) as case in cases -> name, examine effort counts case ]
+
+    let skipped = results |> List.filter (snd >> fst >> not) |> List.map fst
+    let exceptions = String.concat "" [ for name in skipped -> $", but not {name}" ]
+    print $"The translation of {results.Length} programs{exceptions}:" counts
+
+    match List.choose (snd >> snd) results with
+    | [] -> Expect.isLessThan (10 * skipped.Length) results.Length "fewer than one program in ten cannot be walked"
+    | complaints -> failtest (String.concat "\n" complaints)
+
+    for check in required do
+        let count: (Verdict -> bool) -> int = countOf counts check
+        let all = count (fun _ -> true)
+        Expect.isGreaterThan (4 * count _.IsHolds) (3 * all) $"{check}: three in four checks hold exactly"
+        Expect.isLessThan (10 * count _.IsUndecided) all $"{check}: fewer than one in ten is undecided"
+
+/// The same in every tier, so that a seed repeats its failure.
+let private onGenerated: Effort = { Models = 1; Walks = 3; Length = 8 }
+
+let private generated (seeds: int list) : Case seq =
+    seq {
+        for seed in seeds do
+            for program in Result.toList (Programs.typed (Programs.generate seed)) -> $"seed {seed}", seed, program
+    }
+
+/// Seeds of each range. Their programs seldom fail, so further ones aim at each kind of evaluation error.
+let private seedsOfTier () : int list =
+    [
+        for first in [ 1; Programs.firstFeatured; Programs.firstTimed ] do
+            yield! List.init (Tier.pick 12 500) ((+) first)
+        for kind in Constructs.every<ErrorKind>() do
+            if Constructs.isGenerated kind && isObliged kind then
+                yield!
+                    Seq.init 1_000_000 ((+) (if kind.IsEqualSortKeys then Programs.firstFeatured else 1))
+                    |> Seq.filter (Programs.mayFailWith kind)
+                    |> Seq.truncate (Tier.pick 1 40)
+    ]
+    |> List.distinct
+
+let private explain ((name, seed, program): Case) : unit =
+    let complaintOf (variant: Program) : string option =
+        snd (examine onGenerated (Counts()) (name, seed, variant))
+
+    for complaint in Option.toList (complaintOf program) do
+        use deadline = new CancellationTokenSource(TimeSpan.FromSeconds 30.0)
+        let small = Shrink.shrink deadline.Token (complaintOf >> Option.isSome) program
+        failtest $"{defaultArg (complaintOf small) complaint}\n{Source.print small}"
+
+let rec private specsAbove (directory: DirectoryInfo) : string =
+    let path = Path.Combine(directory.FullName, "specs")
+
+    if Directory.Exists path then
+        path
+    else
+        specsAbove (nonNull directory.Parent)
+
+let private specs (isWanted: string -> bool) : Case seq =
+    let directory = specsAbove (DirectoryInfo AppContext.BaseDirectory)
+
+    seq {
+        for path in Array.sort (Directory.GetFiles(directory, "*.mommie", SearchOption.AllDirectories)) do
+            let name = FileInfo(path).Name
+
+            if isWanted name then
+                name, 1, Expect.wantOk (Programs.typed (ProgramFile.text path)) name
+    }
+
+let private quickSpecs: Set<string> =
+    Set [ "Bracha.mommie"; "Lease.mommie"; "Paxos.mommie"; "Raft.mommie" ]
+
+[<Tests>]
+let tests: Test =
+    testList
+        "the prover's translation"
+        [
+            test "allows the steps of random programs" {
+                match
+                    (string (Environment.GetEnvironmentVariable "MOMMIE_SEEDS")).Split ':'
+                    |> Array.map Int32.TryParse
+                with
+                | [| true, seed; true, 1 |] -> Seq.iter explain (generated [ seed ])
+                | [| true, first; true, count |] -> agree onGenerated [] (generated [ first .. first + count - 1 ])
+                | _ -> agree onGenerated checks (generated (seedsOfTier ()))
+            }
+            test "allows the steps of each operator at its boundaries" {
+                [
+                    ("Boundaries", 1, Expect.wantOk (Programs.typed Boundaries.text) "the program")
+                ]
+                |> agree
+                    {
+                        Models = 1
+                        Walks = Tier.pick 4 40
+                        Length = 50
+                    }
+                    (List.except [ Check.FalseInvariant ] checks)
+            }
+            test "allows the steps of specs/" {
+                specs (fun name -> Tier.isLong || quickSpecs.Contains name)
+                |> agree
+                    (Tier.pick { Models = 1; Walks = 1; Length = 30 } { Models = 3; Walks = 3; Length = 60 })
+                    (List.except [ Check.FailingStep ] checks)
+            }
+        ]
