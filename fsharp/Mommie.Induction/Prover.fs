@@ -5,6 +5,7 @@ open System
 open System.Diagnostics
 open System.Threading
 open Mommie.Core.Model.Tree
+open Mommie.Proof
 open Mommie.Proof.Solver
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
@@ -317,7 +318,7 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
     let sessions = ResizeArray<Session>()
 
     let run () : Result =
-        let problem = Problem(solver, Translate.systemOf lowered, signal)
+        let problem = Problem(solver, Obligations.Theory lowered, signal)
         problem.Stop <- request.Cancel
         // fsharplint:disable-next-line RedundantNewKeyword
         sessions.AddRange(List.init (max 1 request.Workers) (fun _ -> new Session(problem)))

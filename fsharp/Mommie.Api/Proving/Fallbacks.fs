@@ -152,7 +152,7 @@ let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) 
         let subject =
             $"{salt} {job.Options.TimeLimit} {job.Options.Infer} {claim.Title}\n{job.Source.WholeText}"
 
-        $"unproved {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes subject), 0, 16)};;;\n"
+        $"unproved {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes subject), 0, 16)};;;;\n"
 
     if openClaims job before |> List.forall (noteOn >> job.Options.Cache.Contains) then
         before

@@ -1,8 +1,8 @@
 /// The obligations that an earlier run has proved.
 ///
-/// A solver is given an obligation's formula, its hypotheses and the axioms, the declarations of their sorts, and `Background.factsAbout`
-/// each term. A digest covers all of these, and gets the last two from the functions that write them for the solver. So no change to a
-/// program can alter a query and keep its key.
+/// A key covers an obligation's formula and the axioms, with the declarations of their sorts and the background facts of their symbols.
+/// A search may bring in other symbols and hypotheses, so an entry lists those on which its facts rest. All digests come from the
+/// functions that write for the solver. So no change to a program can alter a refutation and keep its entry.
 module internal Mommie.Induction.Cache
 
 open System
@@ -22,6 +22,8 @@ type Entry =
     {
         /// for each duty, the digests of the hypotheses that it used
         Assumed: string list list
+        /// the digests of the symbols whose background facts it used
+        Background: string list
         /// the indices of the axioms whose premises it needs
         Premises: int list
     }
@@ -35,10 +37,13 @@ let read (text: string) : Map<string, Entry> =
         [
             for line in text.Split('\n', StringSplitOptions.TrimEntries) do
                 match line.Split ';' with
-                | [| key; hypotheses; premises; "" |] when items premises |> List.forall (UInt16.TryParse >> fst) ->
+                | [| key; hypotheses; background; premises; "" |] when
+                    items premises |> List.forall (UInt16.TryParse >> fst)
+                    ->
                     key,
                     {
                         Assumed = hypotheses.Split '|' |> Seq.tail |> Seq.map items |> List.ofSeq
+                        Background = items background
                         Premises = List.map int (items premises)
                     }
                 | _ -> ()
@@ -51,7 +56,7 @@ let print (entries: Map<string, Entry>) : string =
             let assumed =
                 entry.Assumed |> List.map (String.concat "," >> (+) "|") |> String.concat ""
 
-            $"""{key};{assumed};{entry.Premises |> List.map string<int> |> String.concat ","};"""
+            $"""{key};{assumed};{String.concat "," entry.Background};{entry.Premises |> List.map string<int> |> String.concat ","};"""
             + "\n"
     ]
     |> String.concat ""
@@ -87,7 +92,7 @@ type Keys(system: TransitionSystem, salt: string) =
             Sorts = Signatures.sortsOf program [ application; facts ]
         }
 
-    let importsOf (formula: Term) : Import list =
+    let importsOf (symbols: Symbol list) : Import list =
         let seen = HashSet<Symbol>()
 
         let rec reach (symbol: Symbol) : Import list =
@@ -97,10 +102,10 @@ type Keys(system: TransitionSystem, salt: string) =
             else
                 []
 
-        List.collect reach (symbolsOf formula)
+        List.collect reach symbols
 
     let ofFormula (formula: Term) : string =
-        let imported = importsOf formula
+        let imported = importsOf (symbolsOf formula)
 
         let sorts =
             set (Signatures.sortsOf program [ formula ] @ List.collect _.Sorts imported)
@@ -118,6 +123,28 @@ type Keys(system: TransitionSystem, salt: string) =
                 :: List.map (fun (axiom: Axiom) -> ofFormula axiom.Formula) system.Axioms
             ))
 
+    let present: Lazy<Set<string>> =
+        lazy
+            (let terms = termsOf system
+
+             let lengths =
+                 [
+                     for sort in Signatures.sortsOf program terms do
+                         if sort.IsSeq then
+                             Vocabulary.length (Values.undefined sort)
+                 ]
+
+             importsOf (Vocabulary.typedSymbols program @ List.collect symbolsOf (terms @ lengths))
+             |> List.map _.Digest
+             |> set)
+
+    /// Of a symbol and its background facts.
+    member _.OfSymbol(symbol: Symbol) : string =
+        imports.GetOrAdd(symbol, importOf).Digest
+
+    /// Whether the program has a symbol with this digest.
+    member _.HasSymbol(digest: string) : bool = present.Value.Contains digest
+
     /// Of a closed formula, with everything that it brings into a query.
     member _.OfHypothesis(formula: Term) : string = hypotheses.GetOrAdd(formula, ofFormula)
 
@@ -125,5 +152,6 @@ type Keys(system: TransitionSystem, salt: string) =
     member _.OfDuties(all: Duty list) : string =
         let ofDuty (duty: Duty) : string =
             ofFormula (duty.FormulaWith(List.map snd duty.LoopFacts))
+            + (if duty.Step.Name.IsNone then " initially" else "")
 
         Digests.ofTexts (background.Value :: [ for duty in all -> duties.GetOrAdd(duty, ofDuty) ])

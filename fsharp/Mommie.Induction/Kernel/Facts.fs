@@ -18,6 +18,7 @@ type Subject =
 type Basis =
     | Nothing
     | Axiom of int
+    | Background of Symbol
     | Hypothesis of Hypothesis
 
 /// The identity of a query. Two queries may give one name to different things, so their facts must not meet.
@@ -136,12 +137,14 @@ type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit,
                 if term.Op.IsExists || term.Op.IsAtLeast then
                     closedParts term |> List.iter (entryOf >> ignore)
 
-                created.Facts <-
-                    match term.Op with
-                    | Op.Choice var -> substitute [ (var, term) ] term.Arguments[0]
-                    | _ -> Background.factsAbout theory.System.Program term
-
-                state created.Facts
+                match term.Op with
+                | Op.Choice var ->
+                    created.Facts <- substitute [ (var, term) ] term.Arguments[0]
+                    state created.Facts
+                | Op.Apply symbol ->
+                    created.Facts <- Background.factsAbout theory.System.Program term
+                    stateOn (Basis.Background symbol) created.Facts
+                | _ -> ()
 
             entries[term]
 
@@ -158,9 +161,11 @@ type Query(theory: Theory, subject: Subject, prefix: string, tell: Fact -> unit,
             state (implies formula body)
         | _ -> ()
 
-    and state (formula: Term) : unit =
+    and state (formula: Term) : unit = stateOn Basis.Nothing formula
+
+    and stateOn (basis: Basis) (formula: Term) : unit =
         if formula <> yes then
-            tell (Fact(scope, (entryOf formula).Node, Basis.Nothing))
+            tell (Fact(scope, (entryOf formula).Node, basis))
             skolemise formula
 
     let switched (formula: Term) : Node =

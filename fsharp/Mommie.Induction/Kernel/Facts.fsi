@@ -19,6 +19,8 @@ type Basis =
     | Nothing
     /// the premise of the axiom with this index
     | Axiom of int
+    /// how the program declares the symbol
+    | Background of Symbols.Symbol
     | Hypothesis of Hypothesis
 
 /// A quantifier-free formula. If a run satisfies a query's duty, one interpretation satisfies all its facts whose bases hold there.
@@ -44,7 +46,7 @@ type Entry =
 /// Grounds formulas: each binder becomes a symbol. A proposal that is not admitted is ignored.
 [<Sealed>]
 type Query =
-    /// `prefix` begins the names of its own symbols. `tell` gets each fact without a basis, and `meet` each new term.
+    /// `prefix` begins the names of its own symbols. `tell` gets each fact but the switches, and `meet` each new term.
     new: theory: Theory * subject: Subject * prefix: string * tell: (Fact -> unit) * meet: (Term -> unit) -> Query
     /// the subject as a formula
     member Goal: Term

@@ -6,6 +6,7 @@ open System.Collections.Concurrent
 open System.Collections.Generic
 open System.Threading
 open Mommie.Core.Model
+open Mommie.Core.Semantics.Lowering
 open Mommie.Proof.Ground
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
@@ -149,7 +150,8 @@ let private loopFailures (label: string) (ground: GroundStep) : Duty list =
     ]
 
 [<Sealed>]
-type Theory(system: TransitionSystem) =
+type Theory(lowered: Lowered<ForProver>) =
+    let system, isRefused = Translate.systemOf lowered, not lowered.Refusals.IsEmpty
     let program = system.Program
     let sorts = Signatures.sortsOf program (termsOf system)
     let steps = List.map groundStep (system.Initial :: system.Steps)
@@ -165,11 +167,16 @@ type Theory(system: TransitionSystem) =
 
     let loops = Claims.LoopGhostTypes :: List.map fst (Proofs.loops program)
 
-    // The counting inequality needs weights that are not negative.
+    let declared =
+        HashSet [ for symbol in Vocabulary.typedSymbols program -> symbol.Name, symbol.Types ]
+
+    // The background facts follow from a symbol's types, and the counting inequality needs weights that are not negative.
     let interprets (op: Op) : bool =
         match op with
         | Op.Choice _ -> false
-        | Op.Apply symbol -> not symbol.Meaning.IsAuxiliary
+        | Op.Apply symbol ->
+            not symbol.Meaning.IsAuxiliary
+            && (symbol.Types.IsEmpty || declared.Contains(symbol.Name, symbol.Types))
         | Op.AtLeast(var, Measure.Weight weights) ->
             var.Sort.IsPrincipal && List.contains weights (Measures.weightsOf program)
         | Op.AtLeast(var, Measure.Heads) -> var.Sort.IsPrincipal
@@ -230,6 +237,7 @@ type Theory(system: TransitionSystem) =
 
     let dutiesOf (conjecture: Conjecture) : (Step * Lazy<Duty list>) list option =
         match conjecture with
+        | _ when isRefused -> None
         | Conjecture.NoErrors -> Some(at (fun step -> step.Log.Obligations.Count > 0) errors)
         | Conjecture.Loop label when List.contains label loops ->
             Some(at _.Log.LoopChecks.Exists(fun loop -> loop.Label = label) (loopFailures label))

@@ -1,6 +1,7 @@
 /// What has to be refuted before a conjecture is proved, and what each refutation may assume.
 module internal Mommie.Induction.Obligations
 
+open Mommie.Core.Semantics.Lowering
 open Mommie.Proof.Ground
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
@@ -49,7 +50,8 @@ type Duty =
 /// The obligations of one program. Safe to use from several threads.
 [<Sealed>]
 type Theory =
-    new: system: TransitionSystem -> Theory
+    /// Translates the program. One that the prover refuses has no conjectures.
+    new: lowered: Lowered<ForProver> -> Theory
     member System: TransitionSystem
     member Sorts: Sort list
     member Signature: Signature

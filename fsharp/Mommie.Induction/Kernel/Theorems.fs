@@ -30,13 +30,24 @@ type private Refutation =
     {
         Hypotheses: Hypothesis list
         Axioms: int list
+        /// as in `Cache.Entry`
+        Background: string list
     }
 
-let private refutationBy (facts: Fact list) : Refutation =
-    (facts, { Hypotheses = []; Axioms = [] })
+let private refutationBy (keys: Cache.Keys) (facts: Fact list) : Refutation =
+    (facts,
+     {
+         Hypotheses = []
+         Axioms = []
+         Background = []
+     })
     ||> List.foldBack (fun fact rest ->
         match fact.Basis with
         | Basis.Nothing -> rest
+        | Basis.Background symbol ->
+            { rest with
+                Background = keys.OfSymbol symbol :: rest.Background
+            }
         | Basis.Axiom index ->
             { rest with
                 Axioms = index :: rest.Axioms
@@ -144,7 +155,7 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
 
         for _, facts in (if found.IsNone then refutations else []) do
             dutyOf theory facts
-            |> Option.iter (fun duty -> refuted[duty] <- refutationBy facts)
+            |> Option.iter (fun duty -> refuted[duty] <- refutationBy keys facts)
 
         script, found
 
@@ -157,6 +168,7 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
                     [
                         for duty, refutation in all -> refutation.Hypotheses |> List.map (digestOf duty >> Option.get)
                     ]
+                Background = all |> List.collect (snd >> _.Background) |> List.distinct
                 Premises = all |> List.collect (snd >> _.Axioms) |> List.distinct
             })
 
@@ -170,7 +182,9 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
                 ]
 
         cache.TryFind(keys.OfDuties duties)
-        |> Option.filter (fun entry -> entry.Assumed.Length = duties.Length)
+        |> Option.filter (fun entry ->
+            entry.Assumed.Length = duties.Length
+            && List.forall keys.HasSymbol entry.Background)
         |> Option.bind (fun entry ->
             allOf (List.map2 granted duties entry.Assumed)
             |> Option.map (fun used ->
@@ -180,6 +194,7 @@ type internal Ledger(theory: Theory, given: Theorem list, salt: string) =
                             {
                                 Hypotheses = own
                                 Axioms = entry.Premises
+                                Background = entry.Background
                             })
                     duties
                     used

@@ -13,8 +13,8 @@ open Mommie.Induction.TransitionSystem
 
 /// What all threads share.
 [<Sealed>]
-type Problem(solver: Solver.ISolver, system: TransitionSystem, stop: Interruption.Signal) =
-    let theory = Obligations.Theory system
+type Problem(solver: Solver.ISolver, theory: Obligations.Theory, stop: Interruption.Signal) =
+    let system = theory.System
     let queries = ref 0
 
     member _.Solver: Solver.ISolver = solver
@@ -53,6 +53,7 @@ type Session(problem: Problem) =
     let probes = Dictionary<Term, Probe * Term list>()
     let mutable solver: IIncremental option = None
     let mutable uses = 0
+    let mutable lastStop: CancellationToken = CancellationToken.None
 
     member _.Problem: Problem = problem
 
@@ -66,9 +67,11 @@ type Session(problem: Problem) =
 
     /// A solver without assertions.
     member this.Solver() : IIncremental =
-        if uses >= queriesPerSolver then
+        // An interrupted solver cannot be used again.
+        if uses >= queriesPerSolver || lastStop.IsCancellationRequested then
             this.Discard()
 
+        lastStop <- problem.Stop
         uses <- uses + 1
 
         match solver with

@@ -351,3 +351,9 @@ let stateSymbols (program: Program) : Symbol list =
             publishedSymbol program record.Name
             yield! Option.toList (addressedSymbol program record.Name)
     ]
+
+/// Every symbol that carries types of the program.
+let typedSymbols (program: Program) : Symbol list =
+    stateSymbols program
+    @ List.collect (fun (constant: Constant) -> symbolsOf (constantOf program constant.Name)) program.Constants
+    @ (program.Externs |> List.filter _.Kind.IsPure |> List.map (pureSymbol program))

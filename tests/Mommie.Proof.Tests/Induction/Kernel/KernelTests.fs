@@ -30,7 +30,7 @@ INVARIANT Rich : FORALL p IN P : (1 IN CLOSURE t IN 0 .. 5 FROM { 0 } : p.seen)
 """
 
 let private theoryOf (program: Program) : Theory =
-    Theory(Translate.systemOf (Mommie.Core.Semantics.Lowering.forProver program))
+    Theory(Mommie.Core.Semantics.Lowering.forProver program)
 
 let private plain () : Theory =
     theoryOf (Mommie.Proof.Tests.Support.program source)
@@ -135,6 +135,10 @@ let private proposals: Test list =
             let any =
                 Symbol(Meaning.Constant "debts", [], Sort.Map(Sort.Principal, Sort.Int), [])
 
+            let forged =
+                Symbol(Meaning.Constant "someone", [], Sort.Principal, [ Mommie.Core.Model.Types.TRole "Peer" ])
+
+            Expect.isFalse (query.Observe(apply forged [])) "a symbol that the program lacks"
             Expect.isTrue (query.Observe(number 7L)) "a numeral"
             Expect.isFalse (query.Observe(auxiliary "w!1" Sort.Principal)) "the constant"
 
@@ -182,6 +186,22 @@ let private conclusions: Test list =
                 Expect.isTrue (submit ledger (assuming theory [] duty @ absurd)) "the facts are contradictory"
 
             Expect.isFalse (isProved "Small" ledger) "proved"
+        }
+
+        test "a cached duty does not outlive a ghost whose type it used" {
+            let text =
+                "PROGRAM T ROLE Worker W; ROLE Spare S; NODE Worker IN W { VAR Int n <- 0; INPUT tick(); ON tick() @@{ n <- n + 1; @@} }
+                 INVARIANT Backed : FORALL w IN W : w.n > 0 => S != {}"
+
+            let check (cache: string) (items: string) : Outcome.Result =
+                Attempts.check
+                    { Attempts.plain with Cache = cache }
+                    (Attempts.combined text $"PROOF OF T\n{items}\nLEMMA Backed")
+                    [ "Backed" ]
+
+            let first = check "" "GHOST VAR Spare g <- ORDER(S)[0];\nLEMMA First : g IN S"
+            Expect.all first.Obligations (fun o -> o.Lemma <> "Backed" || o.Status.IsHolds) "its own obligations hold"
+            Expect.isEmpty (Attempts.provedIn (check first.Cache "")) "without the ghost"
         }
 
         test "a cached duty still rests on what it assumed" {
