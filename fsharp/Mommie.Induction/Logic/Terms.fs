@@ -2,6 +2,7 @@
 module internal Mommie.Induction.Terms
 
 open System
+open Mommie.Proof
 open Mommie.Induction.Symbols
 
 /// A variable, identified by reference. Its name is only a hint for display.

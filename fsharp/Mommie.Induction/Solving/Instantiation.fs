@@ -113,8 +113,6 @@ let minimise (solver: IIncremental) (always: Node list) (switches: ('a * Fact) l
         candidates |> List.filter (snd >> _.Node >> nameOf >> core.Contains)
 
     let rec reduce (needed: ('a * Fact) list) (untried: ('a * Fact) list) : ('a * Fact) list =
-        Interruption.poll ()
-
         match untried with
         | [] -> needed
         | _ :: rest when solver.Check(always @ nodesOf (needed @ rest)) = Unsat -> reduce needed (inCore rest)

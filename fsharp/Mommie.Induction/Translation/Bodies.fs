@@ -66,6 +66,7 @@ let private compact (at: Position) (hint: string) (value: Value) : Value =
     let env = at.Env
 
     match value with
+    | _ when sizeOfValue value > largestValue && not env.Log.IsCompact -> raise OutgrownException
     | _ when sizeOfValue value > largestValue ->
         match named env hint (termOf value) with
         | small when small.Size <= largestValue -> Scalar small
@@ -330,7 +331,7 @@ and private execute (at: Position) (statement: Statement) : Position =
             if obj.ReferenceEquals(value, second[name]) then
                 position
             else
-                withVariable name (either test value second[name]) position)
+                withVariable name ((if env.Log.IsCompact then merged else either) test value second[name]) position)
     | ForEach(binder, source, body) -> loop at statement binder source body
     | PublishStatement published ->
         publish at published

@@ -60,6 +60,8 @@ type Log(nextUnknown: unit -> int) =
     member val Definitions: ResizeArray<Var * Term> = ResizeArray()
     /// the parameters of the step, once its body is being translated
     member val Parameters: Var list option = None with get, set
+    /// whether the step has outgrown `largestValue` once, and is now translated without copies
+    member val IsCompact: bool = false with get, set
     member _.NextUnknown() : int = nextUnknown ()
 
 type Env =
@@ -153,6 +155,9 @@ let approximate (env: Env) (span: Span) (construct: string) (sort: Sort) : Term 
 /// A value of a body that grows beyond this size gets a name, so that the next statement does not copy it.
 let largestValue: int = 4_000
 
+/// The step has to be translated again, with `Log.IsCompact`. Inference does better without the names that this brings.
+exception OutgrownException
+
 /// A name for a value with case distinctions. Substituting such values into each other would multiply their cases.
 let named (env: Env) (hint: string) (term: Term) : Term =
     let log = env.Log
@@ -163,7 +168,7 @@ let named (env: Env) (hint: string) (term: Term) : Term =
 
     match log.Parameters with
     | Some parameters when
-        (term.Size > largestValue
+        (log.IsCompact && term.Size > 12
          || isFlat env.Program
             && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice))
         && List.forall (isParameter parameters) term.Free

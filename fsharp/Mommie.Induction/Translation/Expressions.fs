@@ -58,7 +58,7 @@ let requireFunctional
     require env span failure (forall (vars @ others) (implies clash (equal item (copy item))))
 
 let rec translate (env: Env) (e: Expr) : Value =
-    Interruption.poll ()
+    Mommie.Proof.Interruption.poll ()
     let sort = sortOf env.Program e.Type
     let value = natural env sort e
     // INTERSECT has the narrower type of its operands, but its members are compared in the wider one.

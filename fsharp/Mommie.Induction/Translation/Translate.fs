@@ -214,6 +214,12 @@ let systemOf
 
     let fresh () : Env = topLevel program (Log nextUnknown)
 
+    let withBody (translate: Env -> Step) : Step =
+        try
+            translate (fresh ())
+        with OutgrownException ->
+            translate (topLevel program (Log(nextUnknown, IsCompact = true)))
+
     let system =
         {
             Program = program
@@ -224,8 +230,11 @@ let systemOf
             Steps =
                 [
                     for node in program.Nodes do
-                        for body in Option.toList node.Init -> Steps.ofInit (fresh ()) node body
-                        for transition in node.Transitions -> Steps.ofTransition (fresh ()) node transition
+                        for body in Option.toList node.Init -> withBody (fun top -> Steps.ofInit top node body)
+
+                        for transition in node.Transitions ->
+                            withBody (fun top -> Steps.ofTransition top node transition)
+
                         for clause in Restarts.clausesFor program node.Role -> Steps.ofRestart (fresh ()) node clause
                 ]
             Invariants =

@@ -182,8 +182,7 @@ let unify (a: Value) (b: Value) : Value * Value =
     let sort = joinSorts (sortOfValue a) (sortOfValue b)
     coerce sort a, coerce sort b
 
-/// The first value if the condition holds, and otherwise the second, which has the same sort.
-let either (condition: Term) (a: Value) (b: Value) : Value =
+let private eitherBy (ite: Term -> Term -> Term -> Term) (condition: Term) (a: Value) (b: Value) : Value =
     let pointwise (first: Lambda) (second: Lambda) : Lambda =
         lambda first.Parameter.Name first.Parameter.Sort (fun x -> ite condition (first.At x) (second.At x))
 
@@ -193,6 +192,32 @@ let either (condition: Term) (a: Value) (b: Value) : Value =
     | _, _, Sort.Set _ -> Members(pointwise (domainOf a) (domainOf b))
     | _, _, Sort.Map _ -> Entries(pointwise (domainOf a) (domainOf b), pointwise (valuesOf a) (valuesOf b))
     | _ -> Elements(ite condition (lengthOf a) (lengthOf b), pointwise (valuesOf a) (valuesOf b))
+
+/// The first value if the condition holds, and otherwise the second. They have one sort.
+let either: Term -> Value -> Value -> Value = eitherBy ite
+
+/// `ite`, with what the branches share written once. An update wraps the old value, so the larger branch is taken apart.
+let rec private factored (condition: Term) (a: Term) (b: Term) : Term =
+    let around (split: Term -> Term list) (join: Term list -> Term) : Term option =
+        match split a |> List.filter (fun part -> List.contains part (split b)) with
+        | [] -> None
+        | shared ->
+            let rest: Term -> Term = split >> List.except shared >> join
+            Some(join (shared @ [ ite condition (rest a) (rest b) ]))
+
+    match a.Op, a.Arguments with
+    | _ when a = b -> a
+    | _ when a.Size < b.Size -> factored (neg condition) b a
+    | _ when a.Sort.IsBool ->
+        around disjuncts disj
+        |> Option.orElseWith (fun () -> around conjuncts conj)
+        |> Option.defaultWith (fun () -> ite condition a b)
+    | Op.Ite, [| test; x; y |] when x.Size > y.Size -> ite (conj [ condition; neg test ]) y (factored condition x b)
+    | Op.Ite, [| test; x; y |] -> ite (conj [ condition; test ]) x (factored condition y b)
+    | _ -> ite condition a b
+
+/// The same value as `either`, without a second copy of what a branch has left unchanged.
+let merged: Term -> Value -> Value -> Value = eitherBy factored
 
 /// The first map with the entries of the second added or replaced.
 let overlay (map: Value) (written: Value) : Value =

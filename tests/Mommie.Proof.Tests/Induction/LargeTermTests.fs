@@ -5,6 +5,7 @@ open System
 open System.Threading
 open Expecto
 open Mommie.Core.Model.Tree
+open Mommie.Proof
 open Mommie.Induction
 open Mommie.Proof.Tests
 
@@ -52,9 +53,9 @@ let tests: Test =
                             id
                             fun (body: string) -> $"FOREACH (j IN SEQ{{ 1, 2 }}) {{ high <- j; {body} }}"
                         ] do
-                        for short, long in
-                            List.zip (sizes (around (branches statement 20))) (sizes (around (branches statement 80))) do
-                            Expect.isLessThan long (min 1_000_000L (8L * short + 20_000L)) "the size of the step"
+                        for count in [ 16; 200 ] do
+                            for size in sizes (around (branches statement count)) do
+                                Expect.isLessThan size (int64 (count * Context.largestValue)) "the size of the step"
                 }
 
             for statement in counted do

@@ -222,7 +222,16 @@ type Backend(signature: Signature, limit: uint32, seed: uint32) =
         member _.Assert(node: Node) : unit =
             guarded (fun () -> Native.Z3_solver_assert(context, solver, handle node))
 
-        member _.Check(assumptions: Node list) : Answer = guarded (fun () -> check assumptions)
+        member _.Check(assumptions: Node list) : Answer =
+            let abort () : unit =
+                // The wrapper reads the context's error code, which the interrupted search may have set.
+                try
+                    Native.Z3_interrupt context
+                with :? Z3Exception ->
+                    ()
+
+            Interruption.blocking abort (fun () -> guarded (fun () -> check assumptions))
+
         member _.Value(node: Node) : ModelValue = guarded (fun () -> evaluate node)
         member _.Core() : string list = guarded core
 

@@ -100,7 +100,7 @@ type Backend(solver: Process, signature: Signature, seed: uint32) =
                 else
                     $"(check-sat-assuming ({literals}))"
 
-            match ask (limitOn + check + limitOff) with
+            match Interruption.blocking (fun () -> solver.Kill true) (fun () -> ask (limitOn + check + limitOff)) with
             | Token "sat" -> Sat
             | Token "unsat" -> Unsat
             | Token("unknown" | "timeout") -> Unknown "the solver says unknown"

@@ -90,6 +90,36 @@ let tests: Test =
                     (draw.Among [ exists vars body; exists vars body; forall vars body ])
                     [ draw.Among vars, value () ])
 
+            test "merging the branches of an IF keeps their value" {
+                for seed in 1..2_000 do
+                    let random = Random seed
+                    let draw = Proposer random
+
+                    let test () : Term =
+                        draw.Condition([ draw.Constant Sort.Int ], 1)
+
+                    let sort = draw.Among [ Sort.Int; Sort.Bool ]
+
+                    let updated (old: Term) : Term =
+                        (old, draw.UpTo(2, test))
+                        ||> List.fold (fun value at ->
+                            let written =
+                                if sort.IsBool then
+                                    draw.Among [ yes; no ]
+                                else
+                                    draw.Constant sort
+
+                            draw.Among [ ite at written value; ite at value written ])
+
+                    let old, condition = updated (draw.Constant sort), test ()
+                    let a, b = updated old, updated old
+
+                    let same =
+                        equal (termOf (merged condition (Scalar a) (Scalar b))) (ite condition a b)
+
+                    Expect.isTrue (FiniteModels.holds random same) $"seed {seed}"
+            }
+
             isValid "extensionality" 1_000 (fun draw ->
                 let sort =
                     draw.Among [ Sort.Set Sort.Int; Sort.Seq Sort.Int; Sort.Map(Sort.Int, Sort.Int); Sort.Int ]

@@ -1,5 +1,5 @@
-/// Stops work on terms that has no other occasion to look at a time limit.
-module internal Mommie.Induction.Interruption
+/// Stops work that has no other occasion to look at a time limit: a traversal of a term, or a solver's search.
+module Mommie.Proof.Interruption
 
 open System.Threading
 
@@ -23,3 +23,14 @@ let under (signal: Signal) (work: unit -> 'a) : 'a =
 /// Raises OperationCanceledException if the current phase has to stop.
 let poll () : unit =
     current.Value |> Option.iter _.Token.ThrowIfCancellationRequested()
+
+/// Runs blocking work. If the phase has to stop, `abort` is called from another thread, and OperationCanceledException is raised.
+let blocking (abort: unit -> unit) (work: unit -> 'a) : 'a =
+    let token = current.Value |> Option.fold (fun _ -> _.Token) CancellationToken.None
+    token.ThrowIfCancellationRequested()
+
+    try
+        use _ = token.Register abort
+        work ()
+    finally
+        token.ThrowIfCancellationRequested()
