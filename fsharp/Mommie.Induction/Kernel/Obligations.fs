@@ -99,7 +99,7 @@ type Duty
         let define (name: Term, value: Term) (later: Term list) : Term list =
             if used.Value.Contains (symbolsOf name).Head then
                 used.Value.UnionWith(symbolsOf value)
-                equal name value :: later
+                forall name.Free (equal name value) :: later
             else
                 later
 

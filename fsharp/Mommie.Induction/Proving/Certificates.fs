@@ -70,10 +70,14 @@ type Judge =
         Instance: Fact list
     }
 
-/// The script of the final check, and the solver's objection to it, if any.
+/// The script of the final check, and the solver's objection to it, if any. Raises OperationCanceledException if it is stopped.
 let check (problem: Problem) (judge: Judge) (sections: Section list) : Claims.Script * string option =
-    judge.Ledger.Check(
-        until problem.Stop problem.Solver,
-        judge.Instance,
-        [ for section in sections -> section.Title, section.Assertions ]
-    )
+    let titled = [ for section in sections -> section.Title, section.Assertions ]
+
+    let script, objection =
+        judge.Ledger.Check(until problem.Stop problem.Solver, judge.Instance, titled)
+
+    if objection.IsSome then
+        problem.Stop.ThrowIfCancellationRequested()
+
+    script, objection

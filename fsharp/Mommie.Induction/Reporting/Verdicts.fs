@@ -57,6 +57,17 @@ let needsOf (problem: Problem) (theorem: Theorems.Theorem) : Premise list =
             }
     ]
 
+/// The names of the transitions that pass the test. They serve a warning, so running out of time here costs no proof.
+let stepsWhere (sessions: Session list) (test: Session -> Step -> bool) : string list =
+    let steps = sessions.Head.Problem.Theory.Steps
+
+    try
+        List.zip steps (mapOn sessions test steps)
+        |> List.filter snd
+        |> List.choose (fst >> _.Name)
+    with :? System.OperationCanceledException ->
+        []
+
 let templateOf (candidate: Candidate) : string =
     match candidate.Origin with
     | Origin.Provenance -> "provenance"
@@ -128,12 +139,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
                 })
                 .IsRefuted
 
-        lazy
-            (let transitions = problem.Theory.Steps
-
-             List.zip transitions (mapOn sessions isImpossible transitions)
-             |> List.filter snd
-             |> List.choose (fst >> _.Name))
+        lazy stepsWhere sessions isImpossible
 
     let proved (claim: Claim) (goal: Candidate) : Verdict =
         let parts = scheduler.ProofOf goal
@@ -148,9 +154,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
         let script, objection = Certificates.check problem judge checks
 
         match objection, judge.Ledger.Conclude claim with
-        | Some reason, _ ->
-            problem.Stop.ThrowIfCancellationRequested()
-            undecided (Obstacle.SolverFailed reason)
+        | Some reason, _ -> undecided (Obstacle.SolverFailed reason)
         | None, _ when checks |> List.exists _.IsVacuous -> undecided Obstacle.Contradictory
         | None, None -> incomplete
         | None, Some theorem ->

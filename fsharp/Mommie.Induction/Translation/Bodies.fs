@@ -62,16 +62,10 @@ let private entering (condition: Term) (at: Position) : Position =
     }
 
 /// Keeps values small, so that the translation of a body is linear in its length.
-let private compact (at: Position) (hint: string) (value: Value) : Value =
-    let env = at.Env
-
+let private compact (env: Env) (hint: string) (value: Value) : Value =
     match value with
     | _ when sizeOfValue value > largestValue && not env.Log.IsCompact -> raise OutgrownException
-    | _ when sizeOfValue value > largestValue ->
-        match named env hint (termOf value) with
-        | small when small.Size <= largestValue -> Scalar small
-        // A name cannot depend on the variable of a loop.
-        | large -> Scalar(approximate env at.Node.Span $"{hint} (which has too many cases in a FOREACH)" large.Sort)
+    | _ when sizeOfValue value > largestValue -> Scalar(named env hint (termOf value))
     | Scalar term -> Scalar(named env hint term)
     | Elements(count, items) -> Elements(named env hint count, items)
     | Members _
@@ -81,7 +75,7 @@ let private withVariable (name: string) (value: Value) (at: Position) : Position
     { at with
         Env =
             { at.Env with
-                Variables = at.Env.Variables.Add(name, compact at name value)
+                Variables = at.Env.Variables.Add(name, compact at.Env name value)
             }
     }
 
@@ -309,7 +303,7 @@ and private execute (at: Position) (statement: Statement) : Position =
         let sort = sortOf env.Program binder.Type
 
         { position with
-            Env = binding [ (binder.Name, compact at binder.Name (coerce sort (value sort))) ] position.Env
+            Env = binding [ (binder.Name, compact env binder.Name (coerce sort (value sort))) ] position.Env
         }
 
     match statement.Node with

@@ -57,7 +57,7 @@ type Log(nextUnknown: unit -> int) =
     /// by label, what holds of a loop's iterations and result if its checks do
     member val LoopFacts: ResizeArray<string * Term> = ResizeArray()
     /// names for intermediate values, each in terms of the step's parameters and earlier names
-    member val Definitions: ResizeArray<Var * Term> = ResizeArray()
+    member val Definitions: ResizeArray<Term * Term> = ResizeArray()
     /// the parameters of the step, once its body is being translated
     member val Parameters: Var list option = None with get, set
     /// whether the step has outgrown `largestValue` once, and is now translated without copies
@@ -159,25 +159,35 @@ let largestValue: int = 4_000
 exception OutgrownException
 
 /// A name for a value with case distinctions. Substituting such values into each other would multiply their cases.
+///
+/// The name is a further parameter of the step. If the value depends on a loop's variable, it is a new function of the enclosing
+/// bound variables. Its definition then needs a quantifier, so only a compact step has those.
 let named (env: Env) (hint: string) (term: Term) : Term =
     let log = env.Log
 
-    let isParameter (parameters: Var list) (var: Var) : bool =
-        List.contains var parameters
-        || log.Definitions.Exists(fun (name, _) -> name = var)
+    let isParameter (var: Var) : bool =
+        List.contains var log.Parameters.Value
+        || log.Definitions.Exists(fun (name, _) -> name.Op = Op.Variable var)
 
-    match log.Parameters with
-    | Some parameters when
-        (log.IsCompact && term.Size > 12
-         || isFlat env.Program
-            && subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice))
-        && List.forall (isParameter parameters) term.Free
-        ->
+    let hasCases () : bool =
+        subterms term |> List.exists (fun part -> part.Op.IsIte || part.Op.IsChoice)
+
+    let define (fresh: unit -> Term) : Term =
         if not (log.Definitions.Exists(fun (_, value) -> value = term)) then
-            log.Definitions.Add((Var(hint, term.Sort), term))
+            log.Definitions.Add((fresh (), term))
 
-        variable (fst (log.Definitions.Find(fun (_, value) -> value = term)))
-    | _ -> term
+        fst (log.Definitions.Find(fun (_, value) -> value = term))
+
+    if
+        log.Parameters.IsSome
+        && (log.IsCompact && term.Size > 12 || isFlat env.Program && hasCases ())
+    then
+        match List.filter (isParameter >> not) term.Free with
+        | [] -> define (fun () -> variable (Var(hint, term.Sort)))
+        | bound when log.IsCompact -> define (fun () -> unknown (log.NextUnknown()) term.Sort (List.map variable bound))
+        | _ -> term
+    else
+        term
 
 /// The node's history, if the proof speaks of it. Initial values are computed with the empty one.
 let historyOf (env: Env) : Term option =

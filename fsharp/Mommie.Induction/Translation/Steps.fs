@@ -100,9 +100,15 @@ let private running (env: Env) (node: Node) (body: Statement list) (step: Step) 
     let final, publications = Bodies.effectsOf env node body
 
     { step with
-        Parameters = step.Parameters @ [ for name, _ in env.Log.Definitions -> name ]
+        Parameters =
+            step.Parameters
+            @ [
+                for name, _ in env.Log.Definitions do
+                    if name.Op.IsVariable then
+                        yield! name.Free
+            ]
         Updates = variableUpdates env node final @ poolUpdates env publications @ step.Updates
-        Definitions = [ for name, value in env.Log.Definitions -> variable name, value ]
+        Definitions = List.ofSeq env.Log.Definitions
     }
 
 let private adding (symbol: Symbol) (tuple: Term list) : Symbol * Update =

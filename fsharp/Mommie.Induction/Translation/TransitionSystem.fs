@@ -27,7 +27,7 @@ type Step =
         Evidence: Term
         /// of the symbols that may change
         Updates: (Symbol * Update) list
-        /// the names of intermediate values, which are among the parameters, with their values
+        /// the names of intermediate values, with their values; each is a parameter, or a new function applied to variables
         Definitions: (Term * Term) list
         /// the names that the trigger binds
         Bindings: (string * Value) list

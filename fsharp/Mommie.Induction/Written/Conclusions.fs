@@ -82,10 +82,7 @@ type Reporter
                 })
                 .IsRefuted
 
-        lazy
-            (List.zip problem.Theory.Steps (mapOn sessions isImpossible problem.Theory.Steps)
-             |> List.filter snd
-             |> List.choose (fst >> _.Name))
+        lazy Verdicts.stepsWhere sessions isImpossible
 
     let counterexample (task: Task) : Counterexample option =
         let outcome = checker.OutcomeOf task
@@ -172,9 +169,7 @@ type Reporter
             let parts = checker.Closure goal
 
             match snd scripts.Value[goal.Title], parts |> List.filter (isSound >> not) with
-            | Some reason, _ ->
-                problem.Stop.ThrowIfCancellationRequested()
-                Verdicts.undecided (Obstacle.SolverFailed reason)
+            | Some reason, _ -> Verdicts.undecided (Obstacle.SolverFailed reason)
             // Every hypothesis is proved, so it holds in the initial state of any instance. If they contradict the premises, there is none.
             | None, [] when List.exists checker.IsVacuous parts -> Verdicts.undecided Obstacle.Contradictory
             | None, [] ->

@@ -65,6 +65,18 @@ let tests: Test =
                     Expect.equal (Attempts.provedIn result) [ "Natural" ] "what is proved"
                 }
 
+            test "so does naming a value inside a loop" {
+                let text =
+                    program ("FOREACH (j IN log) { " + branches "high <- high + k;" 12 + " }")
+
+                for bound, expected in [ ">= 0", true; "<= 99", false ] do
+                    let proof =
+                        $"PROOF OF T\nNODE Peer {{ LOOP Add.j AT i : high {bound} }}\nLEMMA L : FORALL p IN P : p.high {bound}"
+
+                    let result = Attempts.check Attempts.plain (Attempts.combined text proof) [ "L" ]
+                    Expect.equal (List.contains "L" (Attempts.provedIn result)) expected bound
+            }
+
             test "a traversal of an exponential term stops" {
                 let var = Terms.Var("x", Symbols.Sort.Int)
 
