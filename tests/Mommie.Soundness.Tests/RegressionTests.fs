@@ -62,6 +62,13 @@ let private states (name: string) (line: string) (text: string) : Test =
 let private patterns: Test list =
     [
         program
+            "FAULTS { S BYZANTINE; } RECORD Old { } RECORD New { }"
+            ""
+            "INIT @@{ RETIRE [_, _, NOONE] Old; @@} TRANSITION Go WHEN [S >= 1, _, NOONE] (Old | New) @@{ hit <- TRUE; @@}"
+            plainModel
+        |> holds "a quorum over several types needs no retired lie if a lie of another type will do"
+
+        program
             "FAULTS { S BYZANTINE; } RECORD Ask { } RECORD Name { Source who; }"
             "INIT @@{ PUBLISH [ME, T, NOONE] Ask(); @@}"
             "TRANSITION Go WHEN [asker S == 1, ME, NOONE] Ask {{ WHERE KNOWN [o S == 1, ME, NOONE] Name x {{ who == ISSUER; WHERE o != asker && x.who == asker; }}; }}

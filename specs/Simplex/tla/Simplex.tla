@@ -426,11 +426,16 @@ Commit(self) ==  \* Simplex.mommie:97
                            IF i = 0 THEN {<<>>} ELSE UNION {{<<>>} : before \in each[i - 1]}
                      IN  each[Len(elements)]
                IN  /\ outcomes # {}
-                   /\ LET log1 == log[self] \cup chain
+                   /\ LET accepted_lies1 ==
+                            IF accepted_lies[self] <= 2 /\ Cardinality(R \ (R \ byz)) > 0
+                            THEN accepted_lies[self] + 1
+                            ELSE accepted_lies[self]
+                          log1 == log[self] \cup chain
                       IN  /\ fired_Commit' = [fired_Commit EXCEPT ![self] = @ \cup {<<m, b>>}]
                           /\ log' = [log EXCEPT ![self] = log1]
+                          /\ accepted_lies' = [accepted_lies EXCEPT ![self] = accepted_lies1]
                           /\ returned_DIGEST_Block_' = [returned_DIGEST_Block_ EXCEPT ![self] = @
-                                                                                                \cup (IF accepted_lies[self]
+                                                                                                \cup (IF accepted_lies1
                                                                                                          <= 2
                                                                                                       THEN UNION {IF x_primepart0.parent = <<>>
                                                                                                                   THEN {}
@@ -441,9 +446,9 @@ Commit(self) ==  \* Simplex.mommie:97
                                                                                                                    : held_prime \in log1}
                                                                                                       ELSE {})]
                           /\ UNCHANGED <<byz, iteration, proposed, voted, gaveUp, blocks, dummies,
-                                         tip, accepted_lies, calls_offer, fired_GiveUp,
-                                         fired_Endorse, fired_NotariseBlock, fired_NotariseDummy,
-                                         publishedBlock, publishedVote, publishedFinalize>>
+                                         tip, calls_offer, fired_GiveUp, fired_Endorse,
+                                         fired_NotariseBlock, fired_NotariseDummy, publishedBlock,
+                                         publishedVote, publishedFinalize>>
 
 ------------------------------------------------------------------------------
 \* The system.

@@ -42,7 +42,7 @@ let private expressions: Test list =
             (constant "1 IN CLOSURE x IN 0 .. 1 FROM { 1 } : { 1 / x }")
     ]
 
-/// The author knows a block outside INT, and the claim asks for that block's digest. No node tests for it, which would give it away.
+/// The author knows a block outside INT, and LIES allows only that block's digest. No node tests for it, which would give it away.
 let private gate (published: string) (opens: string) : string =
     $$"""PROGRAM T ROLE Author A; ROLE Gate G; ROLE Liar L;
 FAULTS { L BYZANTINE; }
@@ -54,11 +54,11 @@ RECORD Key { DIGEST<Block> block; }
 FUNCTION Block secret() = Block(7, NIL);
 NODE Author IN A { INIT @@{ PUBLISH [ME, A, NOONE] {{published}}; @@} }
 NODE Gate IN G {
-  VAR SET<Key> shown <- {};
-  TRANSITION Take WHEN [L >= 1, ME, NOONE] Key k WHERE shown == {} @@{ shown <- { k }; @@}
+  VAR Bool open <- FALSE;
+  TRANSITION Open WHEN [L >= 1, ME, NOONE] Key @@{ open <- TRUE; @@}
 }
-INVARIANT Shut : FORALL g IN G : FORALL k IN g.shown : !({{opens}})
-MODEL m { A = { a }; G = { g1 }; L = { l }; INT 0 .. 0; DEPTH 0; }"""
+INVARIANT Shut : FORALL g IN G : !g.open
+MODEL m { A = { a }; G = { g1 }; L = { l }; INT 0 .. 0; DEPTH 0; LIES Key k {{"{{"}} WHERE {{opens}}; {{"}}"}} }"""
 
 let private lies: Test list =
     let secret = "k.block == DIGEST(secret())"

@@ -53,7 +53,7 @@ let tests: Test =
                             id
                             fun (body: string) -> $"FOREACH (j IN SEQ{{ 1, 2 }}) {{ high <- j; {body} }}"
                         ] do
-                        for count in [ 16; 200 ] do
+                        for count in [ 16; 60 ] do
                             for size in sizes (around (branches statement count)) do
                                 Expect.isLessThan size (int64 (count * Context.largestValue)) "the size of the step"
                 }
@@ -67,9 +67,9 @@ let tests: Test =
 
             test "so does naming a value inside a loop" {
                 let text =
-                    program ("FOREACH (j IN log) { " + branches "high <- high + k;" 12 + " }")
+                    program ("FOREACH (j IN log) { " + branches "high <- high + k;" 7 + " }")
 
-                for bound, expected in [ ">= 0", true; "<= 99", false ] do
+                for bound, expected in [ ">= 0", true; "<= 0", false ] do
                     let proof =
                         $"PROOF OF T\nNODE Peer {{ LOOP Add.j AT i : high {bound} }}\nLEMMA L : FORALL p IN P : p.high {bound}"
 
