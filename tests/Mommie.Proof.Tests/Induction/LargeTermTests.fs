@@ -66,8 +66,7 @@ let tests: Test =
                 }
 
             test "so does naming a value inside a loop" {
-                let text =
-                    program ("FOREACH (j IN log) { " + branches "high <- high + k;" 7 + " }")
+                let text = program ("FOREACH (j IN log) { " + branches "high <- high + k;" 7 + " }")
 
                 for bound, expected in [ ">= 0", true; "<= 0", false ] do
                     let proof =

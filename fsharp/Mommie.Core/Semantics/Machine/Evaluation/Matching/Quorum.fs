@@ -66,7 +66,9 @@ let private isUnreduced (request: Request) : bool =
         let ofInit, ofTransitions = Polarity.ofNode node
 
         ofInit @ List.collect snd ofTransitions
-        |> List.forall (fun look -> look.Pattern.Record <> request.Pattern.Record || look.Sense.IsPositive)
+        |> List.forall (fun look ->
+            not (Mommie.Core.Model.Views.matches look.Pattern.Record request.Pattern)
+            || look.Sense.IsPositive)
 
     match request.Source with
     | Source.Available

@@ -95,8 +95,7 @@ type private Lens(whole: Request, conditions: Conditions, original: Original, pa
             watch |> Option.iter _.Pass()
             tell said
 
-        Array.exists (fun l -> Value.Same(l, liar)) (lies.Liars(ctx, absent))
-        && having fields (fun own ->
+        having fields (fun own ->
             ctx.Liar.Published(ctx.State, original.Viewed, withFields own)
             |> Array.exists (fun said -> not (ctx.Liar.Invents(ctx.State, original.Viewed, said)) && repeats said)
             || Lying.search ctx original.Viewed anything.Value liar own shown tell)
@@ -164,5 +163,10 @@ type AllLies(request: Request, conditions: Conditions) =
             let fields = Array.append wanted.Sought agreed
             watch |> Option.iter _.Ask(ctx, fields)
 
+            // A type whose lies are statements has none to build. If that goes for all of them, the caller asks what could yet be said.
+            let isBuilt (lies: Lies) : bool = lies.Liars(ctx, absent).Length > 0
+
             lenses
-            |> Array.exists (fun lens -> lens.EachLie(ctx, liar, auditors, fields, watch, next))
+            |> Array.exists (fun lens ->
+                (isBuilt lens.Lies || not (isBuilt whole))
+                && lens.EachLie(ctx, liar, auditors, fields, watch, next))
