@@ -75,7 +75,7 @@ internal static class NodeOracle
             node.Transitions.Any(t =>
                 run.Repeated.Any(copy =>
                     refusal.Contains($" {copy.Node}: {t.Name},")
-                    && t.When.Any(p => p.Record == copy.Record)
+                    && t.When.Any(p => Mommie.Core.Model.Views.matches(copy.Record, p))
                     && Retired(node).Contains(copy.Record)
                 )
             )
@@ -86,7 +86,8 @@ internal static class NodeOracle
             node.Transitions.Where(t => refusal.Contains($": {t.Name} is not enabled"))
                 .SelectMany(t => t.When)
                 .Where(p => p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany)
-                .Any(p => Retired(node).Contains(p.Record) && IsKept(node, p.Record))
+                .SelectMany(Mommie.Core.Model.Views.typesOf)
+                .Any(record => Retired(node).Contains(record) && IsKept(node, record))
         );
 
     // The documented reasons why a node holds less than the replay assumes. `instance` is as in `r1: Execute(n = 1)`.
@@ -108,7 +109,7 @@ internal static class NodeOracle
         return RetireCheck
             .recitable(program.Nodes)
             .Intersect(retired)
-            .Intersect(transition.When.Select(p => p.Record))
+            .Intersect(transition.When.SelectMany(Mommie.Core.Model.Views.typesOf))
             .Any()
             ? "a trigger may use a retired statement that was cited"
             : null;

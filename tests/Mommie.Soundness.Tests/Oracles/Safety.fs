@@ -87,7 +87,9 @@ let private applies (subject: Subject) (reduction: Reduction) : bool =
 let private blamesQuorum (program: Program) (space: Space) : bool =
     let isBlamed (failure: Firing.Failure) (p: Pattern) : bool =
         match p.Issuer with
-        | AtLeast(None, _, _) -> failure.Message.Contains $"has retired: {p.Record}("
+        | AtLeast(None, _, _) ->
+            Mommie.Core.Model.Views.typesOf p
+            |> List.exists (fun record -> failure.Message.Contains $"has retired: {record}(")
         | _ -> false
 
     match space.Ending with

@@ -58,26 +58,6 @@ let private sizeOf (asked: Asked) (issuers: Value[]) : int64 =
     else
         Array.sumBy (weightOf asked) issuers
 
-/// Whether the pattern would read all that is available, lies included, but for the reductions that are off.
-let private isUnreduced (request: Request) : bool =
-    let reductions = request.Compiler.World.Plan.Reductions
-
-    let isReadPositively (node: Node) : bool =
-        let ofInit, ofTransitions = Polarity.ofNode node
-
-        ofInit @ List.collect snd ofTransitions
-        |> List.forall (fun look ->
-            not (Mommie.Core.Model.Views.matches look.Pattern.Record request.Pattern)
-            || look.Sense.IsPositive)
-
-    match request.Source with
-    | Source.Available
-    | Source.Retirable -> not (reductions.Contains Plan.Reduction.Lies)
-    | Source.Held ->
-        not (reductions.Contains Plan.Reduction.Deliver)
-        && isReadPositively request.Scope.Node.Value.Node
-    | Source.Published -> false
-
 /// The frame slots that a match binds; -1 for those that it does not.
 type private Slots =
     {
@@ -230,7 +210,8 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
     let conditions = Conditions request
     let statements = AllStatements(request, conditions)
     let lies = AllLies(request, conditions)
-    let isUnreduced = List.forall isUnreduced (parts request)
+    let awaitable: bool list = List.map isUnreduced (parts request)
+    let isUnreduced = List.forall id awaitable
     let auditorsPerCandidate = conditions.AuditorsPerCandidate
 
     let slotsPerCandidate =
@@ -365,7 +346,11 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         AllStatements(
             { request with
                 Source = Source.Available
-                Ways = [ for _, useOf in request.Ways -> Source.Available, useOf ]
+                Ways =
+                    [
+                        for (source, useOf), isAwaitable in List.zip request.Ways awaitable ->
+                            (if isAwaitable then Source.Available else source), useOf
+                    ]
             },
             conditions
         )
@@ -386,7 +371,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
 
             groups.Keys.Contains key && suffice (wantedOf ctx asked (groups.Members key))
 
-        isUnreduced
+        List.contains true awaitable
         && not ctx.Running
         && request.IsTrigger
         && not (suffice members)

@@ -7,6 +7,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Context
+open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Candidate
 open Mommie.Core.Semantics.Conditions
 open Mommie.Core.Semantics.Statements
@@ -24,6 +25,24 @@ let parts (request: Request) : Request list =
                 IsRetirable = request.Compiler.World.Retires.Contains part.Record
             }
     ]
+
+/// Whether the pattern would read all that is available, lies included, but for the reductions that are off.
+let isUnreduced (request: Request) : bool =
+    let reductions = request.Compiler.World.Plan.Reductions
+
+    let isReadPositively (node: Node) : bool =
+        let ofInit, ofTransitions = Polarity.ofNode node
+
+        ofInit @ List.collect snd ofTransitions
+        |> List.forall (fun look -> look.Pattern.Record <> request.Pattern.Record || look.Sense.IsPositive)
+
+    match request.Source with
+    | Source.Available
+    | Source.Retirable -> not (reductions.Contains Plan.Reduction.Lies)
+    | Source.Held ->
+        not (reductions.Contains Plan.Reduction.Deliver)
+        && isReadPositively request.Scope.Node.Value.Node
+    | Source.Published -> false
 
 /// The fields of the view, by index, whose values in a lie can make a difference to a match.
 let private isShown (request: Request) (field: int) : bool =
@@ -50,6 +69,7 @@ type private Lens(whole: Request, conditions: Conditions, original: Original, pa
     let see = Viewed.through world whole.Pattern.Record original
     let statements = Statements(part, conditions)
     let lies = Lies(part, conditions)
+    let isAwaitable = isUnreduced part
     let anything = lazy (Lying.compile whole.Compiler whole.Scope None [] [] [] [])
 
     // Of a lie that is kept, or that may have been retired, every field matters.
@@ -95,7 +115,10 @@ type private Lens(whole: Request, conditions: Conditions, original: Original, pa
             watch |> Option.iter _.Pass()
             tell said
 
-        having fields (fun own ->
+        // Without the reductions lies are statements, and the caller asks which could yet arrive.
+        (isAwaitable
+         || Array.exists (fun l -> Value.Same(l, liar)) (lies.Liars(ctx, absent)))
+        && having fields (fun own ->
             ctx.Liar.Published(ctx.State, original.Viewed, withFields own)
             |> Array.exists (fun said -> not (ctx.Liar.Invents(ctx.State, original.Viewed, said)) && repeats said)
             || Lying.search ctx original.Viewed anything.Value liar own shown tell)
@@ -163,10 +186,5 @@ type AllLies(request: Request, conditions: Conditions) =
             let fields = Array.append wanted.Sought agreed
             watch |> Option.iter _.Ask(ctx, fields)
 
-            // A type whose lies are statements has none to build. If that goes for all of them, the caller asks what could yet be said.
-            let isBuilt (lies: Lies) : bool = lies.Liars(ctx, absent).Length > 0
-
             lenses
-            |> Array.exists (fun lens ->
-                (isBuilt lens.Lies || not (isBuilt whole))
-                && lens.EachLie(ctx, liar, auditors, fields, watch, next))
+            |> Array.exists (fun lens -> lens.EachLie(ctx, liar, auditors, fields, watch, next))
