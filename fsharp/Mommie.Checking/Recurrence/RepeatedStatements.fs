@@ -303,6 +303,7 @@ let private initialStates (started: Start.Started) (placements: (Value * Value) 
                 found.Add state
 
                 if found.Count = 4 then
+                    // fsharplint:disable-next-line FavourReRaise
                     raise Start.Enough)
 
             yield! found

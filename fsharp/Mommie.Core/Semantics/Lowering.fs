@@ -78,16 +78,16 @@ let private run (passes: Passes) (written: Program) : Program * Set<string * str
     onlyIf passes.KeepsGhosts withoutGhostMarks program, ghostsOf program
 
 /// Marks a program for the reference machine, the checker and the TLA+.
-type ForMachine = interface end
+type ForMachine = class end
 
 /// Marks a program for `prove`.
-type ForProver = interface end
+type ForProver = class end
 
 /// Marks a program for the obligations of a deployment.
-type ForDeployment = interface end
+type ForDeployment = class end
 
 /// Marks a program for generated nodes or assertions.
-type ForCSharp = interface end
+type ForCSharp = class end
 
 /// A program after the passes of one back end.
 [<NoEquality; NoComparison>]

@@ -50,8 +50,7 @@ type private Census(missing: HashSet<string>) =
         if t.IsGenericType && t.GetGenericTypeDefinition() = typedefof<_ list> then
             fun items -> Seq.cast<obj | null>(items :?> Collections.IEnumerable)
         elif FSharpType.IsTuple t then
-            let fields = FSharpValue.PreComputeTupleReader t
-            fun value -> fields value
+            FSharpValue.PreComputeTupleReader t >> Seq.ofArray
         elif FSharpType.IsUnion t then
             let tagOf = FSharpValue.PreComputeUnionTagReader t
 
@@ -65,8 +64,7 @@ type private Census(missing: HashSet<string>) =
                 missing.Remove name |> ignore
                 fields.Value value
         elif isOfTree t then
-            let fields = FSharpValue.PreComputeRecordReader t
-            fun value -> fields value
+            FSharpValue.PreComputeRecordReader t >> Seq.ofArray
         else
             fun _ -> Seq.empty
 
