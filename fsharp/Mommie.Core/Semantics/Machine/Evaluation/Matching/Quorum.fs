@@ -149,7 +149,11 @@ let private choose
         |> Array.map (fun i ->
             let own = members |> Array.filter (fun c -> Value.Same(c.Issuer, i))
 
-            own
+            // A real node has dropped what it retired, so in its run an equal statement that it still holds explains the match.
+            (if ctx.Running then
+                 own |> Seq.sortBy (isLost request ctx) |> Array.ofSeq
+             else
+                 own)
             |> Array.distinctBy (fun c ->
                 if request.Use = Use.Keep then
                     struct (false, Pool.held c.Issuer c.Mine c.Auditors c.Stated)
