@@ -10,7 +10,7 @@ public sealed class ReachableCampaignTests
     private const string TimedOut = "timed out";
 
     /// <summary>One state can have exponentially many successors, so a limit on states does not bound the time.</summary>
-    private static readonly TimeSpan TimePerProgram = TimeSpan.FromSeconds(20);
+    private static readonly TimeSpan TimePerProgram = TimeSpan.FromSeconds(TestTier.Size(60, 20));
 
     [Fact]
     public void Reductions_keep_the_verdict_and_every_witness_replays()
