@@ -1,4 +1,6 @@
+using System.Numerics;
 using Mommie.Replication;
+using Mommie.Replication.State;
 using Mommie.Runtime.Wire;
 using Xunit;
 
@@ -72,6 +74,41 @@ public sealed class PagedDictionaryTests
 
         Assert.Single(paged.Snapshot());
         AssertHolds(oracle, paged, Keys);
+    }
+
+    // Callers can choose such keys. Each then gets the hint of the one before it, which mostly leads to the wrong page.
+    [Fact]
+    public void Keys_that_share_a_hint_are_stored_as_if_there_were_none()
+    {
+        var (random, hints) = (new Random(5), new HashHints());
+        var keys = Enumerable.Range(0, 200).Select(WithChecksumZero).ToList();
+        hints.Note(keys[0], ulong.MaxValue, keys.Count);
+        Assert.All(keys, key => Assert.NotNull(hints.Guess(key)));
+
+        var paged = new PagedDictionary<byte[], byte[]>(Codec.Bytes, Codec.Bytes);
+        var oracle = new Dictionary<byte[], byte[]>();
+        for (var i = 0; i < 20 * keys.Count; i++)
+        {
+            var key = keys[random.Next(keys.Count)];
+            Assert.Equal(oracle.GetValueOrDefault(key), paged.GetValueOrDefault(key));
+            key = keys[random.Next(keys.Count)];
+            paged[key] = oracle[key] = Bytes(random, 200 + (100 * random.Next(3)));
+        }
+
+        var fresh = new PagedDictionary<byte[], byte[]>(Codec.Bytes, Codec.Bytes);
+        foreach (var (key, value) in oracle)
+        {
+            fresh[key] = value;
+        }
+
+        Assert.Equal(keys.Count, paged.Count);
+        Assert.Equal(new PagedValue(fresh.Snapshot()), new PagedValue(paged.Snapshot()));
+
+        static byte[] WithChecksumZero(int number) =>
+            [
+                .. BitConverter.GetBytes(number),
+                .. BitConverter.GetBytes(BitOperations.Crc32C(sizeof(long), (uint)number)),
+            ];
     }
 
     [Fact]

@@ -32,15 +32,31 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
 
     public void Set(ulong hash, PageEntry entry)
     {
-        // An entry that keeps its size leaves the shape as it is.
-        if (LeafOf(hash) is { } leaf && leaf.Locate(entry.Key.Span) is var slot && slot.Size == entry.Size)
+        if (!TryReplace(hash, entry))
+        {
+            Update(ref root, 0, hash, entry.Key.Span, entry);
+        }
+    }
+
+    /// <summary>Sets an entry if its key is in the leaf to which a path leads. The path need not be the key's hash.</summary>
+    public bool TryReplace(ulong path, PageEntry entry)
+    {
+        if (LeafOf(path) is not { } leaf || leaf.Locate(entry.Key.Span) is not { Size: > 0 } slot)
+        {
+            return false;
+        }
+
+        // An entry that keeps its size leaves the shape as it is. A split follows no path below the leaf: it hashes the keys.
+        if (slot.Size == entry.Size)
         {
             leaf.Splice(slot, entry);
         }
         else
         {
-            Update(ref root, 0, hash, entry.Key.Span, entry);
+            Update(ref root, 0, path, entry.Key.Span, entry);
         }
+
+        return true;
     }
 
     public bool Remove(ulong hash, ReadOnlySpan<byte> key)

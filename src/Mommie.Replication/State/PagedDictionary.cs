@@ -33,6 +33,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         new(maxEntryBytes: Page.MaxLength, maxPageBytes: 32 << 10),
     ];
 
+    private readonly HashHints hints = new();
+
     // That of its pages. It is remembered for readers outside the replica's event loop.
     private CodecContext context = CodecContext.Current?.Settled ?? CodecContext.Latest;
 
@@ -40,7 +42,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     private bool hasCurrentKeys = true;
 
     /// <inheritdoc/>
-    public int Count => tries.Sum(trie => trie.Count);
+    public int Count => tries[0].Count + tries[1].Count + tries[2].Count;
 
     /// <summary>The size of all pages.</summary>
     public long ByteCount => tries[0].ByteCount + tries[1].ByteCount + tries[2].ByteCount;
@@ -297,7 +299,14 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     private void Set(PageEntry entry)
     {
-        var (hash, home) = (PageTrie.Hash(entry.Key.Span), TrieOf(entry));
+        // A key is in one trie at most, so if its home has it, the others need no change.
+        var home = TrieOf(entry);
+        if (hints.Guess(entry.Key.Span) is { } guess && home.TryReplace(guess, entry))
+        {
+            return;
+        }
+
+        var hash = PageTrie.Hash(entry.Key.Span);
         foreach (var trie in tries)
         {
             if (trie == home)
@@ -309,6 +318,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
                 trie.Remove(hash, entry.Key.Span);
             }
         }
+
+        hints.Note(entry.Key.Span, hash, Count);
     }
 
     private PageTrie TrieOf(PageEntry entry)
@@ -329,10 +340,26 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     private PageEntry? Find(TKey key)
     {
         var encoded = Encode(keys, key);
+        if (hints.Guess(encoded) is { } guess && Find(guess, encoded) is { } known)
+        {
+            return known;
+        }
+
         var hash = PageTrie.Hash(encoded);
+        var found = Find(hash, encoded);
+        if (found is not null)
+        {
+            hints.Note(encoded, hash, Count);
+        }
+
+        return found;
+    }
+
+    private PageEntry? Find(ulong path, ReadOnlySpan<byte> key)
+    {
         foreach (var trie in tries)
         {
-            if (trie.Find(hash, encoded) is { } entry)
+            if (trie.Find(path, key) is { } entry)
             {
                 return entry;
             }
