@@ -10,6 +10,7 @@ using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
@@ -53,6 +54,14 @@ internal sealed class EpochReplica : IAsyncDisposable
                     (Epoch?.Number ?? 0) == host.Number && (Epoch is null || host.Chain?.Contains(Epoch) != false),
             };
 
+        var handoff = new PageHandoff(new(name));
+        NodeSetup Joined(NodeSetup setup)
+        {
+            var joined = setup.WithContent();
+            joined.Content?.Handoff = handoff;
+            return joined;
+        }
+
         var state = new ReplicatedState(
             host.Machine.GetOrCreate(directory.CodecFormat),
             name,
@@ -65,7 +74,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         state.Begin(initial);
         var setup = ReplicaSetup.Open(directory, name, state, View, application.Options, application.Logger);
         (protocol, supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
-        setup = application.Complete(Placed(setup)).WithContent() with { Acceptor = door.EntranceOf(tag ?? "") };
+        setup = Joined(application.Complete(Placed(setup))) with { Acceptor = door.EntranceOf(tag ?? "") };
         setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);
         MaxEnvelopeBytes = CallLimits.EnvelopeBytes(setup.Limits);
         try
@@ -76,7 +85,7 @@ internal sealed class EpochReplica : IAsyncDisposable
                     directory,
                     lanes,
                     application.Logger,
-                    (lane, externs) => Placed(directory.OpenLane(lane, externs, application.Options))
+                    (lane, externs) => Joined(Placed(directory.OpenLane(lane, externs, application.Options)))
                 );
                 View.Answers.Added = TickIfDue;
             }

@@ -36,6 +36,7 @@ internal sealed class ChunkHost : IDisposable
     private readonly DurableContent? disk;
     private readonly Ledger ledger;
     private readonly Backpressure backpressure;
+    private readonly PageHandoff? handoff;
     private bool isTicking;
 
     /// <summary>Makes the host of a node whose core has been created.</summary>
@@ -55,6 +56,7 @@ internal sealed class ChunkHost : IDisposable
         log = new(setup.Logger, setup.Self, loop);
         (ledger, backpressure) = (setup.Ledger(), courier.Backpressure);
         leases = new(loop);
+        handoff = content.Handoff?.Receiver == setup.Self ? content.Handoff : null;
         pusher = new(setup, content.Store, LinkTo);
         server = new(content.Store, leases);
         fetcher = new(content, loop, log, LinkTo, Fetched);
@@ -169,6 +171,15 @@ internal sealed class ChunkHost : IDisposable
     /// <summary>The node publishes a statement.</summary>
     public void Publish(WireStatement statement) => pusher.Push(statement);
 
+    /// <summary>Takes the values that were handed off. Called before each frame, so they precede their statements as pushes do.</summary>
+    public void TakeHandedOff()
+    {
+        while (handoff is not null && handoff.TryTake(out var next))
+        {
+            Pushed(next.Sender, next.Page);
+        }
+    }
+
     /// <summary>Takes a frame about chunks.</summary>
     /// <returns>Null, or why the link has to be closed.</returns>
     public string? Receive(Link link, FrameKind kind, ReadOnlySpan<byte> frame)
@@ -279,10 +290,15 @@ internal sealed class ChunkHost : IDisposable
             return "a pushed value is malformed or too large";
         }
 
+        Pushed(sender, root);
+        return null;
+    }
+
+    private void Pushed(Principal sender, IChunk root)
+    {
         var value = content.Store.Add(root);
         leases.Grant(sender, value);
         Arrived(value);
-        return null;
     }
 
     private void Computed(Content value)

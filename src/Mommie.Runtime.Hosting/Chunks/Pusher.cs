@@ -1,5 +1,6 @@
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Chunks;
 
 namespace Mommie.Runtime.Hosting.Chunks;
@@ -38,11 +39,21 @@ internal sealed class Pusher(NodeSetup setup, ChunkStore store, Func<Principal, 
 
     private void Push(Content content, Principal verifier)
     {
-        if (linkTo(verifier) is { Output: { Count: < MaxBacklog } output } && content.Holders.Add(verifier))
+        if (
+            linkTo(verifier) is { Output: { Count: < MaxBacklog } output }
+            && content.Holders.Add(verifier)
+            && !TryHandOff(content, verifier)
+        )
         {
             var start = output.Begin(FrameKind.Value);
             ChunkFrames.WritePages(output, content.Root);
             output.End(start);
         }
     }
+
+    private bool TryHandOff(Content content, Principal verifier) =>
+        content.Root is Page page
+        && setup.Content?.Handoff is { } handoff
+        && handoff.Receiver == verifier
+        && handoff.TryAdd(setup.Self, page);
 }

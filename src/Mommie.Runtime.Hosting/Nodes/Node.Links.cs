@@ -46,6 +46,7 @@ internal sealed partial class Node
     /// <inheritdoc/>
     public string? Receive(Link link, FrameKind kind, ReadOnlySpan<byte> content)
     {
+        chunks?.TakeHandedOff();
         switch (kind)
         {
             case FrameKind.Statement:

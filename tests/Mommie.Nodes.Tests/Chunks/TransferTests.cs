@@ -32,6 +32,45 @@ public sealed class TransferTests
     }
 
     [Fact]
+    public void A_page_is_handed_to_a_node_of_the_same_process_and_pushed_to_others()
+    {
+        using var peers = HandingTo("b", "a b c");
+        var blob = Mirror.Blob(1, 9000);
+        peers.Call("a", $"send(1, {{{blob}}})");
+        peers.Run(2);
+
+        Assert.Equal([1], peers.Notes("b"));
+        Assert.Equal([1], peers.Notes("c"));
+        Assert.All(peers.Outputs, output => Assert.Equal($"{{{blob}}}", Show.Text(output.Call.Arguments[1])));
+        var pushed = Assert.Single(peers.Frames, frame => FrameBuffer.IsAboutChunks(frame.Kind));
+        Assert.Equal((FrameKind.Value, "c"), (pushed.Kind, pushed.To));
+    }
+
+    [Fact]
+    public void What_a_busy_receiver_has_no_room_for_is_pushed()
+    {
+        using var peers = HandingTo("b", "a b");
+        peers.Call("a", $"send(1, {{{string.Join(", ", Enumerable.Range(0, 20).Select(i => Mirror.Blob(i, 9000)))}}})");
+        peers.Run(2);
+
+        Assert.Equal([1], peers.Notes("b"));
+        Assert.Equal(12, peers.Frames.Count(frame => frame.Kind == FrameKind.Value));
+        Assert.Equal(0, peers.Bytes(FrameKind.ChunkRequest));
+    }
+
+    [Fact]
+    public void A_page_whose_handoff_is_lost_is_fetched()
+    {
+        using var peers = HandingTo("b", "a b");
+        peers.Call("a", $"send(1, {{{Mirror.Blob(1, 9000)}}})");
+        peers.Run(0);
+        Assert.True(peers.Handoff!.TryTake(out _));
+        peers.Run(3);
+
+        Assert.Equal([1], peers.Notes("b"));
+    }
+
+    [Fact]
     public void Values_that_were_not_pushed_are_fetched_together_and_without_a_wait()
     {
         using var peers = Linked("a b");
@@ -329,10 +368,23 @@ public sealed class TransferTests
         };
     }
 
-    private static VirtualPeers Linked(string names, Mommie.Runtime.Hosting.HostLimits? limits = null)
+    private static VirtualPeers Linked(string names, Mommie.Runtime.Hosting.HostLimits? limits = null) =>
+        Link(new(names, limits), names.Split(' '));
+
+    private static VirtualPeers HandingTo(string receiver, string names)
     {
-        var peers = new VirtualPeers(names, limits);
         var all = names.Split(' ');
+        var peers = new VirtualPeers(Mirror.PlanFor(all.ToDictionary(name => name, _ => 1)), Mirror.Program)
+        {
+            Handoff = new(new(receiver)),
+        };
+        foreach (var name in all)
+            peers.Start(name, Mirror.NewApplication());
+        return Link(peers, all);
+    }
+
+    private static VirtualPeers Link(VirtualPeers peers, string[] all)
+    {
         foreach (var (i, one) in all.Index())
         foreach (var other in all[(i + 1)..])
             peers.Connect(one, other);

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Text;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Chunks.Storage;
 using Mommie.Runtime.Hosting.Connections;
 using Mommie.Runtime.Hosting.Loops;
@@ -76,6 +77,9 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     /// <summary>The evidence quota with which the notaries are made from now on.</summary>
     public long EvidenceBytes { get; set; } = Notary.DefaultEvidenceBytes;
 
+    /// <summary>Is shared by the nodes that start from now on, as if they were in one process.</summary>
+    public PageHandoff? Handoff { get; set; }
+
     public Node this[string name] => nodes[name];
 
     /// <summary>Starts a node, in place of one that has stopped.</summary>
@@ -99,7 +103,8 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
             Log = log,
             Packs = packs,
             DeadlineClock = () => Now + Suspended,
-        };
+        }.WithContent();
+        setup.Content?.Handoff = Handoff;
         setup.Notary.Attestations?.TicketKey = new(Encoding.UTF8.GetBytes(name));
         nodes.GetValueOrDefault(name)?.Release();
         nodes[name] = new(setup, this, (_, _) => this)
