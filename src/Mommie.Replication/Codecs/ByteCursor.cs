@@ -43,7 +43,7 @@ internal struct ByteCursor(ReadOnlyMemory<byte> bytes)
     }
 
     /// <summary>Reads a count, and so many names with a number.</summary>
-    public void ReadNumbers(SortedDictionary<string, long> numbers)
+    public void ReadNumbers(IDictionary<string, long> numbers)
     {
         for (var count = ReadInt32(); count > 0; count--)
         {

@@ -23,7 +23,7 @@ internal sealed class ServiceClock
 
     private const long Latest = 1L << 48;
 
-    private readonly SortedDictionary<string, long> ticks = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> ticks = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, long> objections = new(StringComparer.Ordinal);
 
     public static long Local => Clock.Provider.GetUtcNow().ToUnixTimeMilliseconds();
@@ -55,13 +55,7 @@ internal sealed class ServiceClock
     {
         var isMonotonic = IsMonotonic(configuration);
         ticks[lane] = Math.Clamp(time, isMonotonic ? ticks.GetValueOrDefault(lane) : 0, Latest);
-        var hosts = configuration.HasClientLanes
-            ? ticks.Values
-            : configuration.Members.Select(m => m.Lanes.Select(l => ticks.GetValueOrDefault(l)).DefaultIfEmpty().Max());
-        var now = Math.Max(
-            hosts.OrderDescending().ElementAtOrDefault(configuration.MaxByzantine),
-            isMonotonic ? Now : 0
-        );
+        var now = Math.Max(Agreed(configuration), isMonotonic ? Now : 0);
         Elapsed = IsFormat4 ? Elapsed + Math.Clamp(now - Now, 0, SessionTable.IdleMilliseconds / 10) : now;
         Now = now;
         if (objections.Count > 0 && time >= Now - MaxSkew && HostOf(lane, configuration) is { } host)
@@ -104,12 +98,35 @@ internal sealed class ServiceClock
     public void WriteTo(ArrayBufferWriter<byte> buffer)
     {
         buffer.WriteInt64(Now);
-        buffer.WriteNumbers(ticks);
+        buffer.WriteNumbers(new(ticks, StringComparer.Ordinal));
         if (IsFormat4)
         {
             buffer.WriteInt64(Elapsed);
             buffer.WriteNumbers(objections);
         }
+    }
+
+    // The highest time that t + 1 hosts have reported. This runs for every envelope.
+    private long Agreed(Configuration configuration)
+    {
+        var reports = configuration.HasClientLanes ? [.. ticks.Values] : LatestOfEach(configuration.Members);
+        Array.Sort(reports);
+        return reports.Length > configuration.MaxByzantine ? reports[^(configuration.MaxByzantine + 1)] : 0;
+    }
+
+    private long[] LatestOfEach(IReadOnlyList<Member> members)
+    {
+        var reports = new long[members.Count];
+        for (var host = 0; host < reports.Length; host++)
+        {
+            var lanes = members[host].Lanes;
+            for (var lane = 0; lane < lanes.Count; lane++)
+            {
+                reports[host] = Math.Max(reports[host], ticks.GetValueOrDefault(lanes[lane]));
+            }
+        }
+
+        return reports;
     }
 
     private static string? HostOf(string lane, Configuration configuration) =>
