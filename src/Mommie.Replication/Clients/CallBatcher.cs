@@ -24,11 +24,13 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     /// <summary>The usual <see cref="SplitLoad"/>.</summary>
     public const int DefaultSplitLoad = 128;
 
-    // With no more calls than this in flight, a free lane does not wait for the queue to grow.
-    private const int LightLoad = 8;
+    /// <summary>The usual <see cref="LightLoad"/>.</summary>
+    public const int DefaultLightLoad = 8;
 
-    // One timer expires all calls, since a timer for each would cost more than the call.
-    private static readonly TimeSpan SweepPeriod = TimeSpan.FromMilliseconds(20);
+    // One timer expires all calls, since a timer for each would cost more than the call. It is set for the earliest timeout, but
+    // within these bounds: the first limits how often all calls are scanned, and the second how long the timer outlives them.
+    private const long ShortestSweepMilliseconds = 20;
+    private const long LongestSweepMilliseconds = 1000;
 
     private readonly Lock gate = new();
     private readonly LinkedList<PendingCall> queue = [];
@@ -39,7 +41,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     private readonly HashSet<Batch> unsettled = [];
     private volatile TaskCompletionSource? settled;
     private int running = lanes.Count;
-    private bool isSweeping;
+    private long nextSweep = long.MaxValue;
     private long queuedBytes;
     private int inFlight;
     private int resuming;
@@ -53,6 +55,9 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
     /// its batch has been executed, or never will be.
     /// </summary>
     public bool Settles { get; init; }
+
+    /// <summary>With no more calls than this in flight, a free lane does not wait for the queue to grow.</summary>
+    public int LightLoad { private get; init; } = DefaultLightLoad;
 
     /// <summary>So many calls are sent as two batches, so that the replicas work on one while the callers of the other resume.</summary>
     public Func<int> SplitLoad { private get; init; } = () => DefaultSplitLoad;
@@ -68,7 +73,11 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         && settled is null
         && (queuedBytes >= maxBatchBytes || (resuming == 0 && (inFlight <= LightLoad || queue.Count >= inFlight)));
 
-    public static CallBatcher Over(IReadOnlyCollection<Lane> lanes, int maxBatchBytes) =>
+    public static CallBatcher Over(
+        IReadOnlyCollection<Lane> lanes,
+        int maxBatchBytes,
+        int lightLoad = DefaultLightLoad
+    ) =>
         new(
             [
                 .. lanes.Select(lane =>
@@ -76,7 +85,10 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
                 ),
             ],
             maxBatchBytes
-        );
+        )
+        {
+            LightLoad = lightLoad,
+        };
 
     public static OutcomeUnknownException TimedOut(TimeSpan timeout) =>
         new(
@@ -121,12 +133,7 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
 
             queue.AddLast(node);
             queuedBytes += node.Value.Call.Size;
-            if (!isSweeping)
-            {
-                isSweeping = true;
-                _ = Tasks.Run(SweepAsync);
-            }
-
+            SweepBy(node.Value.Due);
             if (idle.Count == 0 || !IsBatchDue)
             {
                 return;
@@ -136,26 +143,53 @@ internal sealed class CallBatcher(IReadOnlyCollection<BatchLane> lanes, int maxB
         Dispatch();
     }
 
-    private async Task SweepAsync()
+    // Called under the lock. A timer that has been replaced by an earlier one still fires, and does nothing.
+    private void SweepBy(long due)
     {
-        for (var isBusy = true; isBusy; )
+        if (due >= nextSweep - ShortestSweepMilliseconds)
         {
-            await Clock.DelayAsync(SweepPeriod).NoContext();
-            lock (gate)
+            return;
+        }
+
+        var now = Clock.Milliseconds;
+        var at = Math.Clamp(due, now + ShortestSweepMilliseconds, now + LongestSweepMilliseconds);
+        if (at < nextSweep)
+        {
+            nextSweep = at;
+            _ = Tasks.Run(() => SweepAsync(at));
+        }
+    }
+
+    private async Task SweepAsync(long at)
+    {
+        await Clock.DelayAsync(TimeSpan.FromMilliseconds(Math.Max(0, at - Clock.Milliseconds))).NoContext();
+        lock (gate)
+        {
+            if (nextSweep != at)
             {
-                var (now, open) = (Clock.Milliseconds, queue.Concat(sent.SelectMany(b => b.Nodes, (_, n) => n.Value)));
-                isBusy = false;
-                foreach (var call in open.Where(call => !call.Task.IsCompleted))
+                return;
+            }
+
+            var (now, earliest) = (Clock.Milliseconds, long.MaxValue);
+            foreach (var call in queue.Concat(sent.SelectMany(batch => batch.Nodes, (_, node) => node.Value)))
+            {
+                if (call.Task.IsCompleted)
                 {
-                    isBusy = true;
-                    if (call.Due <= now)
-                    {
-                        call.Expire();
-                    }
+                    continue;
                 }
 
-                isSweeping = isBusy;
+                if (call.Due <= now)
+                {
+                    call.Expire();
+                }
+                else
+                {
+                    earliest = Math.Min(earliest, call.Due);
+                }
             }
+
+            nextSweep = long.MaxValue;
+            SweepBy(earliest);
         }
     }
 

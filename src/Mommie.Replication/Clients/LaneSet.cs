@@ -15,6 +15,10 @@ namespace Mommie.Replication.Clients;
 /// <summary>Runs some of the protocol's clients in this process. Each has a write-ahead log, and one op in flight.</summary>
 internal sealed class LaneSet : IAsyncDisposable
 {
+    // Every PBFT replica verifies a signature for each batch, so a batch costs more than a caller's envelope, and lanes start
+    // to fill them sooner.
+    private const int SignedLightLoad = 2;
+
     private readonly ServiceProtocol protocol;
     private readonly ClientGateway gateway;
     private readonly ILogger logger;
@@ -38,7 +42,8 @@ internal sealed class LaneSet : IAsyncDisposable
         (gateway, Limits) = OpenGateway(open);
         Batcher = CallBatcher.Over(
             [.. names.Select(name => (Lane)(op => SubmitAsync(new(name), op)))],
-            CallLimits.BatchBytes(Limits)
+            CallLimits.BatchBytes(Limits),
+            protocol.Family == ReplicationProtocol.Pbft ? SignedLightLoad : CallBatcher.DefaultLightLoad
         );
     }
 
