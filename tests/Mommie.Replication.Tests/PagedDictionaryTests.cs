@@ -11,6 +11,42 @@ public sealed class PagedDictionaryTests
     // On both sides of every size class and page size.
     private static readonly int[] Sizes = [0, 10, 200, 244, 245, 246, 1000, 4084, 4085, 4086, 9000, 20_000, 40_000];
 
+    [Fact]
+    public async Task A_reader_on_another_thread_sees_whole_values_and_damages_nothing()
+    {
+        var (paged, oracle, random) = (Empty(), new Dictionary<string, byte[]>(), new Random(1));
+        using var done = new CancellationTokenSource();
+        var rounds = 0;
+        var reader = Task.Factory.StartNew(
+            () =>
+            {
+                for (; !done.IsCancellationRequested; Interlocked.Increment(ref rounds))
+                {
+                    var values = paged.Values.Take(1).Append(paged.GetValueOrDefault($"{rounds % 50}") ?? []);
+                    Assert.All(values, value => Assert.True(value.All(part => part == value[0])));
+                }
+            },
+            TestContext.Current.CancellationToken,
+            TaskCreationOptions.LongRunning,
+            TaskScheduler.Default
+        );
+        try
+        {
+            for (var i = 0; (i < 100_000 || Volatile.Read(ref rounds) < 20_000) && !reader.IsCompleted; i++)
+            {
+                var key = $"{random.Next(50)}";
+                paged[key] = oracle[key] = [.. Enumerable.Repeat((byte)i, random.Next(1, 200))];
+            }
+        }
+        finally
+        {
+            await done.CancelAsync();
+        }
+
+        await reader;
+        Assert.Equal(oracle.OrderBy(entry => entry.Key), paged.OrderBy(entry => entry.Key));
+    }
+
     [Theory]
     [InlineData(1, 12)]
     [InlineData(2, 800)]

@@ -12,7 +12,8 @@ namespace Mommie.Replication;
 /// the same order of enumeration. A write changes one page, and a snapshot copies none.
 /// </summary>
 /// <remarks>
-/// Keys are equal if their encodings are. Values are held encoded, so to change one, assign it again. Not thread-safe.
+/// Keys are equal if their encodings are. Values are held encoded, so to change one, assign it again. Other threads may read it
+/// while one writes, but then see the effects of a command one by one.
 /// </remarks>
 /// <typeparam name="TKey">The keys.</typeparam>
 /// <typeparam name="TValue">The values.</typeparam>
@@ -34,6 +35,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     ];
 
     private readonly HashHints hints = new();
+
+    // Reads change the tries too: they index pages and freeze them. Without this, a reader outside the event loop could corrupt them.
+    private readonly Lock gate = new();
 
     // That of its pages. It is remembered for readers outside the replica's event loop.
     private CodecContext context = CodecContext.Current?.Settled ?? CodecContext.Latest;
@@ -61,18 +65,35 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public TValue this[TKey key]
     {
         get => TryGetValue(key, out var value) ? value : throw new KeyNotFoundException($"there is no key '{key}'");
-        set => Set(new(Encode(keys, key), Encode(values, value)));
+        set
+        {
+            var entry = new PageEntry(Encode(keys, key), Encode(values, value));
+            lock (gate)
+            {
+                Set(entry);
+            }
+        }
     }
 
     /// <inheritdoc/>
-    public bool ContainsKey(TKey key) => Find(key) is not null;
+    public bool ContainsKey(TKey key)
+    {
+        lock (gate)
+        {
+            return Find(key) is not null;
+        }
+    }
 
     /// <inheritdoc/>
     public bool TryGetValue(TKey key, [MaybeNullWhen(false)] out TValue value)
     {
-        var found = Find(key);
-        value = found is { } entry ? Decode(values, entry.Value) : default;
-        return found is not null;
+        // The next write may overwrite the entry's bytes.
+        lock (gate)
+        {
+            var found = Find(key);
+            value = found is { } entry ? Decode(values, entry.Value) : default;
+            return found is not null;
+        }
     }
 
     /// <summary>Removes a key.</summary>
@@ -82,7 +103,10 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     {
         var encoded = Encode(keys, key);
         var hash = PageTrie.Hash(encoded);
-        return tries.Any(trie => trie.Remove(hash, encoded));
+        lock (gate)
+        {
+            return tries.Any(trie => trie.Remove(hash, encoded));
+        }
     }
 
     /// <summary>Captures the contents; later writes do not affect the result.</summary>
@@ -90,8 +114,11 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public IReadOnlyList<Page> Snapshot()
     {
         DictionaryClaim.Note(this);
-        Adopt();
-        return OwnPages();
+        lock (gate)
+        {
+            Adopt();
+            return OwnPages();
+        }
     }
 
     /// <summary>Replaces the contents.</summary>
@@ -100,27 +127,10 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <exception cref="NotSupportedException">The stored keys do not fit <typeparamref name="TKey"/>.</exception>
     public void Restore(IReadOnlyList<Page> pages)
     {
-        var next = CodecContext.Current?.Settled ?? context;
-        var adaptsKeys = keys is JsonCodec<TKey> && !next.IsLegacy;
-        HashSet<Page> adapted = adaptsKeys && hasCurrentKeys && next.StoresLike(context) ? [.. OwnPages()] : [];
-        hasCurrentKeys = false;
-        Use(next);
-        var byClass = pages.ToLookup(page => TrieOf(PageEntry.First(page)));
-        foreach (var trie in tries)
+        lock (gate)
         {
-            trie.Restore(byClass[trie]);
+            Replace(pages);
         }
-
-        if (CodecContext.Current is { IsMigrating: true } migration)
-        {
-            Migrate(pages, migration);
-        }
-        else if (adaptsKeys)
-        {
-            AdaptKeys([.. pages.Where(page => !adapted.Contains(page))]);
-        }
-
-        hasCurrentKeys = true;
     }
 
     /// <inheritdoc/>
@@ -167,6 +177,31 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     // A new application version changes only the application's own types, and a dictionary of strings may be large.
     private static bool MayChange<T>(ICodec<T> codec, CodecContext migration) =>
         codec is not JsonCodec<T> || JsonCodec<T>.MayChangeIn(migration);
+
+    private void Replace(IReadOnlyList<Page> pages)
+    {
+        var next = CodecContext.Current?.Settled ?? context;
+        var adaptsKeys = keys is JsonCodec<TKey> && !next.IsLegacy;
+        HashSet<Page> adapted = adaptsKeys && hasCurrentKeys && next.StoresLike(context) ? [.. OwnPages()] : [];
+        hasCurrentKeys = false;
+        Use(next);
+        var byClass = pages.ToLookup(page => TrieOf(PageEntry.First(page)));
+        foreach (var trie in tries)
+        {
+            trie.Restore(byClass[trie]);
+        }
+
+        if (CodecContext.Current is { IsMigrating: true } migration)
+        {
+            Migrate(pages, migration);
+        }
+        else if (adaptsKeys)
+        {
+            AdaptKeys([.. pages.Where(page => !adapted.Contains(page))]);
+        }
+
+        hasCurrentKeys = true;
+    }
 
     private void Migrate(IReadOnlyList<Page> pages, CodecContext migration)
     {
@@ -266,12 +301,15 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     {
         if (CodecContext.Current is { } current && current != context && current == current.Settled)
         {
-            if (ByteCount > 0 && !current.StoresLike(context))
+            lock (gate)
             {
-                Migrate(OwnPages(), current.MigratingFrom(context));
-            }
+                if (ByteCount > 0 && !current.StoresLike(context))
+                {
+                    Migrate(OwnPages(), current.MigratingFrom(context));
+                }
 
-            Use(current);
+                Use(current);
+            }
         }
     }
 
