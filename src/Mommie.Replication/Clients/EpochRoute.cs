@@ -71,6 +71,9 @@ internal sealed class EpochRoute : IDisposable
     private volatile int[] lastVoters = [];
     private long nextRollCall;
 
+    // Under PBFT, queries are ordered until then, because this process's own host has left one unanswered.
+    private long avoidsOwnHostUntil;
+
     public EpochRoute(SessionClient owner, Epoch epoch)
     {
         (this.owner, Epoch) = (owner, epoch);
@@ -175,7 +178,8 @@ internal sealed class EpochRoute : IDisposable
         for (var pulse = changed.Next; !Closing.IsCancellationRequested && !isAbandoned(); pulse = changed.Next)
         {
             var host = AdmittedFrom(next).Find(h => Epoch.Witnesses == 1 || h.Admission.Connection.IsLocal);
-            if (ordersQueries || IsDenied || (host.Admission is null && Epoch.Witnesses > 1))
+            var isAvoided = host.Admission is null || Clock.Milliseconds < Volatile.Read(ref avoidsOwnHostUntil);
+            if (ordersQueries || IsDenied || (isAvoided && Epoch.Witnesses > 1))
             {
                 return new(AnswerStatus.Outdated, default);
             }
@@ -205,7 +209,13 @@ internal sealed class EpochRoute : IDisposable
 
             if (answer is null && Epoch.Witnesses > 1)
             {
+                Volatile.Write(ref avoidsOwnHostUntil, Clock.Milliseconds + HostChoice.AwayMilliseconds);
                 return new(AnswerStatus.Outdated, default);
+            }
+
+            if (answer is null)
+            {
+                choice.Missed(host.Index);
             }
 
             (next, patience) = (

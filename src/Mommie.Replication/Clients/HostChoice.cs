@@ -7,12 +7,16 @@ namespace Mommie.Replication.Clients;
 /// <param name="start">The index to begin with otherwise.</param>
 internal sealed class HostChoice(Func<int> home, int start)
 {
-    private const long AwayMilliseconds = 5000;
+    /// <summary>How long a caller avoids its own host after that has failed it.</summary>
+    public const long AwayMilliseconds = 5000;
 
     private int last = start;
     private long returnsAt;
 
     public int First => Clock.Milliseconds >= returnsAt && home() is >= 0 and var own ? own : last;
+
+    /// <summary>A caller that gives up before it would try another host must not begin with this one again.</summary>
+    public void Missed(int host) => Answered(host + 1);
 
     public void Answered(int host)
     {

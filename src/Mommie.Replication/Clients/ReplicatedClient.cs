@@ -109,6 +109,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     private async Task<TResult> CallAsync(TCommand command, bool isQuery, CancellationToken cancellation)
     {
         var (context, isReadOnly) = (format, isQuery);
+        long? askedAt = null;
         try
         {
             while (true)
@@ -132,12 +133,16 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
                     continue;
                 }
 
+                // A query that has to be ordered keeps the timeout that has begun.
+                var start = askedAt ?? Clock.Milliseconds;
                 var answer = await (
-                    isQuery ? Connection.QueryAsync(call, cancellation) : Connection.SendAsync(call, cancellation)
+                    isQuery
+                        ? Connection.QueryAsync(call, cancellation)
+                        : Connection.SendAsync(call, start, cancellation)
                 ).NoContext();
                 if (answer.Status == AnswerStatus.Outdated && isQuery)
                 {
-                    isQuery = false;
+                    (isQuery, askedAt) = (false, start);
                 }
                 else if (answer.Status == AnswerStatus.Outdated && context.IsLegacy)
                 {

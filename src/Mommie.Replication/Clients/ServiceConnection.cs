@@ -118,10 +118,14 @@ internal sealed class ServiceConnection : IAsyncDisposable
         };
 
     /// <summary>Has a call executed, and returns its answer.</summary>
-    public Task<Answer> SendAsync(Call call, CancellationToken cancellation)
+    public Task<Answer> SendAsync(Call call, CancellationToken cancellation) =>
+        SendAsync(call, Clock.Milliseconds, cancellation);
+
+    /// <summary>As the other overload, for a call whose timeout began at an earlier <see cref="Clock.Milliseconds"/>.</summary>
+    public Task<Answer> SendAsync(Call call, long start, CancellationToken cancellation)
     {
         CheckSize(call);
-        return sessions is null ? SendByLaneAsync(call, cancellation) : SendInSessionAsync(call, cancellation);
+        return sessions is null ? SendByLaneAsync(call, cancellation) : SendInSessionAsync(call, start, cancellation);
     }
 
     /// <summary>Has a query answered outside the log. If the status is <see cref="AnswerStatus.Outdated"/>, it has to be sent as a command.</summary>
@@ -208,20 +212,20 @@ internal sealed class ServiceConnection : IAsyncDisposable
         }
 
         await EnrolAsync(cancellation).NoContext();
-        return await SendInSessionAsync(call, cancellation).NoContext();
+        return await SendInSessionAsync(call, Clock.Milliseconds, cancellation).NoContext();
     }
 
     // The deadline comes a little early, since a read may see a time that lags. A call that is late before it was made by a clock
     // behind the service's, and is sent again with a corrected deadline.
-    private async Task<Answer> SendInSessionAsync(Call call, CancellationToken cancellation)
+    private async Task<Answer> SendInSessionAsync(Call call, long start, CancellationToken cancellation)
     {
-        var (isBounded, start) = (timeout != Timeout.InfiniteTimeSpan, Clock.Milliseconds);
+        var isBounded = timeout != Timeout.InfiniteTimeSpan;
         var allowed = (long)timeout.TotalMilliseconds;
         call = isBounded ? call with { Deadline = start + allowed - Math.Min(DeadlineMargin, allowed / 4) } : call;
-        for (var left = timeout; !isBounded || Clock.Milliseconds <= call.Deadline; )
+        for (var now = Clock.Milliseconds; !isBounded || now <= call.Deadline; now = Clock.Milliseconds)
         {
+            var left = isBounded ? TimeSpan.FromMilliseconds(start + allowed - now) : timeout;
             var answer = await sessions!.Batcher.SubmitAsync(call, left, cancellation).NoContext();
-            left = isBounded ? TimeSpan.FromMilliseconds(start + allowed - Clock.Milliseconds) : left;
             switch (answer.Status)
             {
                 case AnswerStatus.Expired:

@@ -24,7 +24,7 @@ internal sealed class SessionClient : IDisposable
 
     // After a longer pause, an empty envelope first fetches a recent Envelope.Since.
     private const long FreshMilliseconds = 5000;
-    private const long FirstPatienceMilliseconds = 1000;
+    private const long FirstPatienceMilliseconds = 500;
     private const long LongestPatienceMilliseconds = 8000;
 
     // A service's clock that lags by more is advanced before a session uses it.
@@ -291,18 +291,37 @@ internal sealed class SessionClient : IDisposable
     }
 
     // A Byzantine host that holds an empty envelope can have it ordered again and again, so that no vote matches any answer. So if
-    // one takes long, a new one goes through the next host, where the votes are asked for before anybody could replay it.
+    // one takes long, a new one races it through the next host, where the votes are asked for before anybody could replay it. Only
+    // those rivals are replaced. The first stays open, since the service may just be slow.
     private async Task<(Delivery, Answer?)> DeliverEmptyAsync(Session session, int host, Func<bool> isAbandoned)
     {
-        for (var patience = FirstPatienceMilliseconds; ; patience = Math.Min(2 * patience, LongestPatienceMilliseconds))
+        var isOver = false;
+        var first = NewDelivery(session, [], host, () => Volatile.Read(ref isOver) || isAbandoned());
+        var original = DeliverAsync(first);
+        var patience = FirstPatienceMilliseconds;
+        await Signal.WaitAsync(original, TimeSpan.FromMilliseconds(patience), default);
+        try
         {
-            var limit = chain.Head.Witnesses > 1 && !UsesLanes ? Clock.Milliseconds + patience : long.MaxValue;
-            var delivery = NewDelivery(session, [], host++, () => isAbandoned() || Clock.Milliseconds >= limit);
-            var answer = await DeliverAsync(delivery).NoContext();
-            if (answer is not null || isAbandoned())
+            while (chain.Head.Witnesses > 1 && !UsesLanes && !original.IsCompleted && !isAbandoned())
             {
-                return (delivery, answer);
+                patience = Math.Min(2 * patience, LongestPatienceMilliseconds);
+                var limit = Clock.Milliseconds + patience;
+                var rival = NewDelivery(session, [], ++host, () => original.IsCompleted || Clock.Milliseconds >= limit);
+                var answering = DeliverAsync(rival);
+                if (
+                    await Task.WhenAny(original, answering).NoContext() == answering
+                    && await answering.NoContext() is { } answer
+                )
+                {
+                    return (rival, answer);
+                }
             }
+
+            return (first, await original.NoContext());
+        }
+        finally
+        {
+            Volatile.Write(ref isOver, true);
         }
     }
 
@@ -350,7 +369,14 @@ internal sealed class SessionClient : IDisposable
         }
 
         LinkWarmUp.Start(chain.Head);
-        session.Choice.Answered(delivery.Host);
+        if (answer is null)
+        {
+            session.Choice.Missed(delivery.Host);
+        }
+        else
+        {
+            session.Choice.Answered(delivery.Host);
+        }
     }
 
     // The protocol itself vouches for what a lane is answered.

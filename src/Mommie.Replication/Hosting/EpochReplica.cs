@@ -240,10 +240,13 @@ internal sealed class EpochReplica : IAsyncDisposable
 
         read.Barrier = protocol.Read is null ? new ByteCursor(first.Payload).ReadInt64() : null;
         Node.Post(() => supervisor.Read(read));
-        await Signal.WaitAsync(read.Answer.Task, HostConnection.AnswerTime / 2, cancellation);
-        return !read.Answer.Task.IsCompleted && read.TryWithdraw()
-            ? new(AnswerStatus.Retry, default)
-            : await read.Answer.Task.WaitAsync(cancellation).NoContext();
+        var answer = read.Answer.Task;
+        do
+        {
+            await Signal.WaitAsync(answer, HostConnection.AnswerTime / 2, cancellation);
+        } while (!answer.IsCompleted && !read.TryWithdraw() && !cancellation.IsCancellationRequested);
+
+        return answer.IsCompleted ? await answer.NoContext() : new(AnswerStatus.Retry, default);
     }
 
     /// <summary>Runs something on the state machine, on the event loop and between two batches. It must leave the state as it was.</summary>

@@ -17,7 +17,7 @@ internal sealed class PendingRead(List<Call> queries)
     private enum Claim
     {
         None,
-        Begun,
+        Running,
         Withdrawn,
     }
 
@@ -32,13 +32,17 @@ internal sealed class PendingRead(List<Call> queries)
     /// <summary>The answers, or why there are none.</summary>
     public TaskCompletionSource<Answer> Answer { get; } = new(Tasks.Asynchronous);
 
-    public bool HasBegun => Volatile.Read(ref claim) == (int)Claim.Begun;
+    public bool IsRunning => Volatile.Read(ref claim) == (int)Claim.Running;
 
     public bool IsWithdrawn => Volatile.Read(ref claim) == (int)Claim.Withdrawn;
 
-    /// <summary>Of this and <see cref="TryWithdraw"/>, only the first succeeds: queries that run are also answered.</summary>
-    public bool TryBegin() => Interlocked.CompareExchange(ref claim, (int)Claim.Begun, 0) == 0;
+    /// <summary>False if they have been withdrawn.</summary>
+    public bool TryBegin() => Interlocked.CompareExchange(ref claim, (int)Claim.Running, 0) == 0;
 
+    /// <summary>Their answers now wait for a flush, which may hang, so they can be withdrawn again.</summary>
+    public void End() => Volatile.Write(ref claim, (int)Claim.None);
+
+    /// <summary>False while they run: asking again would only block another replica.</summary>
     public bool TryWithdraw() => Interlocked.CompareExchange(ref claim, (int)Claim.Withdrawn, 0) == 0;
 }
 
@@ -104,15 +108,16 @@ internal sealed class ReadQueue(
         var answer =
             state.Epoch?.Record.Phase != Phase.Serving ? new Answer(AnswerStatus.Retry, default)
             : state.Sessions.Clock.Now < read.Time ? new(AnswerStatus.Late, default)
-            : read.TryBegin() ? Run(read.Queries)
+            : read.TryBegin() ? Run(read)
             : new(AnswerStatus.Retry, default);
         host.AfterFlush(() => read.Answer.TrySetResult(answer));
         return true;
     }
 
-    private Answer Run(List<Call> queries)
+    private Answer Run(PendingRead read)
     {
-        var answers = query(queries);
+        var answers = query(read.Queries);
+        read.End();
         var buffer = new ArrayBufferWriter<byte>(1 + Answer.SizeOf(answers));
         Answer.WriteAll(buffer, answers);
         return Answer.Ok(buffer.WrittenMemory);

@@ -149,6 +149,26 @@ public sealed class VouchingTests
             await call;
         });
 
+    [Theory]
+    [InlineData(0.4)]
+    [InlineData(1)]
+    public void An_idle_caller_that_gives_up_early_leaves_a_silent_gateway(double timeout) =>
+        RunTapped(
+            async service =>
+            {
+                service.Gateway.Conduct = Conduct.Silent;
+                var answers = new List<string>();
+                while (answers.Count < 4)
+                {
+                    await SecondsAsync(6);
+                    answers.Add(await service.Caller.SendAsync("count"));
+                }
+
+                Assert.DoesNotContain(nameof(OutcomeUnknownException), answers[1..]);
+            },
+            timeout
+        );
+
     [Fact]
     public void Every_host_is_asked_now_and_then() =>
         RunTapped(async service =>
@@ -158,14 +178,14 @@ public sealed class VouchingTests
             Assert.All(service.Taps, tap => Assert.NotEqual(0, tap.Submits + tap.Vouches));
         });
 
-    private static void RunTapped(Func<TappedService, Task> script) =>
+    private static void RunTapped(Func<TappedService, Task> script, double timeout = 30) =>
         Run(
             ReplicationProtocol.Pbft,
             async cluster =>
             {
                 await cluster.Callers.Probe("c2").SendAsync("get");
                 await SecondsAsync(1);
-                var service = new TappedService(cluster);
+                var service = new TappedService(cluster, TimeSpan.FromSeconds(timeout));
                 await service.CallAsync();
                 await script(service);
                 service.Taps.ForEach(tap => tap.Conduct = Conduct.Honest);
@@ -178,9 +198,10 @@ public sealed class VouchingTests
         private readonly Cluster cluster;
         private int count;
 
-        public TappedService(Cluster cluster)
+        public TappedService(Cluster cluster, TimeSpan timeout)
         {
-            (this.cluster, Caller) = (cluster, cluster.Callers.Probe());
+            this.cluster = cluster;
+            Caller = new(cluster, cluster.World.Spawn(new(cluster.World, "c3")), "c3", timeout);
             var replayed = new HashSet<string>();
             foreach (var host in cluster.Members)
             {

@@ -289,7 +289,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
     {
         lock (reads)
         {
-            return reads.Any(read => read.HasBegun);
+            return reads.Any(read => read.IsRunning);
         }
     }
 
