@@ -4,6 +4,7 @@
 #   kubectl wait --for=condition=complete --timeout=2h job/mommie-shards
 #   kubectl patch job/mommie-merge --patch '{"spec":{"suspend":false}}'
 #   kubectl logs --follow --pod-running-timeout=5m job/mommie-merge
+#   kubectl wait --for=condition=complete --timeout=1m job/mommie-merge    # fails if the gate is red
 apiVersion: batch/v1
 kind: Job
 metadata:

@@ -95,6 +95,7 @@ public sealed class MergeTests : IDisposable
     {
         File.AppendAllText(program, "INVARIANT Broken : missing");
         Assert.Equal(Tool.Run("verify", program), Sharded.Run(2, "verify", program));
+        Assert.Contains("nothing to check", Tool.Run("verify", program, "--shard", "1/1", "--results", Results).Output);
     }
 
     private void RecordAsLong()
@@ -224,10 +225,9 @@ public sealed class MergeTests : IDisposable
     public void An_interrupted_shard_writes_no_file(string verb)
     {
         var terminal = new Terminal { Interrupted = new CancellationToken(canceled: true) };
-        Assert.Equal(
-            ExitCode.Undecided,
-            Tool.RunIn(terminal, verb, program, "--shard", "1/1", "--results", Results).Code
-        );
+        var run = Tool.RunIn(terminal, verb, program, "--shard", "1/1", "--results", Results);
+        Assert.Equal(ExitCode.Undecided, run.Code);
+        Assert.Contains("shard 1 of 1 has written no result", run.Output + run.Error);
         Assert.False(File.Exists(Path.Combine(Results, "1-of-1.shard.json")));
     }
 

@@ -44,12 +44,31 @@ internal sealed class Sharding
     /// <returns>Success, whatever the units have found: schedulers retry a task that fails.</returns>
     internal ExitCode Compute(Session session, IRenderer renderer, ProgressLine progress)
     {
-        var result = Shards!.Run(index, progress.Begin, session.Terminal.Interrupted);
+        var name = $"shard {index} of {Shards!.Count}";
+        ShardResult result;
+        try
+        {
+            result = Shards.Run(index, progress.Begin, session.Terminal.Interrupted);
+        }
+        catch (OperationCanceledException)
+        {
+            progress.Hide();
+            var (message, fix) = ($"interrupted: {name} has written no result", "Run it again.");
+            renderer.Diagnostics(
+                [Diagnostic.Create("MOM8009", Severity.Warning, SourceSpan.WholeFile(""), message, fix)],
+                ExitCode.Undecided
+            );
+            return ExitCode.Undecided;
+        }
+
         session.Files.Write(path, result.Text);
         progress.Hide();
-        var summary =
-            $"shard {index} of {Shards.Count} computed {result.Units} of {Words.Count(result.Total, "unit")}, and has no verdict";
-        renderer.Shard(path, summary);
+        renderer.Shard(
+            path,
+            result.Total == 0
+                ? $"{name} found nothing to check: run the command without --shard to see why"
+                : $"{name} computed {result.Units} of {Words.Count(result.Total, "unit")}, and has no verdict"
+        );
         return ExitCode.Ok;
     }
 }
