@@ -10,8 +10,6 @@ from benchmarking import mommie
 
 TOLERANCE = 1.25
 PROTOCOLS = {
-    "raft": ("RaftService", "r3"),
-    "pbft": ("PbftService", "r4"),
     "raft2": ("RaftService2", "r3"),
     "pbft2": ("PbftService2", "r4"),
 }

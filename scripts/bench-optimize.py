@@ -25,7 +25,7 @@ PROGRAMS = {
     "Pbft": ("Pbft", ["mixed", "signatures", "relayed", "flooded", "matrix"]),
     "PrimaryBackupRepaired": ("PrimaryBackup", ["audited", "batched", "referenced", "disseminated", "matrix", "preferred", "forwarded"]),
     "RegisterMasking": ("Register", ["hmac", "preferred"]),
-    "PbftService": ("Services", ["pbft"]),
+    "PbftService2": ("Services", ["pbft2"]),
     "JolteonService": ("HotStuff", ["service"]),
     "SimplexService": ("Simplex", ["service"]),
 }

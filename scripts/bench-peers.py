@@ -248,9 +248,9 @@ class PbftSystem(DrivenSystem):
 
 def make_pbft_keys(directory: Path, replicas: int, principals: int) -> Path:
     deployment = directory / "pbft.deploy"
-    deployment.write_text(re.sub(r"\bf = 1;", f"f = {(replicas - 1) // 3};", (SERVICES / "pbft.deploy").read_text()))
+    deployment.write_text(re.sub(r"\bf = 1;", f"f = {(replicas - 1) // 3};", (SERVICES / "pbft2.deploy").read_text()))
     output_of([
-        MOMMIE, "keys", SERVICES / "PbftService.mommie", "--deployment", deployment, "-o", directory / "keys",
+        MOMMIE, "keys", SERVICES / "PbftService2.mommie", "--deployment", deployment, "-o", directory / "keys",
         "--members", f"R={replicas},C={principals}", "--addresses", f"{HOST}:{free_ports(replicas + principals)[0]}",
     ])
     return directory / "keys"
@@ -268,7 +268,7 @@ def start_pbft(space: Workspace, options: argparse.Namespace, replicas: int, log
         read_line(process)
     clients = space.driver([*member, "clients", log, str(options.clients), str(options.calls)])
     read_line(clients)
-    name = f"PbftService, {replicas} replicas{', WAL' if log_mode == 'group' else ''}"
+    name = f"PbftService2, {replicas} replicas{', WAL' if log_mode == 'group' else ''}"
     return PbftSystem(name, [process.pid for process in [*processes, clients]], clients)
 
 
@@ -373,8 +373,8 @@ def cold_run(options: argparse.Namespace, program: Path, deployment: Path) -> Co
 
 COLD_STARTS = {
     "store": cold_store,
-    "run-raft": lambda options: cold_run(options, SERVICES / "RaftService.mommie", SERVICES / "raft.deploy"),
-    "run-pbft": lambda options: cold_run(options, SERVICES / "PbftService.mommie", SERVICES / "pbft.deploy"),
+    "run-raft": lambda options: cold_run(options, SERVICES / "RaftService2.mommie", SERVICES / "raft2.deploy"),
+    "run-pbft": lambda options: cold_run(options, SERVICES / "PbftService2.mommie", SERVICES / "pbft2.deploy"),
 }
 
 
@@ -408,7 +408,7 @@ def parse_options() -> argparse.Namespace:
     store.add_argument("--baseline", type=Path, metavar="DIR", help="also run the store of this clone")
     store.set_defaults(run=bench_store)
 
-    pbft = commands.add_parser("pbft", parents=[slices], help="PbftService and other BFT systems")
+    pbft = commands.add_parser("pbft", parents=[slices], help="PbftService2 and other BFT systems")
     pbft.add_argument("--clients", type=positive, default=64, metavar="N", help="client objects (default: %(default)s)")
     pbft.add_argument("--calls", type=positive, default=1, metavar="N", help="open at each client (default: %(default)s)")
     pbft.add_argument("--replicas", type=int, nargs="*", default=[4], metavar="N", help="one cluster of each size")
@@ -421,7 +421,6 @@ def parse_options() -> argparse.Namespace:
 
     start = commands.add_parser("start", parents=[build], help="each second's throughput from a cold start")
     start.add_argument("--only", nargs="+", choices=COLD_STARTS, default=list(COLD_STARTS))
-    start.add_argument("--baseline", type=Path, metavar="DIR", help="also run the store of this clone")
     start.add_argument("--seconds", type=int, choices=range(10, 40), default=25, metavar="10..39", help="default: %(default)s")
     start.set_defaults(run=bench_start)
 
