@@ -27,6 +27,9 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
 
     public bool WasSent { get; private set; }
 
+    /// <summary>Whether its answer came while somebody still waited for it.</summary>
+    public bool WasInTime { get; set; }
+
     /// <summary>The envelope, signed unless the epoch trusts its hosts to authenticate the caller.</summary>
     public byte[] SealFor(Epoch epoch, SigningKey key, bool namesEpoch)
     {
@@ -58,6 +61,10 @@ internal sealed class EpochRoute : IDisposable
     private const long LongestHedgeMilliseconds = 2000;
     private const long ShortestGraceMilliseconds = 2;
     private const long RollCallMilliseconds = 1000;
+
+    // Queries that no host has answered for so long are ordered. Only that path lets a retry use the work of an earlier attempt.
+    // It is the default timeout, so that an ordinary election sends no query to Apply.
+    private const long LongestQueryMilliseconds = 10_000;
 
     private static readonly TimeSpan CheckPeriod = TimeSpan.FromMilliseconds(250);
 
@@ -147,6 +154,7 @@ internal sealed class EpochRoute : IDisposable
                     if (tally.Add(reply) is { } accepted)
                     {
                         (delivery.Host, lastVoters) = (accepted.Host, tally.Voters);
+                        delivery.WasInTime = !delivery.IsAbandoned();
                         return accepted.Answer;
                     }
 
@@ -174,7 +182,7 @@ internal sealed class EpochRoute : IDisposable
     /// </summary>
     public async Task<Answer?> QueryAsync(ReadOnlyMemory<byte> batch, HostChoice choice, Func<bool> isAbandoned)
     {
-        var (next, patience) = (choice.First, FirstHedgeMilliseconds);
+        var (next, patience, start) = (choice.First, FirstHedgeMilliseconds, Clock.Milliseconds);
         for (var pulse = changed.Next; !Closing.IsCancellationRequested && !isAbandoned(); pulse = changed.Next)
         {
             var host = AdmittedFrom(next).Find(h => Epoch.Witnesses == 1 || h.Admission.Connection.IsLocal);
@@ -191,31 +199,36 @@ internal sealed class EpochRoute : IDisposable
             }
 
             var asking = AskAsync(host.Index, host.Admission.Connection, Request.Query, batch, Closing);
-            do
+            if (await OutlivesCallersAsync(host, asking, patience, isAbandoned).NoContext())
             {
-                await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing);
-            } while (!asking.IsCompleted && !isAbandoned() && await IsQueryingAsync(host, asking).NoContext());
+                return null;
+            }
 
             var answer = asking.IsCompleted ? (await asking.NoContext()).Answer : (Answer?)null;
+            var isMissed = answer is null || isAbandoned();
+            if (isMissed)
+            {
+                choice.Missed(host.Index);
+                Volatile.Write(ref avoidsOwnHostUntil, Clock.Milliseconds + HostChoice.AwayMilliseconds);
+            }
+
             if (
                 answer?.Status is AnswerStatus.Ok or AnswerStatus.Outdated
                 || (answer?.Status == AnswerStatus.Late && Epoch.Witnesses > 1)
             )
             {
                 ordersQueries = answer.Value.Status == AnswerStatus.Outdated;
-                choice.Answered(host.Index);
+                if (!isMissed)
+                {
+                    choice.Answered(host.Index);
+                }
+
                 return answer;
             }
 
-            if (answer is null && Epoch.Witnesses > 1)
+            if ((answer is null && Epoch.Witnesses > 1) || Clock.Milliseconds - start > LongestQueryMilliseconds)
             {
-                Volatile.Write(ref avoidsOwnHostUntil, Clock.Milliseconds + HostChoice.AwayMilliseconds);
                 return new(AnswerStatus.Outdated, default);
-            }
-
-            if (answer is null)
-            {
-                choice.Missed(host.Index);
             }
 
             (next, patience) = (
@@ -244,7 +257,27 @@ internal sealed class EpochRoute : IDisposable
         return admitted;
     }
 
-    // A slow query would block one replica after another, so the next host is asked only if this one is not running it.
+    // A slow query would block one replica after another, so this waits for as long as the host is running it. Returns true if its
+    // callers have given up meanwhile, which is not the host's fault.
+    private async Task<bool> OutlivesCallersAsync(
+        (int Index, Admission Admission) host,
+        Task asking,
+        long patience,
+        Func<bool> isAbandoned
+    )
+    {
+        do
+        {
+            await Signal.WaitAsync(asking, TimeSpan.FromMilliseconds(patience), Closing);
+            if (asking.IsCompleted || !await IsQueryingAsync(host, asking).NoContext())
+            {
+                return false;
+            }
+        } while (!isAbandoned());
+
+        return true;
+    }
+
     private async Task<bool> IsQueryingAsync((int Index, Admission Admission) host, Task asking)
     {
         var progress = AskAsync(host.Index, host.Admission.Connection, Request.Progress, default, Closing);

@@ -198,10 +198,21 @@ internal sealed class SessionClient : IDisposable
             await FenceAsync(session).NoContext();
         }
 
+        if (answer is { Status: AnswerStatus.Ok, Payload: var receipt })
+        {
+            // A host can hold an envelope until its deadlines have passed, and still answer before the next host would be tried.
+            var answers = Receipt.Decode(receipt).Answers;
+            if (answers is [{ Status: AnswerStatus.Late }, ..])
+            {
+                session.Choice.Missed(delivery.Host);
+            }
+
+            return new(default, answers);
+        }
+
         return answer switch
         {
             null => new(default, []),
-            { Status: AnswerStatus.Ok, Payload: var receipt } => new(default, Receipt.Decode(receipt).Answers),
             { Status: AnswerStatus.Denied } when !delivery.WasSent => ForAll(batch, AnswerStatus.Denied),
             _ => ForAll(batch, AnswerStatus.Expired),
         };
@@ -369,13 +380,13 @@ internal sealed class SessionClient : IDisposable
         }
 
         LinkWarmUp.Start(chain.Head);
-        if (answer is null)
+        if (delivery.WasInTime || (answer is not null && UsesLanes))
         {
-            session.Choice.Missed(delivery.Host);
+            session.Choice.Answered(delivery.Host);
         }
         else
         {
-            session.Choice.Answered(delivery.Host);
+            session.Choice.Missed(delivery.Host);
         }
     }
 

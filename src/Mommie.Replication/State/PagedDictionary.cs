@@ -46,7 +46,16 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     private bool hasCurrentKeys = true;
 
     /// <inheritdoc/>
-    public int Count => tries[0].Count + tries[1].Count + tries[2].Count;
+    public int Count
+    {
+        get
+        {
+            lock (gate)
+            {
+                return tries[0].Count + tries[1].Count + tries[2].Count;
+            }
+        }
+    }
 
     /// <summary>The size of all pages.</summary>
     public long ByteCount => tries[0].ByteCount + tries[1].ByteCount + tries[2].ByteCount;

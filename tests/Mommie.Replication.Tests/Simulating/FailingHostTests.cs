@@ -1,5 +1,6 @@
 using Mommie.Replication;
 using Mommie.Replication.Testing.Scenarios;
+using Mommie.Replication.Testing.Worlds;
 using Xunit;
 using static KeyValueStore.Tests.Simulating.Script;
 
@@ -66,6 +67,57 @@ public sealed class FailingHostTests
             }
         );
 
+    // The host answers before the caller would try another, but too late for it.
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft, true)]
+    [InlineData(ReplicationProtocol.Raft, false)]
+    [InlineData(ReplicationProtocol.Pbft, false)]
+    public void A_caller_leaves_a_host_whose_answers_come_after_its_timeout(ReplicationProtocol protocol, bool reads) =>
+        Run(
+            protocol,
+            async cluster =>
+            {
+                await cluster.Callers.Probe("c2").SendAsync("count");
+                var streams = Intercept(cluster);
+                var process = cluster.World.Spawn(new(cluster.World, "c3"));
+                var caller = new SimulatedCaller(cluster, process, "c3", TimeSpan.FromMilliseconds(300));
+                async Task<int> LostAsync()
+                {
+                    var lost = 0;
+                    for (var i = 0; i < Queries; i++)
+                    {
+                        var text = reads ? TextOf(await caller.QueryAsync("")) : await caller.SendAsync("get");
+                        lost += text == nameof(OutcomeUnknownException) ? 1 : 0;
+                        await SecondsAsync(0.3);
+                    }
+
+                    return lost;
+                }
+
+                await LostAsync();
+                streams.MaxBy(stream => stream.Bytes)!.Delay = TimeSpan.FromMilliseconds(400);
+                Assert.InRange(await LostAsync(), 1, 3);
+            }
+        );
+
+    [Fact]
+    public void Raft_answers_a_patient_reader_whose_round_trips_take_seconds() =>
+        Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                await cluster.Callers.Probe("c2").SendAsync("put", "a", "1");
+                var streams = Intercept(cluster);
+                var process = cluster.World.Spawn(new(cluster.World, "c3"));
+                var caller = new SimulatedCaller(cluster, process, "c3", TimeSpan.FromSeconds(60));
+                await caller.QueryAsync("a");
+                await SecondsAsync(1);
+                streams.ForEach(stream => stream.Delay = TimeSpan.FromSeconds(2.3));
+                Assert.Equal("1", TextOf(await caller.QueryAsync("a")));
+                streams.ForEach(stream => stream.Delay = TimeSpan.Zero);
+            }
+        );
+
     [Fact]
     public void A_query_that_has_to_be_ordered_keeps_its_timeout() =>
         Run(
@@ -84,4 +136,62 @@ public sealed class FailingHostTests
                 await SecondsAsync(10);
             }
         );
+
+    /// <summary>Collects the connections that hosts accept from now on.</summary>
+    private static List<DelayingStream> Intercept(Cluster cluster)
+    {
+        var streams = new List<DelayingStream>();
+        foreach (var host in cluster.Members)
+        {
+            host.Process!.Tamper = stream =>
+            {
+                streams.Add(new(stream, cluster.World));
+                return streams[^1];
+            };
+        }
+
+        return streams;
+    }
+
+    /// <summary>A host's end of a connection. <see cref="Bytes"/> counts what it has read.</summary>
+    private sealed class DelayingStream(Stream inner, World world) : UnseekableStream
+    {
+        public long Bytes { get; private set; }
+
+        public TimeSpan Delay { get; set; }
+
+        public override async ValueTask<int> ReadAsync(
+            Memory<byte> buffer,
+            CancellationToken cancellationToken = default
+        )
+        {
+            var count = await inner.ReadAsync(buffer, cancellationToken);
+            Bytes += count;
+            return count;
+        }
+
+        public override void Write(ReadOnlySpan<byte> buffer)
+        {
+            var frame = buffer.ToArray();
+            world.After(Delay, () => Forward(frame));
+        }
+
+        protected override void Dispose(bool disposing)
+        {
+            inner.Dispose();
+            base.Dispose(disposing);
+        }
+
+        private void Forward(byte[] frame)
+        {
+            try
+            {
+                inner.Write(frame);
+            }
+            catch (Exception e) when (e is IOException or ObjectDisposedException)
+            {
+                // The connection has ended meanwhile.
+            }
+        }
+    }
 }
