@@ -47,7 +47,7 @@ type Shards private (count: int, recorded: (ShardFile.Entry * string) list optio
     let byName = (defaultArg recorded [] |> Seq.ofList).ToLookup(fst >> _.Name)
 
     static let again: string =
-        "Give the merge the options and paths of the shards, spelled alike. If a source has changed, run all shards again."
+        "Repeat the shards' options and paths exactly. If a source has changed, run all shards again."
 
     /// Gives the heaviest remaining unit to the lightest shard. Every process computes the same assignment.
     let shareOf (index: int) (units: Declared list) : Declared list =
