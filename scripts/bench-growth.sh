@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Searches MODELs of specs/ beside TLC as they are, smaller and larger (docs/benchmarks.md): `mommie bench check` on copies with more MODELs.
-# Options go to `mommie bench check`, for example --tlc-limit 240.
+# Usage: bench-growth.sh [PROGRAM] [OPTION...]. Options go to `mommie bench check`, for example --tlc-limit 240.
 set -eu
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 work=$(mktemp -d)
@@ -21,11 +21,18 @@ variant() {
 # measure NAME MODEL...
 measure() {
     local file=$work/$1.mommie models=()
+    [[ -z $only || $only == "$1" ]] || return 0
     shift
+    measured=true
     for m in "$@"; do models+=(--model "$m"); done
     "$root/mommie" bench check --program "$file" "${models[@]}" "${options[@]}"
 }
 
+only='' measured=false
+if [[ $# -gt 0 && $1 != -* ]]; then
+    only=$1
+    shift
+fi
 options=("$@")
 cp "$root"/specs/{Paxos,PrimaryBackup,Register,TwoPhase}/*.mommie "$work"
 
@@ -33,8 +40,8 @@ variant "$work/PaxosForgetful.mommie" two one_value 's/Value = { x, y }/Value = 
 variant "$work/PaxosForgetful.mommie" two three_values_two_learners 's/Value = { x, y }/Value = { x, y, z }/; s/L = { l1 }/L = { l1, l2 }/' "$work/Paxos.mommie"
 measure PaxosForgetful one_value two three_values_two_learners
 
-variant "$work/PrimaryBackupRepaired.mommie" liars one_client 's/C = {c1, c2}/C = {c2}/'
-variant "$work/PrimaryBackupRepaired.mommie" liars three_clients 's/C = {c1, c2}/C = {c1, c2, c3}/; s/FAULTY = {r1, c2}/FAULTY = {r1, c3}/'
+variant "$work/PrimaryBackupRepaired.mommie" liars one_client 's/C = { c1, c2 }/C = { c2 }/'
+variant "$work/PrimaryBackupRepaired.mommie" liars three_clients 's/C = { c1, c2 }/C = { c1, c2, c3 }/; s/FAULTY = { r1, c2 }/FAULTY = { r1, c3 }/'
 measure PrimaryBackupRepaired one_client liars three_clients
 
 variant "$work/RegisterMasking.mommie" two one_write 's/write AT MOST 2/write AT MOST 1/'
@@ -49,3 +56,5 @@ for n in 6 7 8 9; do
     variant "$work/TwoPhase.mommie" five "participants_$n" "s/RM = .*;/RM = { $(seq -f 'm%g' -s ', ' 1 "$n") };/"
 done
 measure TwoPhase five participants_6 participants_7 participants_8 participants_9
+
+$measured || { echo "bench-growth: it has no MODELs of $only" >&2; exit 2; }
