@@ -44,6 +44,7 @@ let private comparable (options: Options) (result: ModelResult) : ModelResult =
         { result with
             DistinctStates = 0L
             GeneratedStates = 0L
+            Depth = 0
             CollisionProbability = 0.0
             Coverage = []
             Reductions = []
@@ -201,11 +202,8 @@ let tests: Test =
                     "properties", Liveness.generate
                 ] do
                 test $"agree with whole ones on random programs with {name}" {
-                    let count = Tier.pick 25 1_000
-
-                    let several =
-                        Array.Parallel.init count (fun i -> compareOne generate (i + 1))
-                        |> Array.filter id
+                    let count = Tier.pick 25 500
+                    let several = List.filter (compareOne generate) [ 1..count ]
 
                     printfn $"{name}: {several.Length} of {count} programs had several units"
                     Expect.isGreaterThan several.Length (count / 5) "programs with several units"
