@@ -41,10 +41,15 @@ let private comparable (options: Options) (result: ModelResult) : ModelResult =
             Walked = result.Walked |> Option.map (fun walked -> { walked with Uncounted = false })
         }
     | Verdict.Violated when not options.ContinueAfterViolation ->
+        // The violation's level counts only if it has a state within BOUND, which may belong to another placement.
+        let isShort =
+            result.Violation
+            |> Option.exists (fun v -> v.Trace.Steps.Length = result.Depth + 1)
+
         { result with
             DistinctStates = 0L
             GeneratedStates = 0L
-            Depth = 0
+            Depth = if isShort then result.Depth + 1 else result.Depth
             CollisionProbability = 0.0
             Coverage = []
             Reductions = []
@@ -202,7 +207,7 @@ let tests: Test =
                     "properties", Liveness.generate
                 ] do
                 test $"agree with whole ones on random programs with {name}" {
-                    let count = Tier.pick 25 500
+                    let count = Tier.pick 25 1_000
                     let several = List.filter (compareOne generate) [ 1..count ]
 
                     printfn $"{name}: {several.Length} of {count} programs had several units"
