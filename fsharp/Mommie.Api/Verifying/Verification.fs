@@ -96,6 +96,8 @@ type Found =
         Deployments: DeploymentReport list
         Induction: InductionReport option
         Vacuous: string list
+        /// whether a search ended at a violation, before it had seen every state
+        StoppedAtViolation: bool
         Diagnostics: Diagnostic list
     }
 
@@ -203,6 +205,11 @@ type Verification
                     Deployments = proofs
                     Induction = induction
                     Vacuous = Vacuous.among (checks |> List.map _.Result)
+                    StoppedAtViolation =
+                        not options.ContinueAfterViolation
+                        && checks
+                           |> List.choose _.Result.Violation
+                           |> List.exists (fun v -> not v.Kind.IsTemporal)
                     Diagnostics =
                         onceEach (checks |> List.collect _.Diagnostics)
                         @ firesOnce

@@ -98,6 +98,30 @@ public sealed class VacuityTests
     }
 
     [Fact]
+    public void A_search_that_stops_at_a_violation_calls_no_transition_unexercised()
+    {
+        const string Program = """
+            PROGRAM Steps
+            ROLE Node N;
+            NODE Node IN N {
+              VAR Int at <- 0;
+              TRANSITION First WHERE at == 0 @@{ at <- 1; @@}
+              TRANSITION Second WHERE at == 1 @@{ at <- 2; @@}
+              TRANSITION Third WHERE at == 2 @@{ at <- 3; @@}
+              TRANSITION Never WHERE at == 9 @@{ at <- 0; @@}
+            }
+            INVARIANT Still : FORALL n IN N : n.at != 1
+            MODEL m { N = { n1 }; }
+            """;
+        var stopped = Strict(Program);
+        Assert.Equal(ExitCode.Refuted, stopped.Code);
+        Assert.DoesNotContain("MOM4019", stopped.Output);
+
+        var continued = Tool.RunWith(Program, "verify", "-", "--strict", "--continue");
+        Assert.EndsWith("Node.Never", Assert.Single(continued.Output.Split('\n'), line => line.Contains("MOM4019")));
+    }
+
+    [Fact]
     public void Strict_refuses_a_part_that_models_miss_for_different_reasons()
     {
         const string Models = "MODEL down { D = { d1 }; FAULTY = { d1 }; } MODEL up { D = { d1 }; }";
