@@ -70,7 +70,8 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
             .Epochs.Head.Members.Where(member => member.SigningKey is not null)
             .Select(member => cluster[member.Name]);
         lost.ExceptWith([.. seated.Where(host => host.IsServing).Select(host => host.Name)]);
-        bool IsMissing(SimulatedHost host) => !host.IsServing && !lost.Contains(host.Name) && !host.IsRolledBack;
+        bool IsMissing(SimulatedHost host) =>
+            (!host.IsServing || host.IsTerminating) && !lost.Contains(host.Name) && !host.IsRolledBack;
         if (!await Cluster.UntilAsync(() => !seated.Any(IsMissing), RecoveryTime))
         {
             World.Report(

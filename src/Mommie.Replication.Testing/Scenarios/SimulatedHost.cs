@@ -20,6 +20,7 @@ internal sealed class SimulatedHost
     private Task supervisor = Task.CompletedTask;
     private bool isWanted;
     private bool isStopping;
+    private SimulatedProcess? terminated;
 
     public SimulatedHost(Cluster cluster, string name)
     {
@@ -57,6 +58,9 @@ internal sealed class SimulatedHost
         Host?.Current is { HasFailed: false, View.Current.Record: { Phase: Epochs.Phase.Serving, Own.Id: var id } }
         && id == cluster.Epochs.Head.Id;
 
+    /// <summary>Whether it has been told to stop, and has not exited yet. It may still be serving.</summary>
+    public bool IsTerminating => terminated is { IsDead: false };
+
     private World World => cluster.World;
 
     /// <summary>Called by the script.</summary>
@@ -79,6 +83,7 @@ internal sealed class SimulatedHost
     {
         if ((Process, Host) is ({ } process, { } host))
         {
+            terminated = process;
             _ = process.Start(async () =>
             {
                 await host.DisposeAsync();

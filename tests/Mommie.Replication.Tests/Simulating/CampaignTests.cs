@@ -38,6 +38,22 @@ public sealed class CampaignTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_calm_waits_for_a_host_that_is_still_shutting_down() =>
+        Script.Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                var host = cluster["r3"];
+                await Cluster.UntilAsync(() => host.IsServing, TimeSpan.FromMinutes(1));
+                var stopping = host.Process!;
+                host.Terminate();
+                stopping.Pause(TimeSpan.FromSeconds(20));
+                await new Changes(cluster, new(cluster), new(cluster)).SettleAsync();
+                Assert.True(stopping.IsDead && host.IsServing);
+            }
+        );
+
+    [Fact]
     public void A_Byzantine_member_of_both_epochs_fools_no_caller() =>
         Script.Run(
             ReplicationProtocol.Pbft,
