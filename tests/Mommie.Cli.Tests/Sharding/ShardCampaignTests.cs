@@ -8,8 +8,6 @@ namespace Mommie.Cli.Tests.Sharding;
 /// <summary>Compares merged reports with undivided ones. MOMMIE_SEEDS=FIRST:COUNT chooses other programs.</summary>
 public sealed partial class ShardCampaignTests
 {
-    private const int MostStates = 3_000;
-
     // A search that stops at a violation has seen other states if it began with one placement.
     private static readonly string[] AtViolation =
     [
@@ -17,6 +15,7 @@ public sealed partial class ShardCampaignTests
         "generatedStates",
         "collisionProbability",
         "coverage",
+        "vacuous",
         "reductions",
         "restrictions",
     ];
@@ -29,16 +28,17 @@ public sealed partial class ShardCampaignTests
         var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(6, 300));
         int[] kinds = [0, Generator.firstFeatured, Generator.firstTimed];
         var seeds = Enumerable.Range(first, 10 * count).Select(seed => seed + kinds[seed % kinds.Length]);
-        Assert.Equal(count, seeds.Where(Compare).Take(count).Count());
+        var differences = new List<string>();
+        var compared = seeds.Where(seed => Compare(seed, differences)).Take(count).Count();
+        Assert.True(differences.Count == 0, string.Join("\n\n", differences));
+        Assert.Equal(count, compared);
     }
 
     // Returns false if the program is too large, or is refused.
-    private static bool Compare(int seed)
+    private static bool Compare(int seed, List<string> differences)
     {
         using var scratch = new Scratch();
         var program = scratch.Write("T.mommie", FixedPlacement().Replace(Generator.generate(seed), ""));
-        if (!IsSmall(program))
-            return false;
         string[] options = (seed % 4) switch
         {
             0 => ["--continue"],
@@ -46,50 +46,56 @@ public sealed partial class ShardCampaignTests
             _ => [],
         };
         string[] command = ["verify", program, "--format", "json", "--strict", .. options];
+        if (!IsQuickInOneShard(command))
+            return false;
         var whole = Tool.Run(command);
+        if (whole.Code == ExitCode.Input || JsonNode.Parse(whole.Output)!["models"] is not JsonArray { Count: 1 })
+            return false;
         string[] varying =
             options is ["--simulate", ..] ? InWalks
             : options is [] && whole.Code == ExitCode.Refuted ? AtViolation
             : [];
+        string[] Lines(Outcome outcome) => [$"exit: {outcome.Code}", .. Sharded.Without(outcome, varying).Split('\n')];
         foreach (var count in new[] { 1, 3, 16 })
         {
-            var merged = Sharded.Run(count, command);
-            Assert.Equal(
-                $"seed {seed}: {Sharded.Without(whole, varying)}",
-                $"seed {seed}: {Sharded.Without(merged, varying)}"
-            );
-            Assert.Equal(whole.Code, merged.Code);
+            if (Difference(Lines(whole), Lines(Sharded.Run(count, command))) is { } difference)
+            {
+                differences.Add($"seed {seed}, {count} shards:\n{difference}");
+                break;
+            }
         }
 
         return true;
     }
 
-    private static bool IsSmall(string program)
+    private static string? Difference(string[] whole, string[] merged)
     {
-        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(3));
-        var probe = Tool.RunIn(
-            new Terminal { Interrupted = patience.Token },
-            ["verify", program, "--format", "json", "--continue", "--max-states", $"{MostStates}"]
-        );
-        return probe.Code != ExitCode.Input
-            && !patience.IsCancellationRequested
-            && !probe.Output.Contains("states was reached", StringComparison.Ordinal)
-            && JsonNode.Parse(probe.Output)!["models"] is JsonArray { Count: 1 };
+        var common = whole.AsSpan().CommonPrefixLength(merged);
+        string Excerpt(string[] lines) => string.Join('\n', lines.Skip(common).Take(8));
+        return whole.SequenceEqual(merged) ? null : $"undivided:\n{Excerpt(whole)}\nmerged:\n{Excerpt(merged)}";
     }
 
+    // A shard may do far more than the undivided check: it does not stop at a violation in another unit.
+    private static bool IsQuickInOneShard(string[] command)
+    {
+        using var results = new Scratch();
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(3));
+        var terminal = new Terminal { Interrupted = patience.Token };
+        Tool.RunIn(terminal, [.. command, "--shard", "1/1", "--results", results.Root]);
+        return !patience.IsCancellationRequested;
+    }
+
+    // The undivided gate wrote the manifests, so green means equal verdicts, counts, depths and vacuity.
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     [InlineData(16)]
-    public void The_gate_has_the_same_report_on_specs(int count)
+    public void The_merged_gate_is_green_on_specs(int shards)
     {
         TestTier.SkipUnlessLong("it runs the whole gate");
-        var merged = Sharded.Run(count, "gate", Repository.PathOf("specs"));
-        Assert.Equal(ExitCode.Ok, merged.Code);
-        Assert.Equal(WholeGate.Value, merged);
+        var merged = Sharded.Run(shards, "gate", Repository.PathOf("specs"));
+        Assert.True(merged.Code == ExitCode.Ok, merged.Output + merged.Error);
     }
-
-    private static Lazy<Outcome> WholeGate { get; } = new(() => Tool.Run("gate", Repository.PathOf("specs")));
 
     [GeneratedRegex(@"FAULTY = \{[^}]*\};")]
     private static partial Regex FixedPlacement();
