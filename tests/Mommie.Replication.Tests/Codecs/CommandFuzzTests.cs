@@ -84,8 +84,6 @@ public sealed partial class CommandFuzzTests
             Upgrade(replica, peer);
         }
 
-        // One for all batches: a new machine first encodes every static object that its state could hold.
-        var restored = DirectReplica.Of(() => new Machine(), log, format);
         var corpus = Corpus(format);
         for (var sent = 0; sent < CommandsPerSeed; sent += BatchSize)
         {
@@ -97,6 +95,7 @@ public sealed partial class CommandFuzzTests
             var answers = DirectReplica.Execute(replica, "c1", batch);
             executed += answers.Count(answer => answer.Status == AnswerStatus.Ok);
             Assert.True(machine!.Breach is null, $"seed {seed}: {machine.Breach}");
+            var restored = DirectReplica.Of(() => new Machine(), log, format);
             restored.Restore(replica.Snapshot());
             Assert.Equal(replica.Machine.Snapshot().Count, restored.Machine.Snapshot().Count);
 
