@@ -15,7 +15,6 @@ public sealed partial class ShardCampaignTests
         "generatedStates",
         "collisionProbability",
         "coverage",
-        "vacuous",
         "reductions",
         "restrictions",
     ];
@@ -85,17 +84,26 @@ public sealed partial class ShardCampaignTests
         return !patience.IsCancellationRequested;
     }
 
-    // The undivided gate wrote the manifests, so green means equal verdicts, counts, depths and vacuity.
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
     [InlineData(16)]
-    public void The_merged_gate_is_green_on_specs(int shards)
+    public void The_gate_has_the_same_report_on_specs(int shards)
     {
         TestTier.SkipUnlessLong("it runs the whole gate");
         var merged = Sharded.Run(shards, "gate", Repository.PathOf("specs"));
         Assert.True(merged.Code == ExitCode.Ok, merged.Output + merged.Error);
+        Assert.Equal(Repeatable(WholeGate.Value), Repeatable(merged));
     }
+
+    private static Lazy<Outcome> WholeGate { get; } = new(() => Tool.Run("gate", Repository.PathOf("specs")));
+
+    // Lemma counts and progress lines differ between any two runs.
+    private static string Repeatable(Outcome outcome) =>
+        RunDependent().Replace($"{outcome.Code}\n{outcome.Output}{outcome.Error}", "");
+
+    [GeneratedRegex(@", \d+ lemmas?$|^progress: .*\n", RegexOptions.Multiline)]
+    private static partial Regex RunDependent();
 
     [GeneratedRegex(@"FAULTY = \{[^}]*\};")]
     private static partial Regex FixedPlacement();
