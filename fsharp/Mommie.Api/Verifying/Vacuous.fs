@@ -11,6 +11,10 @@ let private neverFired (results: Result.ModelResult list) : string list =
     |> List.filter (fun (_, all) -> all |> List.forall (fun c -> c.Fired = 0L))
     |> List.map fst
 
+let private stoppedAtViolation (options: Result.Options) (result: Result.ModelResult) : bool =
+    not options.ContinueAfterViolation
+    && result.Violation |> Option.exists (fun v -> not v.Kind.IsTemporal)
+
 /// Whether the MODEL has this finding or one that encloses it: of nested findings, a MODEL lists only the outermost.
 let private isUnmetIn (finding: Result.Unmet) (result: Result.ModelResult) : bool =
     result.Unmet
@@ -18,7 +22,7 @@ let private isUnmetIn (finding: Result.Unmet) (result: Result.ModelResult) : boo
     |> List.exists (fun other -> Span.same other.Scope finding.Scope || Span.isWithin other.Scope finding.Scope)
 
 /// Transitions that fire in no MODEL, parts of a property that are vacuous in every MODEL that checks it, and each LIES that admits no record.
-let among (results: Result.ModelResult list) : string list =
+let among (options: Result.Options) (results: Result.ModelResult list) : string list =
     let isUnmetEverywhere (finding: Result.Unmet) : bool =
         results
         |> List.filter (fun r -> List.contains finding.Property r.Checked)
@@ -31,4 +35,9 @@ let among (results: Result.ModelResult list) : string list =
         |> List.map Convert.unmet
         |> List.distinct
 
-    neverFired results @ unmet
+    // Any transition may fire in the states that a stopped search did not reach. Listing none cannot turn a verdict
+    // green: `verify` reports the violation, and the gate always searches on.
+    if List.exists (stoppedAtViolation options) results then
+        unmet
+    else
+        neverFired results @ unmet

@@ -96,8 +96,6 @@ type Found =
         Deployments: DeploymentReport list
         Induction: InductionReport option
         Vacuous: string list
-        /// whether a search ended at a violation, before it had seen every state
-        StoppedAtViolation: bool
         Diagnostics: Diagnostic list
     }
 
@@ -204,12 +202,7 @@ type Verification
                     Models = models
                     Deployments = proofs
                     Induction = induction
-                    Vacuous = Vacuous.among (checks |> List.map _.Result)
-                    StoppedAtViolation =
-                        not options.ContinueAfterViolation
-                        && checks
-                           |> List.choose _.Result.Violation
-                           |> List.exists (fun v -> not v.Kind.IsTemporal)
+                    Vacuous = Vacuous.among request (checks |> List.map _.Result)
                     Diagnostics =
                         onceEach (checks |> List.collect _.Diagnostics)
                         @ firesOnce

@@ -143,9 +143,6 @@ type Verifier =
                 match verification.Run(searched, List.choose fst parsed, proved) with
                 | None -> Conclusion.pending source loaded input
                 | Some found ->
-                    // What such a search had not reached yet says nothing about the program, which is refuted anyway.
-                    let reportsVacuity = options.Strict && not found.StoppedAtViolation
-
                     Conclusion.report'
                         source
                         loaded
@@ -154,7 +151,7 @@ type Verifier =
                         found.Deployments
                         found.Induction
                         found.Vacuous
-                        reportsVacuity
+                        options.Strict
                         cancel
 
     /// Proves a program's invariants for every size. The report has no MODELs or deployments.

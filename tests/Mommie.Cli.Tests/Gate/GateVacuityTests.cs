@@ -85,6 +85,30 @@ public sealed class GateVacuityTests : IDisposable
         Assert.Contains("error MOM4019", strict.Output);
     }
 
+    [Fact]
+    public void A_recorded_violation_hides_no_dead_transition_from_the_strict_gate()
+    {
+        scratch.Write(
+            "specs/Lamp/Lamp.mommie",
+            """
+            PROGRAM Lamp
+            ROLE Bulb B;
+            NODE Bulb IN B {
+              VAR Int level <- 0;
+              TRANSITION Light WHERE level == 0 @@{ level <- 1; @@}
+              TRANSITION Brighten WHERE level == 1 @@{ level <- 2; @@}
+              TRANSITION Burst WHERE level == 9 @@{ level <- 0; @@}
+            }
+            INVARIANT Dark : FORALL b IN B : b.level == 0
+            MODEL m { B = { b1 }; }
+            """
+        );
+        Gate("--update");
+        Assert.Equal(ExitCode.Ok, Gate().Code);
+        var findings = Gate("--strict").Output.Split('\n');
+        Assert.Contains("Bulb.Burst", Assert.Single(findings, line => line.Contains("error MOM4019")));
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Verdicts;
@@ -116,6 +117,8 @@ public sealed class VacuityTests
         var stopped = Strict(Program);
         Assert.Equal(ExitCode.Refuted, stopped.Code);
         Assert.DoesNotContain("MOM4019", stopped.Output);
+        var json = Tool.RunWith(Program, "verify", "-", "--format", "json");
+        Assert.Empty(JsonNode.Parse(json.Output)!["vacuous"]!.AsArray());
 
         var continued = Tool.RunWith(Program, "verify", "-", "--strict", "--continue");
         Assert.EndsWith("Node.Never", Assert.Single(continued.Output.Split('\n'), line => line.Contains("MOM4019")));
