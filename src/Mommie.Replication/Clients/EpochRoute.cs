@@ -14,6 +14,8 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
 
     public byte[] Digest => field ??= Envelope.DigestOf(bytes);
 
+    public int Length => bytes.Length;
+
     public Func<bool> IsAbandoned => isAbandoned;
 
     /// <summary>Whether it only asks for a receipt. It is then executed as often as it is ordered, each time with another answer.</summary>
@@ -59,6 +61,7 @@ internal sealed class EpochRoute : IDisposable
 {
     private const long FirstHedgeMilliseconds = 500;
     private const long LongestHedgeMilliseconds = 2000;
+    private const long HedgeBytesPerMillisecond = 1024;
     private const long ShortestGraceMilliseconds = 2;
     private const long RollCallMilliseconds = 1000;
 
@@ -111,7 +114,7 @@ internal sealed class EpochRoute : IDisposable
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(Closing);
         var (pending, tally) = (new List<Task<Reply>>(), new Tally(Epoch.Witnesses));
-        var (next, due, hedge) = (delivery.Host, 0L, FirstHedgeMilliseconds);
+        var (next, due, hedge) = (delivery.Host, 0L, FirstHedgeOf(delivery));
         Reserve? reserve = null;
         try
         {
@@ -162,7 +165,7 @@ internal sealed class EpochRoute : IDisposable
 
                     if (reply is { IsVote: false, IsFinal: false })
                     {
-                        (due, hedge) = (Math.Min(due, Clock.Milliseconds + 2), FirstHedgeMilliseconds);
+                        (due, hedge) = (Math.Min(due, Clock.Milliseconds + 2), FirstHedgeOf(delivery));
                     }
                 }
             }
@@ -242,6 +245,11 @@ internal sealed class EpochRoute : IDisposable
     }
 
     public void Dispose() => closing.Cancel();
+
+    // Every copy of an envelope is replicated and flushed. If large ones were hedged as soon as small ones, the copies of a burst would
+    // delay its answers, and so cause further copies.
+    private static long FirstHedgeOf(Delivery delivery) =>
+        Math.Clamp(delivery.Length / HedgeBytesPerMillisecond, FirstHedgeMilliseconds, LongestHedgeMilliseconds);
 
     private List<(int Index, Admission Admission)> AdmittedFrom(int first)
     {

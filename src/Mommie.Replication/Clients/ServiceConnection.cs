@@ -198,7 +198,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
         if (CallLimits.PayloadBytes(limits) is var most && call.Payload.Length > most)
         {
             throw new CallRefusedException(
-                $"the command takes {call.Payload.Length} bytes, and the limit is {most}: split it into smaller ones"
+                $"the command takes {call.Payload.Length} bytes when serialised, and the limit is {most}: split it into smaller ones"
             );
         }
     }

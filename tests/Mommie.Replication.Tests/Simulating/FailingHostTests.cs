@@ -118,6 +118,32 @@ public sealed class FailingHostTests
             }
         );
 
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft, 1, 1)]
+    [InlineData(ReplicationProtocol.Pbft, 1, 1)]
+    [InlineData(ReplicationProtocol.Raft, 60, 2)]
+    public void A_large_call_is_retransmitted_only_if_it_is_late_for_its_size(
+        ReplicationProtocol protocol,
+        double delay,
+        int copies
+    ) =>
+        Run(
+            protocol,
+            async cluster =>
+            {
+                const int Size = 1_500_000;
+                await cluster.Callers.Probe("c2").SendAsync("count");
+                var streams = Intercept(cluster);
+                var process = cluster.World.Spawn(new(cluster.World, "c3"));
+                var caller = new SimulatedCaller(cluster, process, "c3", TimeSpan.FromSeconds(10));
+                await caller.SendAsync("count", "", new string('x', Size / 100));
+                await SecondsAsync(1);
+                streams.MaxBy(stream => stream.Bytes)!.Delay = TimeSpan.FromSeconds(delay);
+                Assert.Equal("3", await caller.SendAsync("count", "", new string('x', Size)));
+                Assert.Equal(copies, streams.Sum(stream => stream.Bytes) / Size);
+            }
+        );
+
     [Fact]
     public void A_query_that_has_to_be_ordered_keeps_its_timeout() =>
         Run(
