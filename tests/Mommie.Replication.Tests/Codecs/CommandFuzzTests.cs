@@ -11,6 +11,7 @@ namespace KeyValueStore.Tests.Fuzzed;
 /// <summary>Mutated commands, in each format that a service accepts, are answered and break no promise about input.</summary>
 public sealed partial class CommandFuzzTests
 {
+    private const int SeedsPerShard = 50;
     private const int CommandsPerSeed = 5_000;
     private const int BatchSize = 50;
     private const long MaxHeapBytes = 512 << 20;
@@ -56,6 +57,21 @@ public sealed partial class CommandFuzzTests
     [ClassData<VerifyingFormats>]
     public void No_mutated_command_stops_a_replica_or_gets_past_the_checks(int format)
     {
+        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, SeedsPerShard));
+        Fuzz(format, first, count);
+    }
+
+    // The seeds need two shards: in format 4, each new machine encodes NodaTime's static calendar tables.
+    [Theory]
+    [ClassData<VerifyingFormats>]
+    public void Nor_does_one_of_the_further_seeds(int format)
+    {
+        TestTier.SkipUnlessLong("it continues the long tier's seeds");
+        Fuzz(format, 1 + SeedsPerShard, SeedsPerShard);
+    }
+
+    private static void Fuzz(int format, int first, int count)
+    {
         // Only format 5 promises that replicas with different statics agree.
         using var builds = new ApplicationBuilds();
         using var peer =
@@ -66,7 +82,6 @@ public sealed partial class CommandFuzzTests
                     Library.Current
                 )
                 : null;
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 100));
         var executed = Enumerable.Range(first, count).Sum(seed => Run(seed, format, peer));
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"{executed:N0} of {count * CommandsPerSeed:N0} commands were executed"
