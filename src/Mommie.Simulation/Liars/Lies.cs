@@ -9,6 +9,7 @@ internal sealed class Lies
     private const int Attempts = 8;
     private const int Remembered = 400;
     private const int MostLearnt = 40;
+    private const int MaxLateInventions = 96;
 
     private readonly Principal me;
     private readonly IReadOnlyList<RecordText> records;
@@ -25,6 +26,7 @@ internal sealed class Lies
     private (string Before, string After)? exchange;
     private int heard;
     private int understood;
+    private int inventionsLeft = int.MaxValue;
 
     internal Lies(Principal me, Judge judge, SimulatedSystem system, Dice dice)
     {
@@ -61,6 +63,15 @@ internal sealed class Lies
 
     /// <summary>How often it says something that nobody has made it say.</summary>
     internal double Inventions { get; }
+
+    /// <summary>
+    /// Limits further inventions, once the network has healed. One that fills a tiny send buffer gives its node another turn, and so
+    /// causes the next: the run would use up its steps before enough virtual time has passed to judge delivery.
+    /// </summary>
+    internal void LimitInventions() => inventionsLeft = MaxLateInventions;
+
+    /// <summary>Counts an invention; false if the limit has been reached.</summary>
+    internal bool TryCountInvention() => inventionsLeft-- > 0;
 
     /// <summary>What it can make of a statement before one receiver gets it; null where it says nothing.</summary>
     internal WireStatement? Instead(WireStatement statement)

@@ -55,7 +55,7 @@ internal sealed class LyingCore(INodeCore core, INodeHost host, Lies lies, Dice 
             whim = lies.Inventions > 0 && whims-- > 0 ? now + dice.Between(ShortestPause, LongestPause) : null;
         }
 
-        if (dice.Chance(lies.Inventions) && lies.Invented() is { } lie)
+        if (dice.Chance(lies.Inventions) && lies.TryCountInvention() && lies.Invented() is { } lie)
         {
             var citing = dice.Next(3) == 0 ? evidence.Where(_ => dice.Next(2) == 0).ToList() : [];
             host.Publish(lie, citing);

@@ -286,6 +286,7 @@ internal sealed class SimulatedRun
         troubles.End();
         outages.End();
         pauses?.End();
+        liars.ForEach(liar => liar.LimitInventions());
         var living = Living();
         statements.StopPublishing();
         // Byzantine nodes may keep the others busy for ever, and one run must not use up the steps of all.
