@@ -71,6 +71,7 @@ let private machineOf (program: Program) : Start.Started option =
 
     if plan.Problems.IsEmpty then
         Result.toOption (Start.start plan)
+        |> Option.filter (Start.assumptions >> List.isEmpty)
     else
         None
 
