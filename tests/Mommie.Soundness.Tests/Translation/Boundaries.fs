@@ -65,6 +65,9 @@ NODE Peer IN P {
   TRANSITION Agree WHEN [q P >= 2, ME, NOONE] Vote v @@{ heard <- q; last <- v.n; @@}
 }
 
+INVARIANT Grows : FORALL p IN HONEST(P) : OLD(p.last) <= p.last && OLD(p.seen) SUBSETEQ p.seen
+INVARIANT Forgets : FORALL p IN HONEST(P) : RESTARTING => p.heard == {}
+
 MODEL m {
   P = {p1, p2, p3};
   INT -1 .. 2;

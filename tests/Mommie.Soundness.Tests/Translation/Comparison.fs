@@ -29,6 +29,7 @@ type Check =
     | Axiom
     | BackgroundFact
     | FalseInvariant
+    | FalseStepClaim
     | Choice
 
 /// Whether obligations must exclude the error. Proofs assume that numbers fit, and say nothing about RETIRE or a MODEL's universes.
@@ -85,7 +86,10 @@ type private Comparer(system: TransitionSystem, started: Start.Started, report: 
                 fun isSampled -> report Check.Choice (if isSampled then Verdict.HoldsOnSample else Verdict.Holds)
         }
 
-    let judge (real: RealStep) (step: Step) (me: Answers.Assignment) : Verdict =
+    let invariantNamed (name: string) : Invariant =
+        system.Invariants |> List.find (fun invariant -> invariant.Name = name)
+
+    let judge (check: Check) (real: RealStep) (step: Step) (me: Answers.Assignment) : (Check * Verdict) list =
         let after = Result.defaultValue real.Before real.After
 
         let tables (symbol: Symbol) : Table =
@@ -109,13 +113,20 @@ type private Comparer(system: TransitionSystem, started: Start.Started, report: 
         let changes (symbol: Symbol) : bool =
             real.Move.IsNone || tables symbol <> tableOf world after symbol
 
-        if Result.isError real.After then
-            // If the trigger itself fails, some names are left over from an earlier match.
-            any (seq { for given in [ named; me ] -> decide setting given [ Goals.failure step given ] })
-        else
-            match symbols |> List.except (List.map fst step.Updates) |> List.tryFind changes with
-            | Some symbol -> Verdict.Fails $"{symbol} changes without an update"
-            | None -> decide setting named (Goals.success system.Program step named)
+        [
+            if Result.isError real.After then
+                // If the trigger itself fails, some names are left over from an earlier match.
+                Check.FailingStep,
+                any (seq { for given in [ named; me ] -> decide setting given [ Goals.failure step given ] })
+            else
+                match symbols |> List.except (List.map fst step.Updates) |> List.tryFind changes with
+                | Some symbol -> check, Verdict.Fails $"{symbol} changes without an update"
+                | None -> check, decide setting named (Goals.success system.Program step named)
+
+            for name, failure in real.Broken do
+                if isCovered world.Model failure then
+                    Check.FalseStepClaim, decide setting named [ Goals.stepViolation (invariantNamed name) step named ]
+        ]
 
     let compare (check: Check) (real: RealStep) (step: Step) (me: Answers.Assignment) : unit =
         let context () : string =
@@ -130,15 +141,10 @@ type private Comparer(system: TransitionSystem, started: Start.Started, report: 
                     | Ok _ -> ()
                 ]
 
-        match judge real step me with
-        | Verdict.Fails complaint -> Verdict.Fails $"{context ()}: {complaint}"
-        | verdict -> verdict
-        |> report (
-            if Result.isError real.After then
-                Check.FailingStep
-            else
-                check
-        )
+        for subject, verdict in judge check real step me do
+            match verdict with
+            | Verdict.Fails complaint -> report subject (Verdict.Fails $"{context ()}: {complaint}")
+            | _ -> report subject verdict
 
     let compareAt (node: Instance) (check: Check) (real: RealStep) (isWanted: Step -> bool) : unit =
         let isOwn (step: Step) : bool =
@@ -173,6 +179,8 @@ type private Comparer(system: TransitionSystem, started: Start.Started, report: 
                 { real with
                     Before = before
                     After = Ok next
+                    // The claims were judged on the whole restart, which says nothing about a part.
+                    Broken = if nodes.Length = 1 then real.Broken else []
                 }
                 isAllowed
 
@@ -206,9 +214,7 @@ type private Comparer(system: TransitionSystem, started: Start.Started, report: 
             | Truth.True -> ()
             | Truth.NoValue failure when not (isCovered world.Model failure) -> ()
             | _ ->
-                let goal =
-                    Goals.violation (system.Invariants |> List.find (fun invariant -> invariant.Name = name))
-
+                let goal = Goals.violation (invariantNamed name)
                 report Check.FalseInvariant (decide (settingOf state tables computed) [] [ goal ])
 
 /// Written invariants are seldom false. This adds their negations, or for a generated program each probe and its negation.

@@ -25,6 +25,15 @@ type Setting =
 /// The values of Unknown symbols, by name and arguments.
 type Unknowns = Map<string * Value list, Value>
 
+/// A Definition that depends on a loop's variables.
+type private DefinedFunction =
+    {
+        Formals: Var list
+        Body: Term
+        /// the step's parameters on which the body depends
+        Captured: Var list
+    }
+
 let private bind (next: Value -> Answer) (answer: Answer) : Answer =
     match answer with
     | Answer.Is value -> next value
@@ -41,15 +50,31 @@ let private remainder: Symbol =
 type Evaluator(setting: Setting, unknowns: Unknowns, spend: unit -> unit) =
     let domains: Domains.Domains = setting.Interpretation.Domains
     let definitions = Dictionary<Var, Term * Var list>()
+    let functions = Dictionary<Symbol, DefinedFunction>()
+    let capturedBy = Dictionary<Term, Var list>(HashIdentity.Reference)
 
     let results =
         Dictionary<Term, Dictionary<Value list, Answer * bool>>(HashIdentity.Reference)
 
     let mutable isSampled: bool = false
 
+    /// What the defined functions in a term capture.
+    let rec captured (term: Term) : Var list =
+        if not (capturedBy.ContainsKey term) then
+            let own =
+                match term.Op with
+                | Op.Apply symbol when functions.ContainsKey symbol -> functions[symbol].Captured
+                | _ -> []
+
+            capturedBy[term] <- List.distinct (own @ List.collect captured (List.ofArray term.Arguments))
+
+        capturedBy[term]
+
     let inputsOf (term: Term) : Var list =
-        if List.exists definitions.ContainsKey term.Free then
-            term.Free
+        let hidden = if functions.Count = 0 then [] else captured term
+
+        if not hidden.IsEmpty || List.exists definitions.ContainsKey term.Free then
+            hidden @ term.Free
             |> List.collect (fun var ->
                 if definitions.ContainsKey var then
                     snd definitions[var]
@@ -61,7 +86,15 @@ type Evaluator(setting: Setting, unknowns: Unknowns, spend: unit -> unit) =
 
     do
         for name, value in setting.Definitions do
-            definitions[List.exactlyOne name.Free] <- (value, inputsOf value)
+            match name.Op with
+            | Op.Apply symbol ->
+                functions[symbol] <-
+                    {
+                        Formals = [ for formal in name.Arguments -> List.exactlyOne formal.Free ]
+                        Body = value
+                        Captured = List.except name.Free (inputsOf value)
+                    }
+            | _ -> definitions[List.exactlyOne name.Free] <- (value, inputsOf value)
 
     let remembered (given: Assignment) (term: Term) (compute: unit -> Answer) : Answer =
         let key, wasSampled = List.choose (tryValue given) (inputsOf term), isSampled
@@ -186,6 +219,14 @@ type Evaluator(setting: Setting, unknowns: Unknowns, spend: unit -> unit) =
         | Error(Answer.Is _) -> raise (NoWitnessException var)
         | Error other -> other
 
+    member private this.Operate(given: Assignment, term: Term, operands: Value list) : Answer =
+        match term.Op with
+        | Op.Apply symbol when functions.ContainsKey symbol ->
+            let defined = functions[symbol]
+            let inner = List.zip defined.Formals operands @ given
+            remembered inner defined.Body (fun () -> this.Evaluate(inner, defined.Body))
+        | _ -> operate term operands
+
     member private this.Evaluate(given: Assignment, term: Term) : Answer =
         let evaluate (operand: Term) : Answer = this.Evaluate(given, operand)
 
@@ -195,7 +236,7 @@ type Evaluator(setting: Setting, unknowns: Unknowns, spend: unit -> unit) =
                 |> bind (fun value -> strictly (index - 1) (value :: later))
             else
                 try
-                    operate term later
+                    this.Operate(given, term, later)
                 with :? System.OverflowException ->
                     Answer.Undecided "a number that is too large"
 

@@ -96,13 +96,23 @@ let parametersFrom (step: Step) (names: (string * Value) list) : Assignment =
 
 /// The parameters without a value on which the terms depend, also through Definitions.
 let private openIn (step: Step) (given: Assignment) (terms: Term list) : Var list =
-    let expand (name: Term, value: Term) (vars: Var list) : Var list =
-        if mentions vars name then
-            List.except name.Free (value.Free @ vars)
-        else
-            vars
+    let functionsIn: Term -> Symbol list =
+        if step.Log.IsCompact then symbolsOf else fun _ -> []
 
-    List.foldBack expand step.Definitions (terms |> List.collect _.Free)
+    let expand (name: Term, value: Term) (vars: Var list, functions: Symbol list) : Var list * Symbol list =
+        let isUsed =
+            match name.Op with
+            | Op.Apply symbol -> List.contains symbol functions
+            | _ -> mentions vars name
+
+        if isUsed then
+            List.except name.Free (value.Free @ vars), functionsIn value @ functions
+        else
+            vars, functions
+
+    (terms |> List.collect _.Free, List.collect functionsIn terms)
+    |> List.foldBack expand step.Definitions
+    |> fst
     |> List.except (List.map fst given)
     |> List.filter (fun var -> List.contains var step.Parameters)
 
@@ -119,13 +129,12 @@ let success (program: Program) (step: Step) (given: Assignment) : Goal list =
     (String.concat ", or " complaints, forSome (openIn step given parts) parts)
     :: closed
 
-/// For some values of the other parameters, an obligation of the step is false.
-let failure (step: Step) (given: Assignment) : Goal =
-    "every obligation holds",
+/// For some values of the step's other parameters, one of the obligations is false.
+let private someIsFalse (step: Step) (given: Assignment) (obligations: Context.Obligation seq) : Term =
     formula
         Op.Or
         [
-            for obligation in step.Log.Obligations do
+            for obligation in obligations do
                 let parts = [ obligation.Path; negated obligation.Condition ]
 
                 let own =
@@ -134,3 +143,12 @@ let failure (step: Step) (given: Assignment) : Goal =
 
                 forSome (List.distinct (openIn step given parts @ own)) parts
         ]
+
+/// An obligation of the step is false.
+let failure (step: Step) (given: Assignment) : Goal =
+    "every obligation holds", someIsFalse step given step.Log.Obligations
+
+/// What a claim about steps asks of this step is false.
+let stepViolation (claim: Invariant) (step: Step) (given: Assignment) : Goal =
+    $"INVARIANT {claim.Name} is true of the step only in translation",
+    someIsFalse step given (claim.AtSteps.Value |> List.filter (fst >> (=) step) |> List.map snd)

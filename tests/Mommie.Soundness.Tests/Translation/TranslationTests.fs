@@ -30,6 +30,7 @@ let private checks: Check list =
         Check.Axiom
         Check.BackgroundFact
         Check.FalseInvariant
+        Check.FalseStepClaim
         Check.Choice
     ]
 
@@ -143,7 +144,7 @@ let private specs (isWanted: string -> bool) : Case seq =
     }
 
 let private quickSpecs: Set<string> =
-    Set [ "Bracha.mommie"; "Lease.mommie"; "Paxos.mommie"; "Raft.mommie" ]
+    Set [ "Bracha.mommie"; "Lease.mommie"; "PaxosSteps.mommie"; "Raft.mommie" ]
 
 [<Tests>]
 let tests: Test =
@@ -157,7 +158,7 @@ let tests: Test =
                 with
                 | [| true, seed; true, 1 |] -> Seq.iter explain (generated [ seed ])
                 | [| true, first; true, count |] -> agree onGenerated [] (generated [ first .. first + count - 1 ])
-                | _ -> agree onGenerated checks (generated (seedsOfTier ()))
+                | _ -> agree onGenerated (List.except [ Check.FalseStepClaim ] checks) (generated (seedsOfTier ()))
             }
             test "allows the steps of each operator at its boundaries" {
                 [

@@ -25,6 +25,8 @@ type RealStep =
         UsesLie: bool
         /// the values of its expressions, calls and statements
         Computed: Value list
+        /// the claims about steps that are false of it, or undefined
+        Broken: (string * Failure) list
     }
 
 /// How many matches and lies one move may try.
@@ -57,8 +59,10 @@ type Walker(started: Start.Started, placements: (Value * Value) list, computed: 
     let invariants: (string * (View.View -> Truth)) list =
         [
             for property in world.Program.Properties |> List.filter _.IsInvariant ->
-                property.Name, condition started (Start.context started) property.Formula
+                property.Name, condition started (Start.context started) (StepClaims.ofState property)
         ]
+
+    let stepClaims: StepCheck.StepClaim list = StepCheck.claimsOf started
 
     /// What the action reports before it has done too much work.
     let collect (action: ('a -> unit) -> unit) : 'a list =
@@ -97,6 +101,7 @@ type Walker(started: Start.Started, placements: (Value * Value) list, computed: 
                     Names = []
                     UsesLie = false
                     Computed = List.ofSeq computed
+                    Broken = []
                 }
 
             goOn world
@@ -128,11 +133,28 @@ type Walker(started: Start.Started, placements: (Value * Value) list, computed: 
                             for used in details.Used -> used.Value
                             yield! computed
                         ]
+                    Broken = []
                 }
 
             goOn world
 
         machine.Move(move, View.Plain state, Step.ViewVisit visit)
+
+    let judged (step: RealStep) : RealStep =
+        let judge (move: StepId) (after: State) (report: string * Failure -> unit) : unit =
+            for claim in stepClaims do
+                for failure in Option.toList (claim.Judge(move, View.Plain step.Before, View.Plain after)) do
+                    report (claim.Claim.Name, failure)
+
+        match step.Move, step.After with
+        | Some move, Ok after ->
+            let broken = collect (judge move after)
+
+            { step with
+                Broken = broken
+                Computed = step.Computed @ List.ofSeq computed
+            }
+        | _ -> step
 
     /// Transitions that have seldom fired are preferred, so that short walks get deep into a protocol.
     let stepFrom (state: State) : RealStep option =
@@ -155,7 +177,7 @@ type Walker(started: Start.Started, placements: (Value * Value) list, computed: 
         for move in found |> Option.bind _.Move |> Option.toList do
             taken[kindOf move] <- taken.GetValueOrDefault(kindOf move, 0) + 1
 
-        found
+        Option.map judged found
 
     let rec continuing (length: int) (last: RealStep option) : RealStep list =
         match last with
