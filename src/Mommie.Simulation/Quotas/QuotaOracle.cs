@@ -15,6 +15,8 @@ internal sealed class QuotaOracle(SimulatedSystem system, HostLimits limits, Fau
     // As docs/limits.md states them.
     private const int StatementOverhead = 512;
     private const int PublicationOverhead = 256;
+    private const int FreeMembers = 16;
+    private const int BytesPerMember = 32;
 
     // Statements that a node holds only because a Byzantine node has replayed them.
     private readonly HashSet<(WireStatement Statement, Principal Holder)> replayed = [];
@@ -75,8 +77,8 @@ internal sealed class QuotaOracle(SimulatedSystem system, HostLimits limits, Fau
             .Received.Where(each => each.Payer == sender && each.Statement.Issuer == statement.Issuer)
             .Select(each => each.Statement)
             .Where(each => !replayed.Contains((each, core.Me)))
-            .Sum(each => CostOf(core, each));
-        return held + CostOf(core, statement) > limits.IssuerBytes;
+            .ToList();
+        return held.Append(statement).Sum(each => CostOf(core, each)) + CostOfSets(held) > limits.IssuerBytes;
     }
 
     /// <summary>Whether a node still has no space for a statement that it has refused, so that later ones may wait behind it.</summary>
@@ -100,6 +102,13 @@ internal sealed class QuotaOracle(SimulatedSystem system, HostLimits limits, Fau
             Broken($"{core.Me} accepts no call of {input}, although the correct verifiers have caught up with it");
         }
     }
+
+    // A large set of verifiers or auditors is charged once, however many statements name it.
+    private static long CostOfSets(IEnumerable<WireStatement> held) =>
+        held.SelectMany(statement => new[] { statement.Verifiers, statement.Auditors.Members })
+            .Where(set => set.Count > FreeMembers)
+            .Distinct()
+            .Sum(set => (long)set.Count * BytesPerMember);
 
     // An upper bound: a statement is charged once more in each view of it, and equal chunks only once.
     private long CostOf(NodeCore core, WireStatement statement)

@@ -78,10 +78,18 @@ public sealed class QuotaSimulationTests
     [InlineData("Cited", "[Batching] * -> * : 4 / 5ms;", true)]
     [InlineData("Retained", "", false)]
     [InlineData("Replaced", "", false)]
-    public void No_run_breaks_the_rule_of_quotas(string name, string sections, bool fillsQuotas)
+    public void No_run_breaks_the_rule_of_quotas(string name, string sections, bool fillsQuotas) =>
+        Assert.InRange(RefusalsIn(name, sections, alphas: 3, Runs), fillsQuotas ? Runs : 0, long.MaxValue);
+
+    [Fact]
+    public void A_large_set_of_auditors_counts_towards_a_quota() =>
+        Assert.InRange(RefusalsIn("Cited", "", alphas: 17, runs: 1), 1, long.MaxValue);
+
+    // Fails if a run has a violation.
+    private static long RefusalsIn(string name, string sections, int alphas, int runs)
     {
         var deployment =
-            "[Principals] a1 : Alpha; a2 : Alpha; a3 : Alpha; b : Beta; "
+            $"[Principals] {string.Concat(Enumerable.Range(1, alphas).Select(i => $"a{i} : Alpha; "))}b : Beta; "
             + $"[Authentication] * <-> * : HMAC-SHA256; [Non-repudiation] A -> * : ED25519; {sections}";
         var (program, tree) = (
             Code.Value[name],
@@ -92,12 +100,12 @@ public sealed class QuotaSimulationTests
         var system = new SimulatedSystem(program, Preparation.HashedPlan(plan.ResultValue, []), new(null, []), null)
         {
             AlwaysShrinksQuotas = true,
-            MostRuns = Runs,
+            MostRuns = runs,
         };
 
         var result = Simulator.Run(system, seed: 1, long.MaxValue, _ => { }, TestContext.Current.CancellationToken);
         Assert.True(result.Failure is null, $"seed {result.Failure?.Seed}: {result.Failure?.Violation.Message}");
-        Assert.InRange(result.Refusals, fillsQuotas ? Runs : 0, long.MaxValue);
+        return result.Refusals;
     }
 
     private static string TextOf(string name) => $"PROGRAM {name}\nROLE Alpha A; ROLE Beta B;\n{Texts[name]}";
