@@ -93,7 +93,7 @@ public sealed partial class AttackTests
             "--no-invariants"
         );
         Assert.Equal(ExitCode.Refuted, run.Code);
-        Assert.Matches("Order.* never accepts it", run.Output + run.Error);
+        Assert.Matches("CITE is violated: .* Order.* never gets its citation", run.Output + run.Error);
     }
 
     // In this run an idle client with unflushed entries gets a reply whose hash it has forgotten.
