@@ -42,10 +42,12 @@ public sealed class SharedConnectionTests
             );
         }
 
+        // The system's table is not read atomically, so it may list a connection twice while others are being opened.
         int Connections() =>
             IPGlobalProperties
                 .GetIPGlobalProperties()
                 .GetActiveTcpConnections()
+                .DistinctBy(c => (c.LocalEndPoint, c.RemoteEndPoint))
                 .Count(c =>
                     c.State == TcpState.Established && c.RemoteEndPoint.Port == cluster.Ports[cluster.Replicas[0]]
                 );
