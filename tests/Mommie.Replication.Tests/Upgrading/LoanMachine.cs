@@ -14,7 +14,7 @@ internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine
     public override string Apply(Order command)
     {
         State.Loan = command.IsPromoted ? Promotion() : command.Terms ?? State.Loan;
-        return $"{State.Loan?.Rate}";
+        return command.IsSilent ? "" : $"{State.Loan?.Rate}";
     }
 
     // The branch "new" stands for a build that has moved these terms into a static field.
@@ -33,7 +33,8 @@ internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine
         Terms? Terms = null,
         Branch? Branch = null,
         Color? Ink = null,
-        bool IsPromoted = false
+        bool IsPromoted = false,
+        bool IsSilent = false
     );
 
     internal sealed class Terms(string rate)

@@ -34,7 +34,9 @@ public sealed class RemoteUpgradeTests
         using var service = new LoanService(ServiceFormat.Verified);
         await service.StartAllAsync("4%");
         await using var client = service.Connect();
-        Assert.Equal("4%", await client.InvokeAsync(new(LoanMachine.Defaults.Usual), Cancel));
+
+        // r3 will replay this with another rate. If the answer showed that, r3 could stop as diverged before it is inspected.
+        await client.InvokeAsync(new(LoanMachine.Defaults.Usual, IsSilent: true), Cancel);
         var raise = service.Upgrade("--service-format", "5");
 
         await service.StopAsync("r3");
