@@ -115,11 +115,7 @@ public sealed class SimulateTests
         using var scratch = new Scratch();
         // Bracha's runs are so short that two floods would take up a small sample.
         var steps = Math.Max(long.Parse(Steps), program == "Bracha/Bracha" ? 30_000 : 0);
-        // Runs that fill quotas take some 40% of these programs' steps, and fire little. So they get further steps for the same firings.
-        var floodSteps = program is "Pbft/Pbft" or "PrimaryBackup/PrimaryBackupRepaired" or "Bracha/BrachaAuthenticated"
-            ? steps / 2
-            : 0;
-        var run = Simulate(scratch, program, deployment, changes, $"--steps {steps + floodSteps} {options}");
+        var run = Simulate(scratch, program, deployment, changes, $"--steps {steps} {options}");
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
         // Nodes with a WAL also spend steps on flushes and recovery, PbftService on fetching chunks, and Bracha on floods.
