@@ -317,6 +317,11 @@ internal sealed class Courier
         {
             if (outbox.Link == link)
             {
+                if (outbox.NeedsSweep)
+                {
+                    outbox.Sweep(loop.Now);
+                }
+
                 while (outbox.CanSend && outbox.Due <= loop.Now)
                 {
                     counters.Sent += outbox.Send(loop.Now, tooLong);

@@ -176,6 +176,10 @@ internal sealed class Journal
         if (statement.Issuer == me && live.TryGetValue(statement, out var publication))
         {
             Remove(publication);
+            if (publication.IsBulky)
+            {
+                Array.ForEach(publication.Verifiers, outbox => outbox.NoteBulkyRetirement());
+            }
         }
 
         evidence.Retire(statement);

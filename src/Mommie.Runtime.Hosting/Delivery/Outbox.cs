@@ -42,6 +42,7 @@ internal sealed partial class Outbox(
     private TimeSpan lastProgress;
     private TimeSpan lastResponse;
     private TimeSpan lastSweep;
+    private bool hasBulkyRetirement;
     private bool isAddressed;
     private bool isTurnOfCitations;
 
@@ -103,6 +104,9 @@ internal sealed partial class Outbox(
 
     /// <summary>Whether a receipt may let it send more.</summary>
     public bool IsThrottled => windows.ParkedCount > 0 || citations.Issuers > 0;
+
+    /// <summary>Whether messages may be parked behind a retired statement, so that <see cref="Sweep"/> does not wait.</summary>
+    public bool NeedsSweep => hasBulkyRetirement && windows.ParkedCount > 0;
 
     /// <summary>When the next statement is to be sent: at once, or when its batch is full or old enough.</summary>
     public TimeSpan Due => whole.Count > 0 || citations.CanSend ? TimeSpan.Zero : waiting.Due;
@@ -349,15 +353,22 @@ internal sealed partial class Outbox(
     }
 
     /// <summary>
+    /// A bulky statement was retired. Its window cannot wait for the receipt: a lagging verifier skips old checkpoints, and
+    /// refuses them only after <see cref="DelayedReceipts.MaxDelay"/>.
+    /// </summary>
+    public void NoteBulkyRetirement() => hasBulkyRetirement = true;
+
+    /// <summary>
     /// Compacts about once a second, and less often for a long queue. Sizes cannot say when that is due: a small publication may
     /// pin any amount of evidence and chunks.
     /// </summary>
     public void Sweep(TimeSpan now)
     {
         var count = Queued;
-        if (count > 0 && now - lastSweep >= SweepInterval + (count * SweepDelayPerEntry))
+        var interval = NeedsSweep ? TimeSpan.Zero : SweepInterval;
+        if (count > 0 && now - lastSweep >= interval + (count * SweepDelayPerEntry))
         {
-            lastSweep = now;
+            (lastSweep, hasBulkyRetirement) = (now, false);
             Compact();
         }
     }

@@ -39,6 +39,10 @@ internal sealed class Publication(
     /// <summary>What the statement takes of a verifier's windows. An attestation takes nothing.</summary>
     public Demand[] Demands { get; set; } = [];
 
+    /// <summary>Whether its chunks take so much of a window that a few statements like it close that.</summary>
+    public bool IsBulky =>
+        Array.Exists(Demands, demand => demand is { Resource.ChunkedType: not null, Share: > SendWindows.Size / 64 });
+
     /// <summary>What its citations take of them.</summary>
     public Demand[] CitedDemands { get; set; } = [];
 

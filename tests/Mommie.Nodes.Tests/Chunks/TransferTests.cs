@@ -132,6 +132,25 @@ public sealed class TransferTests
         Assert.InRange((long)peers["b"].Core.Value("applied")!, 60, 100);
     }
 
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public void Retired_checkpoints_do_not_keep_newer_ones_out_of_the_send_window(int checkpointsPerWindow)
+    {
+        var window = (checkpointsPerWindow + 0.5) * Pages * Mirror.PageBytes;
+        using var peers = Linked("a b", new() { ChunkBytes = (long)(4 * window) });
+        peers.Call("a", $"change(0, {Pages})");
+        for (var n = 1; n < 20; n++)
+        {
+            peers.Run(10);
+            peers.Call("a", $"change({n}, 3)");
+        }
+
+        // One wait for its own execution has ended, but no delayed receipt has expired.
+        peers.Run(250);
+        Assert.Equal(20L, peers["b"].Core.Value("applied"));
+    }
+
     [Fact]
     public void A_statement_whose_content_is_withheld_blocks_no_other()
     {
