@@ -81,9 +81,7 @@ internal sealed class SimulatedRun
         isPatient = hasFaults && system.LooksAtDeployment && (system.AlwaysShrinksQuotas || dice.Other(7).Next(3) == 0);
         meddles = isPatient && dice.Other(7).Other(1).Next(3) > 0;
         var pressure = dice.Other(7).Other(4);
-        // Such a run is six times as long as others and fires little, so it must be rare to leave the steps to the program.
-        var floods = pressure.Next(4) == 0 && pressure.Other(2).Next(3) == 0;
-        hasTinyQuotas = isPatient && (floods || system.AlwaysShrinksQuotas);
+        hasTinyQuotas = isPatient && (pressure.Next(4) == 0 || system.AlwaysShrinksQuotas);
         byzantineLimits = hasFaults ? ShrunkLimits.Draw(dice.Other(7).Other(2), meddles) : ShrunkLimits.None;
         limits = hasTinyQuotas ? byzantineLimits.WithTinyQuotas(pressure) : byzantineLimits;
         statements = new(system, judge, Faults, limits);
@@ -233,12 +231,6 @@ internal sealed class SimulatedRun
     private bool IsFaultFree =>
         Faults.Lying.Count == 0 && Restarts == 0 && !hasTinyQuotas && !seats.Exists(s => s.Loop.IsStopped);
 
-    // What can still happen once everything is delivered: attestations, timers, and the replays of a flood.
-    private bool HasLateEvents =>
-        notaries.Values.Any(notary => notary.Attestations is not null)
-        || system.Plan.Timeouts.Count + system.Program.DeadlineDurations.Count > 0
-        || hasTinyQuotas;
-
     // An idle run may still wait for a slow link, a slow node or a long timer.
     private bool IsAtRest =>
         IsIdle
@@ -338,7 +330,7 @@ internal sealed class SimulatedRun
         {
             // What is accepted meanwhile may not have been attested to all.
             var accepted = statements.Auditable.Where(a => living.Contains(a.Holder)).TakeLast(MostShown).ToList();
-            if (!HasLateEvents || HasRested(last, cancel))
+            if (HasRested(last, cancel))
             {
                 ShowAround(living, accepted.Where(a => statements.HasBelieved(a.Statement, a.Holder)));
             }
