@@ -39,7 +39,7 @@ internal sealed class Publication(
     /// <summary>What the statement takes of a verifier's windows. An attestation takes nothing.</summary>
     public Demand[] Demands { get; set; } = [];
 
-    /// <summary>Whether its chunks take so much of a window that a few statements like it close that.</summary>
+    /// <summary>Whether its chunks are so large that a few such statements would fill a window.</summary>
     public bool IsBulky =>
         Array.Exists(Demands, demand => demand is { Resource.ChunkedType: not null, Share: > SendWindows.Size / 64 });
 

@@ -29,8 +29,8 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
     private readonly PriorityQueue<Action, TimeSpan> timers = new();
     private readonly Thread? thread;
     private readonly TaskCompletionSource ended = new(Tasks.Asynchronous);
-    private List<(SendOrPostCallback Callback, object? State)> arriving = [];
-    private List<(SendOrPostCallback Callback, object? State)> arrived = [];
+    private Queue<(SendOrPostCallback Callback, object? State)> arriving = [];
+    private Queue<(SendOrPostCallback Callback, object? State)> arrived = [];
     private List<ILoopMember> ready = [];
     private List<ILoopMember> turning = [];
     private TimeSpan alarmAt = TimeSpan.MaxValue;
@@ -69,7 +69,7 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         {
             if (!stopped)
             {
-                arriving.Add((d, state));
+                arriving.Enqueue((d, state));
                 Signal();
                 return;
             }
@@ -255,7 +255,9 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
         lock (posting)
         {
             stopped = true;
-            left = arriving;
+
+            // A fault leaves part of its turn undone. That may include the stop for which the node's owner waits.
+            left = [.. arrived, .. arriving];
         }
 
         alarm?.Dispose();
@@ -363,12 +365,11 @@ internal sealed class EventLoop : SynchronizationContext, ILoop, IDisposable
 
     private void Turn()
     {
-        foreach (var (callback, state) in arrived)
+        while (arrived.TryDequeue(out var posted))
         {
-            callback(state);
+            posted.Callback(posted.State);
         }
 
-        arrived.Clear();
         while (timers.TryPeek(out var action, out var due) && due <= Now)
         {
             timers.Dequeue();

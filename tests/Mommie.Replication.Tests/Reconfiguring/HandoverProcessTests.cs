@@ -299,19 +299,16 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
 
         /// <summary>Waits until some replicas have an epoch as their current and only one.</summary>
         public Task EpochAsync(IReadOnlyList<string> names, int number) =>
-            UntilAsync(
-                () =>
-                    names
-                        .Select(name => new Mommie.Replication.Directories.HostDirectory(
-                            Path.Combine(Store.Keys, name),
-                            name
-                        ))
-                        .All(host =>
-                            host.Slots() is [{ Proposal.Epoch: var epoch }]
-                            && epoch.Number == number
-                            && Mommie.Replication.Epochs.Chain.Load(host.Location)!.Contains(epoch)
-                        ),
-                $"epoch {number} at {string.Join(", ", names)}"
+            Task.WhenAll(
+                from name in names
+                let host = new HostDirectory(Path.Combine(Store.Keys, name), name)
+                select UntilAsync(
+                    () =>
+                        host.Slots() is [{ Proposal.Epoch: var epoch }]
+                        && epoch.Number == number
+                        && Mommie.Replication.Epochs.Chain.Load(host.Location)!.Contains(epoch),
+                    $"epoch {number} at {name}"
+                )
             );
 
         public async Task ReconfigureAsync(string[] joining, params string[] options)
