@@ -135,15 +135,29 @@ let private editTrial (seed: int) : EditScore =
         Lost = (Set(Attempts.provedIn before) - fresh).Count
     }
 
+let private checkEdits (seeds: int list) : unit =
+    let scores = List.map editTrial seeds
+    let reused, lost = List.sumBy _.Reused scores, List.sumBy _.Lost scores
+    printfn $"{scores.Length} edits: {reused} obligations reused, {lost} proofs lost to the edit"
+    Expect.isEmpty (scores |> List.choose _.Fault |> List.truncate 3 |> String.concat "\n") "faults"
+    Expect.isGreaterThan reused scores.Length "reused obligations"
+    Expect.isGreaterThan lost 0 "lost proofs"
+
+// The long tier's seeds need two shards.
+let private editsPerShard: int = 1000
+let private editSeeds: int list = seedsOr [ 20..27 ]
+
 let private edits: Test =
-    test "after a random edit, the cache changes no verdict" {
-        let scores = List.map editTrial (seedsOr [ 20..27 ])
-        let reused, lost = List.sumBy _.Reused scores, List.sumBy _.Lost scores
-        printfn $"{scores.Length} edits: {reused} obligations reused, {lost} proofs lost to the edit"
-        Expect.isEmpty (scores |> List.choose _.Fault |> List.truncate 3 |> String.concat "\n") "faults"
-        Expect.isGreaterThan reused scores.Length "reused obligations"
-        Expect.isGreaterThan lost 0 "lost proofs"
+    test "after a random edit, the cache changes no verdict" { checkEdits (List.truncate editsPerShard editSeeds) }
+
+let private furtherEdits: Test =
+    test "nor does the cache after an edit of a further seed" {
+        Tier.longUnless (editSeeds.Length > editsPerShard)
+
+        match editSeeds[editsPerShard..] with
+        | [] -> Tier.notApplicable "MOMMIE_SEEDS leaves no further seed"
+        | seeds -> checkEdits seeds
     }
 
 [<Tests>]
-let tests: Test = testList "random proofs" [ soundness; edits ]
+let tests: Test = testList "random proofs" [ soundness; edits; furtherEdits ]
