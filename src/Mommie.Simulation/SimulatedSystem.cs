@@ -79,6 +79,9 @@ public sealed class SimulatedSystem
     /// <summary>Whether every run has tiny quotas, instead of one in twelve.</summary>
     internal bool AlwaysShrinksQuotas { get; init; }
 
+    /// <summary>Whether Byzantine nodes attack delivery in every run, instead of two in nine.</summary>
+    internal bool AlwaysMeddles { get; init; }
+
     /// <summary>The most runs to make.</summary>
     internal long MostRuns { get; init; } = long.MaxValue;
 

@@ -78,8 +78,9 @@ internal sealed class SimulatedRun
         judge.Begin(Faults.Lying, Faults.Stopping);
         codec = new(judge.Principals, system.Program.RecordTypes.Count);
         var intrudes = hasFaults && (system.AttacksEveryRun || dice.Other(6).Next(3) == 0);
-        isPatient = hasFaults && system.LooksAtDeployment && (system.AlwaysShrinksQuotas || dice.Other(7).Next(3) == 0);
-        meddles = isPatient && dice.Other(7).Other(1).Next(3) > 0;
+        var isAlwaysPatient = system.AlwaysShrinksQuotas || system.AlwaysMeddles;
+        isPatient = hasFaults && system.LooksAtDeployment && (isAlwaysPatient || dice.Other(7).Next(3) == 0);
+        meddles = isPatient && (system.AlwaysMeddles || dice.Other(7).Other(1).Next(3) > 0);
         var pressure = dice.Other(7).Other(4);
         hasTinyQuotas = isPatient && (pressure.Next(4) == 0 || system.AlwaysShrinksQuotas);
         byzantineLimits = hasFaults ? ShrunkLimits.Draw(dice.Other(7).Other(2), meddles) : ShrunkLimits.None;

@@ -8,18 +8,29 @@ public sealed class DeploymentCampaignTests
 {
     private const int BatchSize = 50;
     private const int DeploymentsPerProgram = 5;
+    private const int ProgramsPerShard = 165;
 
     private readonly Tally tally = new();
 
     [Fact]
-    public void Attacks_break_the_refuted_deployments_and_no_proved_one()
+    public void Attacks_break_the_refuted_deployments_and_no_proved_one() =>
+        Run(TestTier.Seeds ?? (1, TestTier.Size(8, ProgramsPerShard)), skipped: 0);
+
+    [Fact]
+    public void So_they_do_in_further_programs()
     {
-        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(8, 330));
+        TestTier.SkipUnlessLong("it continues the long tier's programs");
+        Run((1, ProgramsPerShard), skipped: ProgramsPerShard);
+    }
+
+    private void Run((int First, int Count) seeds, int skipped)
+    {
+        var (first, size) = seeds;
         var cases = Enumerable
-            .Range(first, 2 * size + 10)
+            .Range(first, 2 * (skipped + size) + 10)
             .Select(seed => Deployments.generate(seed, DeploymentsPerProgram)?.Value)
             .OfType<Deployments.Case>();
-        foreach (var batch in cases.Take(size).Chunk(BatchSize))
+        foreach (var batch in cases.Skip(skipped).Take(size).Chunk(BatchSize))
         {
             using var prover = DeploymentOracle.NewProver();
             foreach (var (one, built) in batch.Zip(Batch.BuildSimulated(batch.Select(c => (c.Name, c.Program)))))
@@ -34,7 +45,7 @@ public sealed class DeploymentCampaignTests
         if (TestTier.Seeds is not null)
             return;
         var least = tally["pairs"] / TestTier.Size(5, 3);
-        Assert.InRange(tally["pairs"], TestTier.Size(20, 1_500), int.MaxValue);
+        Assert.InRange(tally["pairs"], TestTier.Size(20, 1_500 / 2), int.MaxValue);
         Assert.InRange(tally["proved"], least, int.MaxValue);
         Assert.InRange(tally["refuted"], least, int.MaxValue);
     }
