@@ -30,8 +30,15 @@ type Choice =
 let isImplied (step: Trace.Step) : bool =
     step.Kind.IsDeliver || step.Kind.IsCall || step.Kind.IsLie
 
-/// Whether a step of this machine is the one that a trace of any machine tells.
-let private isLike (told: Trace.Step) (own: Trace.Step) : bool =
+let private variablesOf (changes: Trace.Change list) : Set<string * string> =
+    Set [ for change in changes -> change.Node, change.Name ]
+
+/// Whether a step of this machine is the one that a trace of any machine tells. `shared` has the variables that both
+/// record, by node and name: the two steps must change the same ones.
+let private isLike (shared: Set<string * string>) (told: Trace.Step) (own: Trace.Step) : bool =
+    let changed (step: Trace.Step) : Set<string * string> =
+        Set.intersect shared (variablesOf step.Changes)
+
     let agrees (change: Trace.Change) : bool =
         change.Name.Contains ' '
         || own.Changes
@@ -42,7 +49,13 @@ let private isLike (told: Trace.Step) (own: Trace.Step) : bool =
 
     (own.Kind, own.Node, own.Transition, own.Fails) = (told.Kind, told.Node, told.Transition, told.Fails)
     && Set.isSubset (TraceDifference.bindings told) (TraceDifference.bindings own)
+    && changed own = changed told
     && List.forall agrees told.Changes
+
+/// How far two steps differ in what they publish, emit and are answered. A reduction may omit some of that, so this only ranks.
+let private distance (world: World) (state: State) (told: Trace.Step) (own: Trace.Step) : int =
+    let effects (step: Trace.Step) : Trace.Step = { step with Changes = []; Used = [] }
+    (TraceDifference.differences world state (effects own) (effects told)).Length
 
 /// Its members raise `NoValue` and `TooLarge`.
 [<Sealed>]
@@ -96,6 +109,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
         enabled System.Int32.MaxValue isIt (state, number)
 
     let rec along
+        (shared: Set<string * string>)
         (state: State)
         (sofar: (Choice * State) list)
         (steps: Trace.Step list)
@@ -105,11 +119,12 @@ type Stepper private (started: Start.Started, starts: State[]) =
         | { Fails = true } :: _ -> Some sofar
         | told :: rest ->
             alike told (state, sofar.Length + 1)
-            |> List.filter (_.Step >> isLike told)
+            |> List.filter (_.Step >> isLike shared told)
+            |> List.sortBy (_.Step >> distance world state told)
             |> List.tryPick (fun c ->
                 c.After
                 |> Result.toOption
-                |> Option.bind (fun next -> along next ((c, next) :: sofar) rest))
+                |> Option.bind (fun next -> along shared next ((c, next) :: sofar) rest))
 
     /// A stepper at the MODEL's first initial state. `crashes`: whether a crash is a step. `effort` bounds the initial states, matches
     /// and lies that it tries in all; beyond that, it raises `Interrupted`.
@@ -267,10 +282,13 @@ type Stepper private (started: Start.Started, starts: State[]) =
             && (told.Externs.IsNone || own.Externs = told.Externs)
             && told.Answers |> List.forall (fun answer -> List.contains answer own.Answers)
 
+        let shared (start: State) : Set<string * string> =
+            Set.intersect (variablesOf trace.Initial) (variablesOf (snd (TraceBuilder.start world start)))
+
         match
             starts
             |> Seq.filter fits
-            |> Seq.tryPick (fun start -> along start [] steps |> Option.map (fun run -> start, run))
+            |> Seq.tryPick (fun start -> along (shared start) start [] steps |> Option.map (fun run -> start, run))
         with
         | Some(start, run) ->
             first <- start

@@ -85,7 +85,9 @@ public sealed partial class StoryCampaignTests
             story.Headline
         );
         var trace = new SourceText("T.jsonl", violation.Recorded);
-        if (Exploration.Open(source, "", "", trace, TestContext.Current.CancellationToken) is not ({ } run, _))
+        var (run, problems) = Exploration.Open(source, "", "", trace, TestContext.Current.CancellationToken);
+        Assert.False(problems.Any(p => p.Message.Contains("has no such run")), $"seed {seed}: the trace is refused");
+        if (run is null)
             return [];
 
         var values = story.Cause.Where(line => line.Name == "with").Select(line => line.Value).ToList();
