@@ -43,7 +43,7 @@ async function main() {
     },
   });
   const reserved = keywords();
-  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES']);
+  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE']);
   let words = 0;
 
   async function colour(scope, ending) {
@@ -87,6 +87,7 @@ async function main() {
     ['IMPORT "a.mommie" EXCEPT x, MODELS;', 'IMPORT EXCEPT MODELS'],
     ['OVERRIDE STABLE DEADLINE lease;', 'OVERRIDE STABLE DEADLINE'],
     ['PASSED(p.a) || OUTLASTS(p.a, q.b)', 'PASSED OUTLASTS'],
+    ['OLD(p.n) <= p.n', 'OLD'],
     ['LOSSES AT MOST 1;', 'LOSSES'],
   ])
     for (const word of keywords.split(' ')) {

@@ -213,7 +213,11 @@ public sealed class ProveTests : IDisposable
     }
 
     [Theory]
-    [InlineData("sat", 3, "warning MOM8110: ReportsAreTrue is undecided: z3 says unsat")]
+    [InlineData(
+        "sat",
+        3,
+        "warning MOM8110: ReportsAreTrue is undecided: the solvers disagree on \"ReportsAreTrue initially\": z3 answers unsat, and cvc5 answers sat"
+    )]
     [InlineData("unknown", 0, "info MOM8111: cvc5 did not confirm the proof of ReportsAreTrue")]
     [InlineData("(error)", 0, "info MOM8111: cvc5 did not confirm the proof of ReportsAreTrue")]
     [InlineData(null, 0, "cvc5 is not installed")]
