@@ -383,16 +383,19 @@ let tests =
                 violated (text publish (publish + retire))
             }
 
-            test "the same can be reached with timers, sequences and maps" {
-                let outcomes =
-                    [
-                        for seed in 1 .. Tier.pick 4 60 do
-                            let text = ServiceGenerator.generate seed
-                            let outcome = compareOne seed text
-                            Expect.isEmpty outcome.Different $"seed {seed}: %A{outcome.Different}\n{text}"
-                            outcome
-                    ]
+            for first in 1..15..60 do
+                test $"the same can be reached with timers, sequences and maps, from seed {first}" {
+                    Tier.longUnless (first = 1)
 
-                Expect.isGreaterThan (outcomes |> List.sumBy _.Decided) outcomes.Length "comparisons are decided"
-            }
+                    let outcomes =
+                        [
+                            for seed in first .. first + Tier.pick 4 15 - 1 do
+                                let text = ServiceGenerator.generate seed
+                                let outcome = compareOne seed text
+                                Expect.isEmpty outcome.Different $"seed {seed}: %A{outcome.Different}\n{text}"
+                                outcome
+                        ]
+
+                    Expect.isGreaterThan (outcomes |> List.sumBy _.Decided) outcomes.Length "comparisons are decided"
+                }
         ]
