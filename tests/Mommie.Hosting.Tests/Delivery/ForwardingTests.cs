@@ -37,6 +37,9 @@ public sealed class ForwardingTests : IAsyncDisposable
         await StartAsync(Client, notary => new Wrapper(notary, isPrefixed: true) { Impersonated = plain });
         await Cluster.UntilAsync(async () => (await cluster.Hosts[R1].StatusAsync()).Connected.Contains(R2));
 
+        // An unconnected client skips the flood, and then the forgery replaces the only request that r2 gets.
+        await Cluster.UntilAsync(async () => (await cluster.Hosts[Client].StatusAsync()).Connected.Count == 2);
+
         for (var number = 1; number <= 10; number++)
         {
             var answer = Cluster.AskAsync(cluster.Hosts[Client], number);
