@@ -37,10 +37,6 @@ public sealed class SplitProgramTests
         Assert.Contains(texts, text => text.Contains("IMPORT \"../", StringComparison.Ordinal));
     }
 
-    // A split may separate `*STAKE` from the declaration of STAKE. That must be reported (ADR 0079), and cannot occur in one file.
-    private static bool IsCapture(string code, string message) =>
-        code == "MOM2909" && message.StartsWith("declaring ", StringComparison.Ordinal);
-
     /// <summary>Null if the search takes too long. A state limit is not enough, since one state can have millions of successors.</summary>
     private static string? Meaning(SourceText program)
     {
@@ -54,11 +50,7 @@ public sealed class SplitProgramTests
             [
                 $"{Planner.ProgramHash(program)} {report.Verdict}",
                 .. report.Models.Select(m => $"{m.Name} {m.Verdict} {m.DistinctStates} {m.Violated?.Property}"),
-                .. report
-                    .Diagnostics.Where(d => !IsCapture(d.Code, d.Message))
-                    .Select(d => d.Code)
-                    .Distinct()
-                    .Order(StringComparer.Ordinal),
+                .. report.Diagnostics.Select(d => d.Code).Distinct().Order(StringComparer.Ordinal),
             ]
         );
     }

@@ -71,12 +71,6 @@ internal sealed class DeploymentOracle(
                 return null;
             }
 
-            if (one.Family.IsGeneral && HasUndefinedInitialValue(system))
-            {
-                tally.Count("deployments refused with MOM6006");
-                return null;
-            }
-
             tally.Count("pairs");
             tally.Count(Results.deploymentVerdictText(proof.Verdict));
             if (proof.Verdict.IsRefuted)
@@ -118,20 +112,6 @@ internal sealed class DeploymentOracle(
 
     private static bool IsOneWay(Plan plan, PlanChannel channel) =>
         !plan.Channels.Any(back => back.From.SequenceEqual(channel.To) && back.To.SequenceEqual(channel.From));
-
-    // The generator plants evaluation errors. A node with one in an initial value never starts, so nothing can attack it.
-    private static bool HasUndefinedInitialValue(SimulatedSystem system)
-    {
-        try
-        {
-            Run(system, seed: 0, steps: 0);
-            return false;
-        }
-        catch (NodeStoppedException e) when (e.Message.StartsWith("an initial value of", StringComparison.Ordinal))
-        {
-            return true;
-        }
-    }
 
     private static SimulatedRun Run(SimulatedSystem system, int seed, int steps)
     {
