@@ -39,7 +39,7 @@ let private ofFile (alone: Reporter) (names: OpenName list) : Diagnostic list =
 
     [
         for name in names do
-            // Typing may not get to the place in a MODULE, for example if the record type comes from its importer.
+            // Typing may not get to the place in a MODULE, which need not be well typed on its own.
             match own.TryFind(placeOf name) |> Option.bind _.Declaration, name.Declaration with
             | Some declaration, None -> released name declaration
             // A MODULE that needs the name elsewhere expects it from its importer. But a binder that typing did not get

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Mommie.Api;
 using Mommie.Testing;
 using Mommie.Tooling.Input;
@@ -37,6 +38,25 @@ public sealed class SplitProgramTests
         Assert.Contains(texts, text => text.Contains("IMPORT \"../", StringComparison.Ordinal));
     }
 
+    // A split may separate `*STAKE` from the declaration of STAKE, which must be reported (ADR 0079). The files' text decides
+    // whether it did, independently of the type checker.
+    private static bool IsTrueCapture(Diagnostic warning)
+    {
+        if (warning is not { Code: "MOM2909", Related: [{ Span: var use }] })
+            return false;
+        var written = File.ReadAllLines(use.File)[use.StartLine - 1][(use.StartColumn - 2)..];
+        var name = Regex.Match(written, @"^\*(\w+)").Groups[1].Value;
+        bool Declares(string file) =>
+            Regex.IsMatch(File.ReadAllText(file), $@"\b(CONST|VAR|TYPE) ((?!<-)[^;])*\b{name}\b");
+        return name != "" && Declares(warning.Span.File) && !WithImports(use.File).Any(Declares);
+    }
+
+    private static IEnumerable<string> WithImports(string file) =>
+        Regex
+            .Matches(File.ReadAllText(file), "IMPORT \"(.*?)\"")
+            .SelectMany(import => WithImports(Path.GetFullPath(Path.Combine(file, "..", import.Groups[1].Value))))
+            .Prepend(file);
+
     /// <summary>Null if the search takes too long. A state limit is not enough, since one state can have millions of successors.</summary>
     private static string? Meaning(SourceText program)
     {
@@ -50,7 +70,11 @@ public sealed class SplitProgramTests
             [
                 $"{Planner.ProgramHash(program)} {report.Verdict}",
                 .. report.Models.Select(m => $"{m.Name} {m.Verdict} {m.DistinctStates} {m.Violated?.Property}"),
-                .. report.Diagnostics.Select(d => d.Code).Distinct().Order(StringComparer.Ordinal),
+                .. report
+                    .Diagnostics.Where(d => !IsTrueCapture(d))
+                    .Select(d => d.Code)
+                    .Distinct()
+                    .Order(StringComparer.Ordinal),
             ]
         );
     }

@@ -127,6 +127,23 @@ let private files: Test list =
         gives "not by what a file imports" [ lib "CONST Peer x;"; middle $"IMPORT \"lib\"; {issuer}"; top "" ] []
     ]
 
+/// A MODULE declares the map, and takes the record type from its importer.
+let private unknownRecords: Test list =
+    [
+        for pattern in [ "Vote(*x)"; "Vote {{ n == *x; }}" ] do
+            let declaring: string * string =
+                "lib",
+                "MODULE Lib\nCONST MAP<Peer, Int> x;\n"
+                + collecting.Replace("Vote(*x)", pattern)
+
+            gives $"{pattern} is released by an EXCEPT" [ declaring; main $" EXCEPT x; {voting}" ] [ "lib", "lib" ]
+
+            gives
+                $"{pattern} is not captured by an OVERRIDE"
+                [ declaring; main $"; {voting} OVERRIDE CONST MAP<Peer, Int> x;" ]
+                []
+    ]
+
 let private proofs: Test =
     test "a proof file's names do not reach the program's text" {
         let text =
@@ -156,5 +173,6 @@ let tests: Test =
             testList "declarations" declarations
             testList "places" places
             testList "files" files
+            testList "unknown records" unknownRecords
             proofs
         ]

@@ -311,6 +311,23 @@ let private constraintsOf (ctx: Context) (p: S.Pattern) (fields: Signature optio
 
         rights, whole, wheres, binder
 
+/// The `*m` of a pattern that belong to no known field, as in a MODULE that takes the record type from its importer.
+let private strayMaps (p: S.Pattern) (placed: S.ConstraintRight seq) : S.Name list =
+    let all: S.ConstraintRight list =
+        match p.Body with
+        | S.Positional rights -> rights
+        | S.Constraints(_, constraints) ->
+            constraints
+            |> List.choose (function
+                | S.FieldConstraint(_, right) -> Some right
+                | _ -> None)
+
+    all
+    |> List.filter (fun right -> not (Seq.exists (LanguagePrimitives.PhysicalEquality right) placed))
+    |> List.choose (function
+        | S.MultivalentAny(name, _) -> name
+        | _ -> None)
+
 /// Adds the names that a pattern binds to the scope. The types of issuer sets and maps are found when they are asked for,
 /// in the scope as it is then, with the names of all patterns of the trigger.
 let plan (ctx: Context) (infer: Infer) (place: Place) (scope: Scope ref) (p: S.Pattern) : Plan =
@@ -397,6 +414,11 @@ let plan (ctx: Context) (infer: Infer) (place: Place) (scope: Scope ref) (p: S.P
             scope.Value <- introduce ctx m "a map from issuer to value" (later find) scope.Value
             made <- { made with Maps = made.Maps @ [ m ] }
         | _ -> ()
+
+    // `Captures` needs these decisions too. Without them, removing a declaration would turn a test into a binder unnoticed.
+    for m in strayMaps p written.Values do
+        if binds ctx scope.Value m "a map from issuer to value" then
+            scope.Value <- introduce ctx m "a map from issuer to value" (Now errorType) scope.Value
 
     made
 
