@@ -71,6 +71,12 @@ internal sealed class DeploymentOracle(
                 return null;
             }
 
+            if (StopsAsTheSemanticsDoes(system))
+            {
+                tally.Count("deployments of a program with an undefined initial value");
+                return null;
+            }
+
             tally.Count("pairs");
             tally.Count(Results.deploymentVerdictText(proof.Verdict));
             if (proof.Verdict.IsRefuted)
@@ -118,6 +124,23 @@ internal sealed class DeploymentOracle(
         var run = new SimulatedRun(system, (ulong)seed);
         run.Run(steps, default);
         return run;
+    }
+
+    // The generator plants evaluation errors, and nothing can attack a node that never starts. The reference semantics must
+    // fail on the same line: any other stop is a disagreement.
+    private bool StopsAsTheSemanticsDoes(SimulatedSystem system)
+    {
+        try
+        {
+            Run(system, seed: 0, steps: 0);
+            return false;
+        }
+        catch (NodeStoppedException stop) when (one.UndefinedLine.Value is { Value: var text })
+        {
+            var line = Array.IndexOf(one.Program.Split('\n'), text) + 1;
+            Assert.Matches($@"^an initial value of \w+ is undefined \(line {line}\)", stop.Message);
+            return true;
+        }
     }
 
     private string? Confirm(DeploymentTree.Deployment tree, SimulatedSystem system, SortedSet<string> codes)

@@ -181,7 +181,8 @@ public sealed class DeploymentRegressionTests
             """,
             [$"[Principals] z : TRUSTED; {example.Deployment}"],
             FSharpList<Deployments.RoleSize>.Empty,
-            Deployments.Family.Publishers
+            Deployments.Family.Publishers,
+            undefinedLine: new(() => null)
         );
 
     private sealed record Example(

@@ -34,6 +34,8 @@ type Case =
         Deployments: string list
         Roles: RoleSize list
         Family: Family
+        /// the text of the line whose initial value the reference semantics finds undefined in the MODEL
+        UndefinedLine: Lazy<string option>
     }
 
 /// The principals with their most specific roles. Like the MODEL's, they include `a_1` and `b_1`.
@@ -59,6 +61,19 @@ let private constants (program: Program) : string list =
             for c in program.Constants -> $"{c.Name} = {Show.value program started.World.Constants[c.Name]};"
         ]
     | Error _ -> []
+
+let private undefinedLine (written: Program) : string option =
+    let text = Source.print written
+
+    let evaluate (program: Program) : unit =
+        Start.start (Mommie.Testing.Plans.safety Set.empty program program.Models.Head)
+        |> Result.iter (fun started -> Start.initial started [ Value.emptySet, Value.emptySet ] ignore)
+
+    try
+        Programs.typed text |> Result.iter evaluate
+        None
+    with World.NoValue(span, _, _) ->
+        text.Split '\n' |> Array.tryItem (span.StartLine - 1)
 
 /// `X: a_1 -> B`
 let private route (choices: Choices) (program: Program) : string =
@@ -202,6 +217,7 @@ let private caseOf (seed: int) (count: int) (family: Family) (program: Program) 
         Deployments = List.init count (fun _ -> deployment choices family program named values)
         Roles = roles
         Family = family
+        UndefinedLine = lazy (undefinedLine program)
     }
 
 /// The seed's program with `count` deployments, unless it is ill-typed.
