@@ -195,13 +195,13 @@ let entries: CatalogueEntry list =
             "MOM8110"
             "solvers disagree"
             "A second solver gave the opposite answer. Do not rely on the proof, and please report it."
-            "z3 says unsat, and cvc5 says sat"
+            "the solvers disagree on obligation COVER-61f2da06: z3 answers unsat, but cvc5 answers sat"
             "gate.md"
         entry
             "MOM8111"
             "second solver did not confirm"
             "The second solver timed out or answered unknown, which neither confirms nor contradicts the proof."
-            "cvc5 says unknown, and z3 says unsat"
+            "cvc5 did not confirm 1 of 24 obligations: COVER-61f2da06"
             "gate.md"
         entry
             "MOM8112"
