@@ -72,6 +72,6 @@ public sealed class PbftStandIn : StandIn, IPbftExterns, IPbftFormats
     /// <inheritdoc/>
     public void Restore(AppState s)
     {
-        base.Restore(s);
+        base.Restore("restore", s);
     }
 }

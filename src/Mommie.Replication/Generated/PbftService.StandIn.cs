@@ -72,6 +72,6 @@ internal sealed class PbftServiceStandIn : StandIn, IPbftServiceExterns, IPbftSe
     /// <inheritdoc/>
     public void Restore(AppState s)
     {
-        base.Restore(s);
+        base.Restore("restore", s);
     }
 }

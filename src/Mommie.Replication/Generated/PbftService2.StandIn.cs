@@ -72,6 +72,6 @@ internal sealed class PbftService2StandIn : StandIn, IPbftService2Externs, IPbft
     /// <inheritdoc/>
     public void Restore(AppState s)
     {
-        base.Restore(s);
+        base.Restore("restore", s);
     }
 }

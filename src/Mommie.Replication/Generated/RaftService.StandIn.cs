@@ -72,6 +72,6 @@ internal sealed class RaftServiceStandIn : StandIn, IRaftServiceExterns, IRaftSe
     /// <inheritdoc/>
     public void Restore(AppState s)
     {
-        base.Restore(s);
+        base.Restore("restore", s);
     }
 }

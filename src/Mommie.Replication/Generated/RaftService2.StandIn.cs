@@ -72,6 +72,6 @@ internal sealed class RaftService2StandIn : StandIn, IRaftService2Externs, IRaft
     /// <inheritdoc/>
     public void Restore(AppState s)
     {
-        base.Restore(s);
+        base.Restore("restore", s);
     }
 }

@@ -14,6 +14,7 @@ public sealed partial class CallNotes
 {
     private readonly Dictionary<ulong, (string Call, ulong Before)> calls = [];
     private readonly Dictionary<ulong, (string Call, ulong After)> results = [];
+    private readonly HashSet<ulong> snapshots = [];
     private List<ExternCall>? answers;
 
     internal Preimages Preimages { get; } = new();
@@ -58,13 +59,20 @@ public sealed partial class CallNotes
     /// <summary>A call has returned something that depends on the state of an application.</summary>
     internal void Returned(string call, ulong state, ulong result) => results.TryAdd(result, (call, state));
 
+    /// <summary>A READS call has returned a value from which the state can be restored.</summary>
+    internal void Read(string call, ulong state, ulong result)
+    {
+        Returned(call, state, result);
+        snapshots.Add(result);
+    }
+
     /// <summary>The state that a value is a copy of; null where no READS has returned it.</summary>
     internal ulong? StateOf(string text) =>
         text.Length == 17
         && text[0] == 'x'
         && ulong.TryParse(text.AsSpan(1), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var result)
-        && results.TryGetValue(result, out var found)
-            ? found.After
+        && snapshots.Contains(result)
+            ? results[result].After
             : null;
 
     private string Told(Match name)

@@ -108,6 +108,36 @@ public sealed class RegressionTests
         );
 
     [Fact]
+    public void An_example_call_may_hold_an_opaque_value_in_a_tuple()
+    {
+        var transition =
+            "INPUT put((Token, (Int, Token)) pair); TRANSITION Go ON put(p) WHERE p == p @@{ last <- 1; @@}";
+        var text = Text("Pairs", transition, init: "")
+            .Replace("DURATION d;", "TYPE Token;")
+            .Replace("MODEL m {", "MODEL m { Token = { t1 }; INT 0 .. 1;");
+        var model = Modelled.Of(text).Single();
+        Assert.Null(Oracles.Compare(model, Batch.Build([model])[0], _ => { }));
+    }
+
+    [Theory]
+    [InlineData("given")]
+    [InlineData("hash()")]
+    [InlineData("result")]
+    public void A_run_replays_after_restoring_what_no_READS_returned(string value)
+    {
+        const string Externs = """
+            TYPE Image; EXTERN Image apply(); EXTERN PURE Image hash(); EXTERN READS Image save(); EXTERN RESTORES load(Image i);
+            """;
+        var transition = $$"""
+            VAR Image kept <- hash();
+            INPUT put(Image image);
+            TRANSITION Go ON put(given) @@{ Image result <- apply(); load({{value}}); kept <- save(); @@}
+            """;
+        var model = Modelled.Of(Text("Loads", transition, init: "").Replace("DURATION d;", Externs)).Single();
+        Assert.Null(Oracles.Compare(model, Batch.Build([model])[0], _ => { }));
+    }
+
+    [Fact]
     public void A_trace_with_a_large_set_replays()
     {
         var text = Text("Large", "TRANSITION Go @@{ many <- 1 .. 200000; @@}", init: "");

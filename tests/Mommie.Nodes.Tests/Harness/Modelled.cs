@@ -97,7 +97,7 @@ internal sealed class Modelled
             Start.initial(started, placements, Microsoft.FSharp.Core.FuncConvert.FromAction((Value.Value[] _) => { }));
             return true;
         }
-        catch (World.NoValue)
+        catch (Exception refusal) when (refusal is World.NoValue or World.TooLarge)
         {
             return false;
         }

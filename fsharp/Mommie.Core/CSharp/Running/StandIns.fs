@@ -79,7 +79,8 @@ let rec sampleOf (cx: Context) (constants: CsExpr) (inside: Set<string>) (sample
     | TSet x -> generic "ValueSet" [ x ] [ sub 0 x ]
     | TSeq x -> generic "ValueSeq" [ x ] [ sub 0 x ]
     | TMap(k, v) -> generic "ValueMap" [ k; v ] [ TupleValue [ sub 0 k; sub 1 v ] ]
-    | TTuple ts -> TupleValue(ts |> List.mapi sub)
+    // A call boxes its arguments, and a boxed (long, NamedOp) cannot be unboxed as a (long, Op).
+    | TTuple ts -> Prefix($"({Printer.printType (cx.Type t)})", TupleValue(ts |> List.mapi sub))
 
 /// What `StandIn` of the runtime has already: a property of such a name would hide it, so it belongs to the interface alone.
 let private inherited =
@@ -165,8 +166,7 @@ let declarations (cx: Context) : CsDeclaration list =
             | None -> Method([ "<inheritdoc/>" ], head, [ Do sample ])
 
         match x.Kind, x.Parameters with
-        | ExternKind.Restores, [ p ] ->
-            Method([ "<inheritdoc/>" ], head, [ Do(Invoke(Word "base.Restore", [], [ Word(cx.Local p.Name) ])) ])
+        | ExternKind.Restores, [ _ ] -> made "base.Restore"
         | ExternKind.Restores, _
         | ExternKind.Stateful, _ -> made "base.Call"
         | ExternKind.Reads, _ -> made "base.Read"
