@@ -3,6 +3,7 @@
 module Mommie.Checking.Tests.Reference
 
 open System.Collections.Generic
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
@@ -73,8 +74,9 @@ let exploreEach (limit: int) (each: bool -> int -> State -> unit) (started: Star
     let ctx = context started
 
     let invariants =
-        plan.Invariants |> List.map (fun p -> p.Name, condition started ctx p.Formula)
+        plan.Invariants |> List.map (fun p -> p.Name, condition started ctx (StepClaims.ofState p))
 
+    let stepClaims = StepCheck.claimsOf started
     let within = bound started ctx
     let seen = HashSet<State> byValue
     let counted = HashSet<State> byValue
@@ -128,6 +130,13 @@ let exploreEach (limit: int) (each: bool -> int -> State -> unit) (started: Star
             check ()
         | Truth.NoValue _ -> wrong length Result.ViolationKind.Evaluation "BOUND"
 
+    let judgeStep (id: StepId) (before: State) (after: State) : unit =
+        for claim in stepClaims do
+            match claim.Judge(id, Plain before, Plain after) with
+            | Some { Cause = None } -> wrong (depth + 1) Result.ViolationKind.Invariant claim.Claim.Name
+            | Some _ -> wrong (depth + 1) Result.ViolationKind.Evaluation claim.Claim.Name
+            | None -> ()
+
     initial started placements (fun s ->
         if counted.Count >= limit then
             raise Enough
@@ -162,6 +171,7 @@ let exploreEach (limit: int) (each: bool -> int -> State -> unit) (started: Star
                                    | true, n -> n
                                    | _ -> 0L)
 
+                        judgeStep id state successor
                         reach (depth + 1) successor)
             )
 
