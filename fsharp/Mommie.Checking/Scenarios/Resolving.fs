@@ -322,6 +322,7 @@ let private searchUnwatched
             | [], Error problem -> failed problem
             | [], Ok placements ->
                 started.World.Interrupt <- Result.interrupt options.Cancel
+                started.World.Left <- options.MaxEffort
                 let matcher = Matcher(options, started, steps)
                 let outside = ResizeArray<State>()
 
@@ -329,6 +330,7 @@ let private searchUnwatched
                     take (Seq.collect (attempts started matcher steps outside.Add) placements)
 
                 started.World.Interrupt <- System.Threading.CancellationToken.None
+                started.World.Left <- System.Int64.MaxValue
                 resolution started.World made outside, report options started matcher scenario made
     with
     | NoValue(span, message, kind) ->

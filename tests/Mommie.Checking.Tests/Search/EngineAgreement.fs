@@ -259,6 +259,24 @@ let tests =
                 Expect.stringStarts (word (check { defaults with MaxEffort = 5L })) "undecided" "effort"
             }
 
+            test "a limit on effort cuts the search of a scenario short" {
+                let text = Counters.text 2 20
+                let model = (typed text).Models.Head.Name
+
+                let program =
+                    typed $"{text}\nSCENARIO far IN {model} {{ ...; EXPECT FORALL r IN R : r.n == 20; }}"
+
+                let problem (effort: int64) : string option =
+                    let options = { defaults with MaxEffort = effort }
+
+                    (Mommie.Checking.Scenarios.Resolving.test options program program.Models.Head program.Scenarios.Head)
+                        .Problem
+                    |> Option.map _.Message
+
+                Expect.isNone (problem Int64.MaxValue) "no limit"
+                Expect.stringContains (Expect.wantSome (problem 5L) "a limit") "is undecided" "not a mismatch"
+            }
+
             test "with hardly any memory: states wait in a file, or the verdict is undecided" {
                 let program = typed (Counters.text 3 40)
                 let model = program.Models.Head

@@ -74,7 +74,8 @@ let exploreEach (limit: int) (each: bool -> int -> State -> unit) (started: Star
     let ctx = context started
 
     let invariants =
-        plan.Invariants |> List.map (fun p -> p.Name, condition started ctx (StepClaims.ofState p))
+        plan.Invariants
+        |> List.map (fun p -> p.Name, condition started ctx (StepClaims.ofState p))
 
     let stepClaims = StepCheck.claimsOf started
     let within = bound started ctx

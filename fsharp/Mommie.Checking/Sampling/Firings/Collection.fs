@@ -24,6 +24,9 @@ let private maxLength: int = 240
 /// A scenario that takes more states to match is left out.
 let private maxScenarioStates: int64 = 200_000L
 
+/// So is one that takes more matches and lies: a single state can have enough successors to fill the memory.
+let private maxScenarioEffort: int64 = 5_000_000L
+
 /// The instances to walk, with their titles: the MODELs as written, from each SCENARIO, with more calls, and other sizes.
 let private instances (cancel: CancellationToken) (program: Program) : (string * Model) list =
     let synthesiser = Instances.Synthesiser program
@@ -32,6 +35,7 @@ let private instances (cancel: CancellationToken) (program: Program) : (string *
         { Result.defaults with
             Cancel = cancel
             MaxStates = Some maxScenarioStates
+            MaxEffort = maxScenarioEffort
         }
 
     [
