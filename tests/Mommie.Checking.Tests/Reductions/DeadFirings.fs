@@ -103,6 +103,26 @@ let tests: Test =
                     "states"
             }
 
+            for held, other in [ "TRUE", "FALSE"; "FALSE", "TRUE" ] do
+                test $"no rule relies on VALUE(NIL) being {other}" {
+                    let text (more: string) : string =
+                        program
+                            ""
+                            ""
+                            $"  VAR OPTION<Bool> s <- SOME({held});
+  VAR Bool on <- FALSE;
+  TRANSITION Use FOR Int r IN 0 .. 1 WHERE s == SOME({held}) @@{{ s <- SOME({other}); on <- !on; @@}}
+  {more}"
+                            "FORALL p IN R : p.on || p.s != SOME(TRUE) || p.s != NIL"
+                            "R = { a };"
+
+                    let hasRule (more: string) : bool =
+                        List.contains "dead" (checkWith withDead (text more)).Reductions
+
+                    Expect.isTrue (hasRule "") "while s has a value"
+                    Expect.isFalse (hasRule "TRANSITION Clear @@{ s <- NIL; @@}") "if s can lose it"
+                }
+
             test "a counterexample is a shortest run" {
                 let text = rounds "" "r == round" "" "!(p.on && p.round == 2)"
                 let steps = (checkWith withDead text).Violation |> Option.map _.Trace.Steps.Length

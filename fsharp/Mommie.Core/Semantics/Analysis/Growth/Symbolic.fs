@@ -162,7 +162,8 @@ type Evaluator(inliner: Inliner, prover: Prover) =
         // One symbol for all members would make a map constant. A node would then discard statements that it still needs.
         | Local name when isPerMember name -> prover.Fresh()
         | Local name -> Symbol(state.Prefix + "name " + name)
-        | Nil -> optional 0 (number 0)
+        // With a number here, a condition on VALUE(x) could be proved to survive `x <- NIL`, which makes it undefined.
+        | Nil -> optional 0 (Symbol "VALUE(NIL)")
         | Field(record, name, _) -> select name (one record)
         | TupleItem(tuple, n) -> select (string<int> n) (one tuple)
         | Tuple items -> Compound(items |> List.mapi (fun i item -> string<int>(i + 1), one item))
