@@ -199,6 +199,19 @@ let tests: Test =
                 Expect.stringContains (gapsOf "{a}") "crashes, restarts, duplicates" "one peer has no symmetry"
                 Expect.stringContains (gapsOf "{a, b}") "crashes, duplicates" "two peers exercise it with restarts"
             }
+            test "a temporal condition excuses TLC only if it is undefined in a reachable state" {
+                let excuses (pole: int) : bool =
+                    "PROGRAM T ROLE Peer P; NODE Peer IN P { VAR Int n <- 0; TRANSITION Up @@{ n <- 1; @@} }\n"
+                    + $"PROPERTY Live : FORALL p IN P : p.n < 0 LEADSTO 1 / ({pole} - p.n) == 0\n"
+                    + "MODEL m { P = {a}; }"
+                    |> Random.Programs.typed
+                    |> Result.toOption
+                    |> Option.bind Subject.ofProgram
+                    |> Option.get
+                    |> Tlc.hasUndefinedCondition
+
+                Expect.equal (List.map excuses [ 1; 2 ]) [ true; false ] "n reaches 1, but not 2"
+            }
             test "TLC gives the same verdicts and states" {
                 withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (1, Tier.pick 12 800))
             }

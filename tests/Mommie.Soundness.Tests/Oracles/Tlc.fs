@@ -2,6 +2,7 @@
 module internal Mommie.Soundness.Tests.Oracles.Tlc
 
 open System
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -139,6 +140,48 @@ let private safety (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
             else
                 expect ("TLC on " + Show.expr program claim.Formula) claim.Holds result.Verdict)
 
+/// An invariant that evaluates every condition of a temporal formula, and is true if all are defined.
+let rec private everyCondition (e: Expr) : Expr =
+    let node =
+        match e.Node with
+        | _ when not (Reads.isTemporal e) -> Binary(BinaryOp.Equal, e, e)
+        | Quantified(_, generators, body) -> Quantified(Quantifier.Forall, generators, everyCondition body)
+        | Let(binder, value, body) -> Let(binder, value, everyCondition body)
+        | Binary(_, a, b)
+        | LeadsTo(a, b) -> Binary(BinaryOp.And, everyCondition a, everyCondition b)
+        | _ -> (everyCondition (List.exactlyOne (Walk.children e))).Node
+
+    { e with Node = node }
+
+/// Whether the reference semantics reaches a state in which a condition of the temporal property is undefined.
+let hasUndefinedCondition (subject: Subject) : bool =
+    let conditions = everyCondition subject.Temporal.Value.Formula
+
+    let undefinedIn (started: Start.Started) : World.State -> Exploration.Valuation seq =
+        let ctx, scope = Start.context started, Evaluate.Scope None
+        let code = started.Compiler.Expr scope conditions
+
+        fun state ->
+            ctx.State <- View.Plain state
+            ctx.Frame <- Array.zeroCreate (max 1 scope.Size)
+
+            try
+                code ctx |> ignore
+                []
+            with World.NoValue _ ->
+                [ 1L ]
+
+    safetyPlan Plan.stateReductions (CloseCalls.claiming conditions subject.Program)
+    |> Exploration.exploreFor undefinedIn (fun _ -> None) variantStates
+    |> Option.exists (fun space -> not space.Reached.IsEmpty)
+
+/// TLC evaluates every condition in every state, and `verify` only where it matters (docs/internals/tla-encoding.md).
+let private excusingUndefined (subject: Subject) (outcome: Outcome) : Outcome =
+    match outcome with
+    | Outcome.Differs why when why.StartsWith "TLC is undecided" && hasUndefinedCondition subject ->
+        Outcome.Excused "TLC fails on a temporal condition in a state in which it does not matter"
+    | _ -> outcome
+
 let private liveness (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
     match Liveness.answerOf subject with
     | Some answer when not subject.Space.IsCut ->
@@ -151,6 +194,7 @@ let private liveness (jvm: ResidentTlc.Jvm) (subject: Subject) : Outcome =
                 Outcome.Differs $"TLC has {result.DistinctStates} states, not {answer.States}"
             else
                 expect "TLC on Live" answer.Verdict.IsHolds result.Verdict)
+        |> excusingUndefined subject
     | _ -> Outcome.Skipped
 
 /// The MODEL as generated, with its default limits, has the checker's states.
