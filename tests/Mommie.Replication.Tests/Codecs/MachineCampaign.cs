@@ -12,7 +12,7 @@ internal sealed class MachineCampaign : IDisposable
     private readonly ApplicationBuilds builds = new();
     private readonly string first;
     private readonly string next;
-    private readonly List<MachineScript> scripts;
+    private List<MachineScript> scripts;
 
     /// <param name="seed">Selects the commands.</param>
     /// <param name="machines">The machines.</param>
@@ -35,6 +35,15 @@ internal sealed class MachineCampaign : IDisposable
         using var rebuilt = builds.Start(Processes[2], next, library);
         return scripts.ConvertAll(script => MachineTrial.Run(script, [steady, restarted, rebuilt], format, upgrades));
     }
+
+    /// <summary>From now on, every caller ignores an upgrade.</summary>
+    public void KeepCallersOld() =>
+        scripts = scripts.ConvertAll(script =>
+            script with
+            {
+                Steps = script.Steps.ConvertAll(step => step with { IsOldCaller = true }),
+            }
+        );
 
     public void Dispose() => builds.Dispose();
 

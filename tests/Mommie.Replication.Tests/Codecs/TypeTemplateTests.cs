@@ -33,6 +33,19 @@ public sealed class TypeTemplateTests
         MachineTrial.AssertNone(trials.Where(trial => !trial.IsRight && (isFixed || !trial.NamesFix)));
     }
 
+    [Fact]
+    public void A_caller_in_format_4_still_recognises_static_objects_after_the_upgrade()
+    {
+        TypeTemplate[] all = [.. StaticTemplates.Portable, .. StaticTemplates.Exceptions];
+        var sample = Array.FindAll(all, template => template.Feature == "item of a static frozen dictionary");
+        var machines = new RandomMachines(0, appliesFixes: true).Each(TestTier.Size(sample, all));
+        using var campaign = new MachineCampaign(0, machines.FindAll(one => one.Form.HasFlag(MachineForm.Sent)));
+        campaign.KeepCallersOld();
+        var before = campaign.Run(ServiceFormat.Verified);
+        Assert.Contains(before, trial => trial.IsRight);
+        MachineTrial.AssertNone(MachineTrial.Regressions(before, campaign.Run(ServiceFormat.Verified, upgrades: true)));
+    }
+
     private static List<MachineTrial> Run(List<GeneratedMachine> machines)
     {
         using var campaign = new MachineCampaign(0, machines);

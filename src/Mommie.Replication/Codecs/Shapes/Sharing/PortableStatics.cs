@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using System.Security.Cryptography;
 using System.Text;
+using System.Text.Json;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
@@ -32,6 +33,7 @@ internal sealed class PortableStatics<T>
     private readonly WeakPool copies = new();
     private readonly ConcurrentDictionary<object, bool> areAcyclic = new(ReferenceEqualityComparer.Instance);
     private readonly ConcurrentDictionary<string, byte[]> staticContents = new();
+    private readonly ConditionalWeakTable<StaticTable, ILookup<string?, string>> namesByHint = [];
 
     private PortableStatics(ShapeSet shapes)
     {
@@ -199,6 +201,12 @@ internal sealed class PortableStatics<T>
         );
     }
 
+    /// <summary>What format 4 calls the object with a hint. The two differ for the items of a dictionary, for example.</summary>
+    public string AgreedName(string hint, StaticTable table) =>
+        namesByHint.GetValue(table, NamesByHint)[hint] is var names && names.Contains(hint)
+            ? hint
+            : names.FirstOrDefault(hint);
+
     /// <summary>An object's entry for that table.</summary>
     /// <exception cref="UnsupportedValueException">Its contents cannot be stored.</exception>
     public string EntryOf(T value)
@@ -218,10 +226,23 @@ internal sealed class PortableStatics<T>
     public string? HintOf(object value) =>
         !takesHints ? null
         : copyHints is not null && copyHints.TryGetValue(value, out var hint) ? hint
-        : Statics.Find(value) is { } held
-        && (!shape.MayHaveCycle || areAcyclic.GetOrAdd(value, one => Memento.IsShallow(one, Nesting.Shallow)))
-            ? held.Name
+        : Statics.Find(value) is { } held && IsAcyclic(value) ? held.Name
         : null;
+
+    /// <summary>Whether a static object can be written without references, as the contents after a hint are.</summary>
+    public bool IsAcyclic(object value) =>
+        !shape.MayHaveCycle || areAcyclic.GetOrAdd(value, one => Memento.IsShallow(one, Nesting.Shallow));
+
+    private static ILookup<string?, string> NamesByHint(StaticTable table) =>
+        table
+            .Entries.Where(entry => entry.Value.StartsWith(EntryPrefix, StringComparison.Ordinal))
+            .ToLookup(entry => HintIn(entry.Value), entry => entry.Key);
+
+    private static string? HintIn(string entry)
+    {
+        var json = new Utf8JsonReader(Encoding.UTF8.GetBytes(entry[EntryPrefix.Length..]));
+        return json.Read() && ValueReader.TryEnterProperty(ref json, "$like"u8) ? json.GetString() : null;
+    }
 
     // Whether no code can change a value without a cast, so that readers may share one instance.
     private bool IsFrozen(Shape part, HashSet<Shape> seen) =>

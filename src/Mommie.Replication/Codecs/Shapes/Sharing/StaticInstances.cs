@@ -191,15 +191,27 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
     private StaticMark MarkForOldCaller(object value, ValueWriter writer, StaticTable table)
     {
         var mark = Portable.MarkOf(value, writer);
-        if (mark.Name is null || (shapes.IsVerifying && (mark.IsHint || IsConstant)))
+        if (mark.Name is null)
         {
             return mark;
+        }
+
+        if (shapes.IsVerifying && (mark.IsHint || IsConstant))
+        {
+            return mark.IsHint ? mark with { Name = Portable.AgreedName(mark.Name, table) } : mark;
         }
 
         var field = Array.Find(
             layout.Singletons,
             one => one.Name == mark.Name || StaticObjects.NameOf(StoredMember.OfStatic(one)) == mark.Name
         );
+
+        // Format 4 finds another class's constant that is not immutable throughout only by a hint.
+        if (shapes.IsVerifying && field is null && table.Entries.ContainsKey(mark.Name) && Portable.IsAcyclic(value))
+        {
+            return mark with { IsHint = true };
+        }
+
         return new(
             !mark.IsHint || ReferenceEquals(Portable.Agreed(mark.Name, table, null), value) ? field?.Name : null
         );
