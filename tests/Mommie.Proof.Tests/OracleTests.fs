@@ -248,7 +248,7 @@ let internal agrees
     | None, ds when
         ds
         |> List.filter Diagnostic.isError
-        |> List.forall (fun d -> d.Code = "MOM3005" && d.Message.StartsWith "no NODE publishes")
+        |> List.forall (fun d -> d.Code = "MOM3005" && d.Message.Contains "no NODE publishes")
         ->
         Expect.equal result.Verdict DeploymentVerdict.Undecided (what + ": errors prove nothing")
         false
@@ -434,5 +434,10 @@ let tests =
                     Tier.longUnless (block = 0)
 
                     compareAll block compare
+                }
+
+            yield
+                test "a deployment with a stage that nobody can evaluate proves nothing" {
+                    Expect.isFalse (compare 74) "proved"
                 }
         ]
