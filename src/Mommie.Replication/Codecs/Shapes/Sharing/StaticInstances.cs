@@ -206,7 +206,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
             one => one.Name == mark.Name || StaticObjects.NameOf(StoredMember.OfStatic(one)) == mark.Name
         );
 
-        // Format 4 finds another class's constant that is not immutable throughout only by a hint.
+        // Format 4 needs a hint for a constant such as `Plans.Free`, which holds a list and is declared in another class.
         if (shapes.IsVerifying && field is null && table.Entries.ContainsKey(mark.Name) && Portable.IsAcyclic(value))
         {
             return mark with { IsHint = true };
