@@ -80,8 +80,10 @@ let ask (jvm: ResidentTlc.Jvm) (isLive: bool) (program: Program) (judge: ModelRe
             | Some result when result.Diagnostics |> List.exists _.Message.Contains("is a tautology") ->
                 Outcome.Excused "TLC refuses a tautology"
             | Some({ Verdict = Verdict.Undecided why } as result) ->
-                Outcome.Differs
-                    $"""TLC is undecided: {why}: {result.Diagnostics |> List.map _.Message |> String.concat "; "}"""
+                let details =
+                    result.Diagnostics |> List.collect (fun d -> d.Message :: Option.toList d.Mend)
+
+                Outcome.Differs $"""TLC is undecided: {why}: {String.concat "; " details}"""
             | Some result -> judge result
 
 /// Excuses what TLC is known to refuse.
@@ -177,8 +179,11 @@ let hasUndefinedCondition (subject: Subject) : bool =
 
 /// TLC evaluates every condition in every state, and `verify` only where it matters (docs/internals/tla-encoding.md).
 let private excusingUndefined (subject: Subject) (outcome: Outcome) : Outcome =
+    let failedToEvaluate (why: string) : bool =
+        why.StartsWith "TLC is undecided" && why.Contains "Guard the condition"
+
     match outcome with
-    | Outcome.Differs why when why.StartsWith "TLC is undecided" && hasUndefinedCondition subject ->
+    | Outcome.Differs why when failedToEvaluate why && hasUndefinedCondition subject ->
         Outcome.Excused "TLC fails on a temporal condition in a state in which it does not matter"
     | _ -> outcome
 
