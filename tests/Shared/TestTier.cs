@@ -31,5 +31,14 @@ internal static class TestTier
             SkipUnlessLong("the other tiers run a sample of this corpus");
     }
 
+    /// <summary>The seeds of one block of a campaign that shards divide. The other tiers, and <see cref="Seeds"/>, use block 0.</summary>
+    internal static int[] SeedBlock(int block, int size)
+    {
+        Sample(block, 0);
+        Assert.SkipWhen(block > 0 && Seeds is not null, "not applicable: MOMMIE_SEEDS replaces the blocks");
+        var (first, count) = Seeds ?? (1 + (block * size), size);
+        return [.. Enumerable.Range(first, count)];
+    }
+
     private static bool IsSet(string variable) => Environment.GetEnvironmentVariable(variable) == "1";
 }

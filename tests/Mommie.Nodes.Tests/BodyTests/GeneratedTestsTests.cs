@@ -130,19 +130,21 @@ public sealed class GeneratedTestsTests
         Assert.Empty(Failures(Suite.Of(ProgramFile.text(Repository.PathOf("specs", $"{program}.mommie")))));
     }
 
-    [Fact]
-    public void The_body_specs_of_random_programs_pass_their_tests()
+    [Theory]
+    [InlineData(0)]
+    [InlineData(1)]
+    [InlineData(2)]
+    public void The_body_specs_of_random_programs_pass_their_tests(int seedBlock)
     {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(3, 150));
-        var suites = Enumerable
-            .Range(first, count)
+        var seeds = TestTier.SeedBlock(seedBlock, TestTier.Size(3, 50));
+        var suites = seeds
             .Select(seed => (Seed: seed, Suite: Suite.Of(Programs.generate(seed))))
             .Where(s => s.Suite.Tests.Files.Count > 0);
         var findings = suites
             .Select(s => string.Concat(Failures(s.Suite).Take(1).Select(f => $"seed {s.Seed}: {f}\n")))
             .ToList();
         Assert.True(findings.All(string.IsNullOrEmpty), string.Concat(findings));
-        Assert.InRange(findings.Count, count / 2, count);
+        Assert.InRange(findings.Count, seeds.Length / 2, seeds.Length);
     }
 
     // Each body runs its own body spec, which repeats the checker's firing unless the test lacks something that it reads.

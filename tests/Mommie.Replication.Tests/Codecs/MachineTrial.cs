@@ -46,6 +46,9 @@ internal sealed partial class MachineTrial(MachineScript script, ApplicationProc
     public bool RefusesUnstorable =>
         Outcome == TrialOutcome.Refused && Machine.Templates.Intersect(TypeTemplate.Unstorable).Any();
 
+    public bool RefusesDelegate =>
+        Outcome == TrialOutcome.Refused && detail.Contains("holds a delegate", StringComparison.Ordinal);
+
     /// <summary>Whether the machine has an exception of ADR 0074, and a message has named the attribute that fixes it.</summary>
     public bool NamesFix =>
         Outcome != TrialOutcome.Crashed

@@ -42,6 +42,9 @@ internal sealed record GeneratedMachine(
     /// <summary>Whether <c>Apply</c> behaves alike in both builds, so that they may run side by side.</summary>
     public bool CanMixBuilds => Form.HasFlag(MachineForm.Sent) || !Templates.Any(template => template.Varies);
 
+    /// <summary>Whether its keys hold a static object with a delegate, which format 4 refuses, as release 0.5.0 does.</summary>
+    public bool HasDelegateInKey => Form.HasFlag(MachineForm.Keys) && Features.Contains("enumeration with code");
+
     public override string ToString() => $"{Name} ({Form}: {string.Join(", ", Features)})";
 }
 

@@ -50,6 +50,19 @@ public sealed class ReleasedCodecTests
         );
     }
 
+    [Fact]
+    public async Task A_delegate_in_a_static_key_needs_format_5_and_the_release_refuses_it_too()
+    {
+        TestTier.SkipUnlessLong("it builds a release");
+        var released = await LibraryAsync("RELEASE_0_5", PreviousRelease.Commit);
+        var machines = new RandomMachines(1).Generate(MachinesPerSeed).FindAll(machine => machine.HasDelegateInKey);
+        Assert.NotEmpty(machines);
+        using var campaign = new MachineCampaign(1, machines, released);
+        MachineTrial.AssertNone(campaign.Run(ServiceFormat.Verified, released).Where(trial => !trial.RefusesDelegate));
+        MachineTrial.AssertNone(campaign.Run(ServiceFormat.Verified).Where(trial => !trial.RefusesDelegate));
+        MachineTrial.AssertNone(campaign.Run(ServiceFormat.Portable).Where(trial => !trial.IsRight));
+    }
+
     private static async Task<Library> LibraryAsync(string symbol, string commit) =>
         new(symbol, Path.GetDirectoryName(await PreviousRelease.StoreAsync(commit))!);
 }
