@@ -114,6 +114,38 @@ public sealed class GeneratedTestsTests
         Assert.Contains("// Not tested: the branch for TRUE (test.mommie:25).", Hooked.Value.Tests.Files[0].Text);
     }
 
+    // The checker adds ghost code to the first body, and expands the KNOWN of the second.
+    [Theory]
+    [InlineData("EMIT told(count + 1);", "INVARIANT Positive : FORALL p IN P : FORALL n IN p.told : n > 0")]
+    [InlineData("seen <- KNOWN [q P >= 1, ME, NOONE] Join {{ group == q; }};", "")]
+    public void Branches_are_those_of_the_body_as_written(string statement, string claim)
+    {
+        var program = $$"""
+            PROGRAM Lowered
+            ROLE Peer P;
+            RECORD Join { SET<Peer> group; }
+            NODE Peer IN P {
+              VAR Int count <- 0;
+              VAR Bool seen <- FALSE;
+              INPUT step();
+              OUTPUT told(Int n);
+              TRANSITION Step ON step() @@{
+                {{statement}}
+                IF (count < 0) { count <- 0; }
+                IF (count == 0) { PUBLISH [ME, P, NOONE] Join({ ME }); }
+                count <- count + 1;
+              @@}
+            }
+            {{claim}}
+            MODEL one { P = { p1 }; }
+            """;
+        var lines = Suite.Of(program).Tests.Files[0].Text.Split('\n', StringSplitOptions.TrimEntries);
+        Assert.Equal(
+            ["// Not tested: the branch for TRUE (test.mommie:11)."],
+            lines.Where(line => line.Contains("Not tested"))
+        );
+    }
+
     [Fact]
     public void The_output_depends_on_the_program_alone() =>
         Assert.Equal(Hooked.Value.Tests.Files, Suite.Of(Ledger).Tests.Files);

@@ -90,18 +90,10 @@ let private plans (program: Program) (model: Model) (seed: int64) : Plan.Plan li
                 { model with Faulty = Some nobody }
     ]
 
-let private bodiesOf (node: Node) : ((string * string option) * Statement list) list =
-    [
-        for init in Option.toList node.Init do
-            (node.Role, None), init
-        for t in node.Transitions do
-            (node.Role, Some t.Name), t.Body
-    ]
-
 let private describe (selections: Map<string * string option, Selection>) (node: Node) : SampledFirings.Body list =
     let written =
         [
-            for (_, transition) as key, _ in bodiesOf node ->
+            for (_, transition) as key, _ in Features.bodiesOf node ->
                 let selection = selections[key]
 
                 {
@@ -152,7 +144,7 @@ let collect (percent: int) (cancel: CancellationToken) (program: Program) : Samp
         Map
             [
                 for node in program.Nodes do
-                    for key, body in bodiesOf node -> key, Selection(program, node, body)
+                    for key, body in Features.bodiesOf node -> key, Selection(program, node, body)
             ]
 
     let watch (purpose: Recorder.Purpose) (title: string) (started: Start.Started) : Swarm.IWatcher =

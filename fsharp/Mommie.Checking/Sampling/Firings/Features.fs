@@ -109,12 +109,48 @@ let shape (map: Value) : (int * bool) list =
             Array.IndexOf(ranked, value), value.Kind = Kind.Nil || value.Kind = Kind.Int && value.Number < 0L
     ]
 
+/// The bodies of a node, by role and transition, or None for INIT.
+let bodiesOf (node: Node) : ((string * string option) * Statement list) list =
+    [
+        for init in Option.toList node.Init do
+            (node.Role, None), init
+        for t in node.Transitions do
+            (node.Role, Some t.Name), t.Body
+    ]
+
+let private evaluatedBy (s: Statement) : Expr seq =
+    Walk.statementExprs s |> Seq.collect Walk.all
+
 /// The expressions that a body evaluates, subexpressions included.
 let expressions (body: Statement list) : Expr[] =
-    Walk.statements body
-    |> Seq.collect Walk.statementExprs
-    |> Seq.collect Walk.all
-    |> Array.ofSeq
+    Walk.statements body |> Seq.collect evaluatedBy |> Array.ofSeq
+
+/// The expressions of a lowered body that stand for those of the body as written, each with the number of its original.
+///
+/// Lowering inserts ghost code and expands expressions, so positions differ. It keeps spans and types, and an expansion's outermost
+/// expression comes first. Assignments to added variables are skipped, since they may repeat an expression ahead of its original.
+let counterparts (node: Node) (written: Statement list) (lowered: Statement list) : (Expr * int) list =
+    let key (e: Expr) : string * int list * Types.Type =
+        e.Span.File, [ e.Span.StartLine; e.Span.StartColumn; e.Span.EndLine; e.Span.EndColumn ], e.Type
+
+    let isWritten (s: Statement) : bool =
+        match s.Node with
+        | Assign(name, _) -> node.Variables |> List.exists (fun v -> v.Name = name)
+        | _ -> true
+
+    let unmatched =
+        dict
+            [
+                for place, originals in Array.indexed (expressions written) |> Array.groupBy (snd >> key) ->
+                    place, Queue<int>(Array.map fst originals)
+            ]
+
+    [
+        for e in Walk.statements lowered |> Seq.filter isWritten |> Seq.collect evaluatedBy do
+            match unmatched.TryGetValue(key e) with
+            | true, numbers when numbers.Count > 0 -> e, numbers.Dequeue()
+            | _ -> ()
+    ]
 
 /// The expressions of the FUNCTIONs that some of these call, directly or not. Both lists include subexpressions.
 let rec called (functions: Function list) (callers: Expr list) : Expr list =

@@ -8,17 +8,18 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Checking.Firings.Features
+open Mommie.Checking.Firings.Selection
 
-/// Numbers the expressions of each body from 0, and those of the FUNCTIONs that bodies call with negative numbers.
-let private numbering (plan: Plan.Plan) : Dictionary<Expr, int> =
+/// Numbers the expressions of each body as its selection does, and those of the FUNCTIONs that bodies call with negative numbers.
+let private numbering (plan: Plan.Plan) (selectionOf: string * string option -> Selection) : Dictionary<Expr, int> =
     let numbers = Dictionary<Expr, int>(HashIdentity.Reference)
     let inFunctions = List<Expr>()
 
     for node in plan.Nodes do
-        for body in Option.toList node.Node.Init @ (node.Transitions |> List.map _.Transition.Body) do
-            let own = expressions body
-            own |> Array.iteri (fun index e -> numbers.TryAdd(e, index) |> ignore)
-            inFunctions.AddRange(called (plan.Program.Functions @ node.Node.Functions) (List.ofArray own))
+        for key, body in bodiesOf node.Node do
+            let own = (selectionOf key).Number body
+            own |> List.iter (numbers.TryAdd >> ignore)
+            inFunctions.AddRange(called (plan.Program.Functions @ node.Node.Functions) (List.map fst own))
 
     inFunctions
     |> Seq.iteri (fun index e -> numbers.TryAdd(e, -1 - index) |> ignore)
@@ -42,8 +43,12 @@ let private division (index: int) (dividend: int64) (divisor: int64) : Feature =
     )
 
 /// Reports the features of the expressions of all bodies, and of the FUNCTIONs that they call.
-let observer (plan: Plan.Plan) (shown: Shown) : Expr -> (Value -> unit) option =
-    let numbers = numbering plan
+let observer
+    (plan: Plan.Plan)
+    (selectionOf: string * string option -> Selection)
+    (shown: Shown)
+    : Expr -> (Value -> unit) option =
+    let numbers = numbering plan selectionOf
     let latest = Dictionary<Expr, Value>(HashIdentity.Reference)
     let detail (feature: Feature) : unit = shown.Detailed.Add feature |> ignore
 

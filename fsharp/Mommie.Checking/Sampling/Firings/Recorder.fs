@@ -76,7 +76,7 @@ type Watcher(started: Start.Started, title: string, purpose: Purpose, selectionO
 
     let machine: Machine =
         let compiler = started.Compiler
-        let earlier, own = compiler.Observe, Observer.observer world.Plan shown
+        let earlier, own = compiler.Observe, Observer.observer world.Plan selectionOf shown
         compiler.Observe <- fun e -> both (earlier e) (own e)
         compiler.ObservePublish <- evidence.Observe compiler
         Machine(started, Tracing = true)

@@ -36,6 +36,9 @@ type Selection(program: Program, node: Node, body: Statement list) =
         (if branch.IsEntered then [ 1L; 2L; 3L ] else [ 0L ])
         |> List.exists (fun value -> features.Contains(Feature.Value(branch.Expression, value)))
 
+    /// Numbers the expressions of the body that a machine runs, as the features of an offer must.
+    member _.Number(lowered: Statement list) : (Expr * int) list = counterparts node body lowered
+
     /// Considers a firing, which is built only if it is kept.
     member _.Offer(shown: Shown, instance: Instance, hash: uint64, build: unit -> Firing) : unit =
         let features = shown.Basic
