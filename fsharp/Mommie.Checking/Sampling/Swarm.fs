@@ -124,7 +124,7 @@ type IWatcher =
     abstract Machine: Machine
 
     /// A move is about to be tried.
-    abstract Begin: unit -> unit
+    abstract Begin: move: StepId -> unit
 
     /// It has a successor of `before`, or None if it fails. `Machine.Details` describes the step.
     abstract Visit: move: StepId * before: State * after: State option -> unit
@@ -334,7 +334,7 @@ type Walker
 
         world.Left <- maxEffort
         world.Reordered <- 0L
-        watcher |> Option.iter _.Begin()
+        watcher |> Option.iter _.Begin(moves[index])
 
         try
             match intake index view with

@@ -139,11 +139,32 @@ public sealed class GeneratedTestsTests
             {{claim}}
             MODEL one { P = { p1 }; }
             """;
-        var lines = Suite.Of(program).Tests.Files[0].Text.Split('\n', StringSplitOptions.TrimEntries);
-        Assert.Equal(
-            ["// Not tested: the branch for TRUE (test.mommie:11)."],
-            lines.Where(line => line.Contains("Not tested"))
-        );
+        Assert.Equal(["// Not tested: the branch for TRUE (test.mommie:11)."], Untested(program));
+    }
+
+    // To list the lies that may arrive, Step evaluates the auditors of INIT's pattern. They have the same number as its IF.
+    [Fact]
+    public void An_expression_of_another_body_covers_no_branch()
+    {
+        const string Program = """
+            PROGRAM Foreign
+            ROLE Peer P;
+            FAULTS { P BYZANTINE AT MOST 1; }
+            RECORD Note { }
+            NODE Peer IN P {
+              VAR Bool seen <- FALSE;
+              VAR Int count <- 0;
+              INPUT step();
+              INIT @@{ seen <- KNOWN [_, _, P] Note; @@}
+              TRANSITION Step ON step() @@{
+                count <- 1;
+                IF (count < 0) { count <- 0; }
+                seen <- KNOWN [_, ME, NOONE] Note;
+              @@}
+            }
+            MODEL two { P = { p1, p2 }; }
+            """;
+        Assert.Equal(["// Not tested: the branch for TRUE (test.mommie:12)."], Untested(Program));
     }
 
     [Fact]
@@ -178,6 +199,13 @@ public sealed class GeneratedTestsTests
         Assert.True(findings.All(string.IsNullOrEmpty), string.Concat(findings));
         Assert.InRange(findings.Count, seeds.Length / 2, seeds.Length);
     }
+
+    private static IEnumerable<string> Untested(string program) =>
+        Suite
+            .Of(program)
+            .Tests.Files[0]
+            .Text.Split('\n', StringSplitOptions.TrimEntries)
+            .Where(line => line.Contains("Not tested"));
 
     // Each body runs its own body spec, which repeats the checker's firing unless the test lacks something that it reads.
     private static IEnumerable<string> Failures(Suite suite)

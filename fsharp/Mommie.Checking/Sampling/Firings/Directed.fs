@@ -98,7 +98,7 @@ let private offerAfter
             | _ -> watcher.Visit(move, stepper.State, None)
 
         for move in watcher.Machine.Moves do
-            watcher.Begin()
+            watcher.Begin move
             watcher.Machine.Move(move, View.Plain stepper.State, Step.ViewVisit visit)
     | _ -> ()
 

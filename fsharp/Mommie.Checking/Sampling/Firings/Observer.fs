@@ -11,18 +11,25 @@ open Mommie.Checking.Firings.Features
 open Mommie.Checking.Firings.Selection
 
 /// Numbers the expressions of each body as its selection does, and those of the FUNCTIONs that bodies call with negative numbers.
-let private numbering (plan: Plan.Plan) (selectionOf: string * string option -> Selection) : Dictionary<Expr, int> =
-    let numbers = Dictionary<Expr, int>(HashIdentity.Reference)
+let private numbering
+    (plan: Plan.Plan)
+    (selectionOf: string * string option -> Selection)
+    : Dictionary<Expr, Selection option * int> =
+    let numbers = Dictionary<Expr, Selection option * int>(HashIdentity.Reference)
     let inFunctions = List<Expr>()
 
     for node in plan.Nodes do
         for key, body in bodiesOf node.Node do
-            let own = (selectionOf key).Number body
-            own |> List.iter (numbers.TryAdd >> ignore)
+            let selection = selectionOf key
+            let own = selection.Number body
+
+            for e, index in own do
+                numbers.TryAdd(e, (Some selection, index)) |> ignore
+
             inFunctions.AddRange(called (plan.Program.Functions @ node.Node.Functions) (List.map fst own))
 
     inFunctions
-    |> Seq.iteri (fun index e -> numbers.TryAdd(e, -1 - index) |> ignore)
+    |> Seq.iteri (fun index e -> numbers.TryAdd(e, (None, -1 - index)) |> ignore)
 
     numbers
 
@@ -42,10 +49,11 @@ let private division (index: int) (dividend: int64) (divisor: int64) : Feature =
         (if dividend < 0L then -1L else min (dividend / divisor) 2L)
     )
 
-/// Reports the features of the expressions of all bodies, and of the FUNCTIONs that they call.
+/// Reports the features of the expressions of the running body, and of the FUNCTIONs that bodies call.
 let observer
     (plan: Plan.Plan)
     (selectionOf: string * string option -> Selection)
+    (isRunning: Selection -> bool)
     (shown: Shown)
     : Expr -> (Value -> unit) option =
     let numbers = numbering plan selectionOf
@@ -85,5 +93,10 @@ let observer
 
     fun e ->
         match numbers.TryGetValue e with
-        | true, index -> Some(see index e)
+        | true, (None, index) -> Some(see index e)
+        // A step may evaluate part of another body: lies arrive with the auditors that any pattern of the node asks for.
+        | true, (Some body, index) ->
+            Some(fun value ->
+                if isRunning body then
+                    see index e value)
         | _ -> None

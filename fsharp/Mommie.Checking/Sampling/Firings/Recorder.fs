@@ -74,9 +74,26 @@ type Watcher(started: Start.Started, title: string, purpose: Purpose, selectionO
     /// By name, `CallsBefore` and arguments. One evaluation of a trigger's PURE call may serve several successors.
     let calls = Dictionary<string * int * Value, Value>(HashIdentity.Structural)
 
+    /// The body of the move that is being tried.
+    let running: Selection option ref = ref None
+
+    let isRunning (body: Selection) : bool =
+        running.Value |> Option.exists (LanguagePrimitives.PhysicalEquality body)
+
+    let bodyOf (move: StepId) : Selection option =
+        match move.Kind with
+        | Trace.StepKind.Init -> Some(selectionOf (world.Instances[move.Instance].Plan.Node.Role, None))
+        | Trace.StepKind.Transition ->
+            let node = world.Instances[move.Instance].Plan
+            Some(selectionOf (node.Node.Role, Some node.Transitions[move.Transition].Transition.Name))
+        | _ -> None
+
     let machine: Machine =
         let compiler = started.Compiler
-        let earlier, own = compiler.Observe, Observer.observer world.Plan selectionOf shown
+
+        let earlier, own =
+            compiler.Observe, Observer.observer world.Plan selectionOf isRunning shown
+
         compiler.Observe <- fun e -> both (earlier e) (own e)
         compiler.ObservePublish <- evidence.Observe compiler
         Machine(started, Tracing = true)
@@ -218,7 +235,8 @@ type Watcher(started: Start.Started, title: string, purpose: Purpose, selectionO
     interface Swarm.IWatcher with
         member _.Machine = machine
 
-        member _.Begin() =
+        member _.Begin(move) =
+            running.Value <- bodyOf move
             shown.Clear()
             evidence.Clear()
             calls.Clear()
