@@ -34,6 +34,9 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
     /// <summary>The line of a file of calls that did not come true.</summary>
     internal Diagnostic? Failed { get; set; }
 
+    /// <summary>Whether the replicas' states differ by more than injected faults explain.</summary>
+    internal bool Differ(IReadOnlyList<NodeState> states) => Compare(states).Equal == false;
+
     /// <summary>Puts together what came of the run.</summary>
     /// <param name="states">How the nodes are that live.</param>
     /// <param name="isAtRest">Whether nothing is in flight.</param>
@@ -55,11 +58,11 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
             code = ExitCodes.Worst(code, ExitCode.Refuted);
         }
 
-        var comparison = Comparison.Of(states, options.Compare, Unsteady(Faults));
+        var comparison = Compare(states);
         if (!isAtRest)
             Find("MOM6008", Severity.Warning, "nodes were still busy when the time ran out", ExitCode.Undecided);
         else if (comparison.Equal == false)
-            Find("MOM6007", Severity.Error, Words.List(comparison.Compared), ExitCode.Refuted);
+            ReportDifference(states, comparison);
         CountLost(isAtRest);
         ReportUndone(states);
         var full = states.Where(s => s.RefusedForRoom > 0).Select(s => s.Principal).ToList();
@@ -107,6 +110,25 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
     // Whose process was killed has no state to compare.
     private static HashSet<string> Unsteady(IReadOnlyList<FaultRecord> faults) =>
         [.. faults.Where(f => f.Ended is not null).SelectMany(f => f.Fault.Principals)];
+
+    private Comparison Compare(IReadOnlyList<NodeState> states) =>
+        Comparison.Of(states, options.Compare, Unsteady(Faults));
+
+    // PBFT may leave a correct replica behind until the next checkpoint, but a program may also have lost a statement for good.
+    // So a lag neither refutes nor passes.
+    private void ReportDifference(IReadOnlyList<NodeState> states, Comparison comparison)
+    {
+        var lags = Lag.Among(states);
+        if (Differ([.. states.ExceptBy(lags.Select(lag => lag.Replica), state => state.Principal)]))
+            Find("MOM6007", Severity.Error, Words.List(comparison.Compared), ExitCode.Refuted);
+        else
+            Find(
+                "MOM6008",
+                Severity.Warning,
+                $"{Words.List([.. lags.Select(lag => lag.ToString())])}, with nothing in flight; no replica has diverged",
+                ExitCode.Undecided
+            );
+    }
 
     private void CountLost(bool isAtRest)
     {

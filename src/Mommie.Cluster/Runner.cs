@@ -122,7 +122,9 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
             !needsRest
             || await rest.WaitAsync(Rest.Short, Loads.Load.Patience, context.Cancel, SteadyStateOf(plan, results));
         var isInterrupted = context.Cancel.IsCancellationRequested;
-        var report = results.Report(rest.States, isAtRest, isInterrupted);
+        var states =
+            isAtRest && results.Differ(rest.States) ? await cluster.StatesAsync(withTrails: true) : rest.States;
+        var report = results.Report(states, isAtRest, isInterrupted);
         return isInterrupted ? report : report with { Footprints = await cluster.FootprintsAsync() };
 
         async Task BeginAsync()

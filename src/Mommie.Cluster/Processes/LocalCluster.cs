@@ -128,10 +128,12 @@ internal sealed class LocalCluster : IAsyncDisposable
     }
 
     /// <summary>How all nodes are that run.</summary>
-    internal async Task<IReadOnlyList<NodeState>> StatesAsync()
+    internal async Task<IReadOnlyList<NodeState>> StatesAsync(bool withTrails = false)
     {
         var answers = await Task.WhenAll(
-            children.Where(c => c is { IsLive: true, IsPaused: false }).Select(c => c.AskAsync(new StatusOrder()))
+            children
+                .Where(c => c is { IsLive: true, IsPaused: false })
+                .Select(c => c.AskAsync(new StatusOrder(withTrails)))
         );
         return [.. answers.SelectMany(a => a.Nodes ?? [])];
     }

@@ -64,7 +64,8 @@ internal sealed record CallOrder(string Principal, string Call) : Order;
 internal sealed record DropOrder(string Principal, string Input) : Order;
 
 /// <summary>Asks how the nodes are.</summary>
-internal sealed record StatusOrder : Order;
+/// <param name="WithTrails">Whether to include <see cref="NodeState.Trail"/>, which is large.</param>
+internal sealed record StatusOrder(bool WithTrails = false) : Order;
 
 /// <summary>
 /// Lets every node of the process call an INPUT repeatedly. The first such order warms up and is answered when that ends; the
@@ -170,6 +171,9 @@ internal sealed record NodeState(
 
     /// <summary>The latest of them; null if there is none.</summary>
     public UndoneFiring? LastUndone { get; init; }
+
+    /// <summary>The latest states of its stand-in application, oldest first; null if it has none, or unless asked for.</summary>
+    public ulong[]? Trail { get; init; }
 }
 
 /// <summary>What a load has measured, in milliseconds.</summary>

@@ -134,9 +134,9 @@ internal sealed class NodeProcess : IDisposable
                 {
                     Error = dropped ? null : $"no call of {drop.Input} is pending at {drop.Principal}",
                 };
-            case StatusOrder:
-                var states = await Task.WhenAll(nodes.Clients.Select(nodes.StatusAsync));
-                return new(order.Id) { Nodes = [.. states.Select(StateOf)] };
+            case StatusOrder status:
+                var states = nodes.Clients.Select(node => StateAsync(nodes, node, status.WithTrails));
+                return new(order.Id) { Nodes = await Task.WhenAll(states) };
             case CutOrder cut:
                 foreach (var (principal, others) in cut.From)
                     blockades[principal].Block(others.Select(o => new Principal(o)));
@@ -226,6 +226,12 @@ internal sealed class NodeProcess : IDisposable
             Say(new StoppedMessage(e.Message));
         }
     }
+
+    private static async Task<NodeState> StateAsync(ClientGateway gateway, Principal node, bool withTrail) =>
+        StateOf(await gateway.StatusAsync(node)) with
+        {
+            Trail = withTrail ? await gateway.TrailAsync(node) : null,
+        };
 
     private static NodeState StateOf(NodeStatus status) =>
         new(

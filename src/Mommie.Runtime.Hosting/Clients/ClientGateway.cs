@@ -175,6 +175,14 @@ public sealed class ClientGateway : IAsyncDisposable
     /// <returns>When their thread has ended.</returns>
     public ValueTask DisposeAsync() => new(disposed ??= StopAsync());
 
+    /// <summary>The latest states of a node's stand-in application; null if it has none.</summary>
+    internal Task<ulong[]?> TrailAsync(Principal node) =>
+        loop.InvokeAsync(() =>
+            clients[node].Node.Core is NodeCore { DeclaredState.Application.Application: StandIn standIn }
+                ? standIn.Trail.States.ToArray()
+                : null
+        );
+
     private async Task StopAsync()
     {
         disposing.Cancel();

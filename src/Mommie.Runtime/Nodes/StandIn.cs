@@ -12,15 +12,19 @@ namespace Mommie.Runtime.Nodes;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class StandIn
 {
+    private const ulong Initial = 14695981039346656037;
+
     private readonly List<string> history = [];
     private IReadOnlyCollection<string>? reads;
-    private ulong state = 14695981039346656037;
+    private ulong state = Initial;
     private CallNotes? notes;
 
     /// <summary>The state.</summary>
     public string State => "x" + state.ToString("x16", CultureInfo.InvariantCulture);
 
     internal CallNotes? Notes => notes;
+
+    internal StateTrail Trail { get; } = new(Initial);
 
     /// <summary>
     /// From now on a result that is a name tells the calls that led to it, as traces write answers of EXTERNs:
@@ -58,6 +62,7 @@ public abstract class StandIn
             return false;
         }
 
+        Trail.Jump(state);
         history.Clear();
         history.AddRange(calls);
         return true;
@@ -71,6 +76,7 @@ public abstract class StandIn
     {
         var before = state;
         state = Hash(state, function, arguments);
+        Trail.Advance(state);
         notes?.Called(CallText(function, arguments), before, state);
         var told = Told(function, arguments, isPure: false);
         if (reads is not null)
@@ -138,6 +144,7 @@ public abstract class StandIn
         {
             var saved = notes.StateOf(text);
             state = saved ?? Hash(0, function, [value]);
+            Trail.Jump(state);
             if (saved is null)
             {
                 notes.Called(CallText(function, [value]), 0, state);
@@ -153,6 +160,7 @@ public abstract class StandIn
             && ulong.TryParse(text.AsSpan(1), NumberStyles.HexNumber, CultureInfo.InvariantCulture, out var known)
                 ? known
                 : Hash(0, text, []);
+        Trail.Jump(state);
     }
 
     // What READS returned is told with the calls before it; anything else can only come from a liar.

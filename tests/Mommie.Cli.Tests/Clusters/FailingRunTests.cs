@@ -27,8 +27,8 @@ public sealed partial class FailingRunTests
     public void Nothing_that_a_client_was_told_is_lost(string option, string fault)
     {
         TestTier.Sample(fault, "r1,r2/r3,r4@300ms+1s");
-        // A replica that is behind makes a run fail, and takes no answer back.
-        using var json = Run(ExitCode.Refuted, RequestTimeout, "--seconds", "3", option, fault);
+        // A replica that is behind leaves a run undecided, and takes no answer back.
+        using var json = Run(ExitCode.Undecided, RequestTimeout, "--seconds", "3", option, fault);
         var report = json.RootElement;
         Assert.Equal(report.GetProperty("requests").GetInt64(), report.GetProperty("answered").GetInt64());
         var happened = Assert.Single(report.GetProperty("faults").EnumerateArray());

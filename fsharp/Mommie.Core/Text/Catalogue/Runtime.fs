@@ -52,7 +52,8 @@ let entries: CatalogueEntry list =
             "MOM6007"
             "replicas diverged"
             "Replicas' application states differ with nothing left in flight. Either the application is \
-             nondeterministic (clocks, random numbers, hash table order) or the program orders requests incorrectly."
+             nondeterministic (clocks, random numbers, hash table order) or the program orders requests incorrectly. \
+             Without --application, a replica that only lags is reported as MOM6008 instead."
             "mommie run Pbft.mommie --deployment mixed.deploy --application Bank.dll"
             "commands.md, run"
         entry
@@ -61,7 +62,8 @@ let entries: CatalogueEntry list =
             "From `reconfigure`, `upgrade` or `backup`: a host refused or did not answer, or the handover was \
              abandoned. Fix the cause in the message, check `status --service`, and repeat the command. From `run` \
              or `optimize`: an expected OUTPUT never arrived. If nothing was in flight, the request is lost. If \
-             nodes were still busy, the result is undecided."
+             nodes were still busy, the result is undecided. So it is if a replica lags at the end of a run: PBFT \
+             allows that after a timeout, but the program may also have lost a statement."
             "mommie run PrimaryBackup.mommie --deployment lan.deploy --kill r1@1s"
             "commands.md, run"
         entry
