@@ -244,7 +244,7 @@ selected_units() {
 
 announce_duration() {
     case $tier in
-    quick) echo "The quick tier takes about 4 minutes on two cores, and a first build 3 more." ;;
+    quick) echo "The quick tier takes 4 to 10 minutes on two cores, and a first build 3 to 5 more." ;;
     integration | whole) echo "The integration tier takes about 15 minutes on two cores, and a first build 3 more." ;;
     long) echo "The long tier takes hours; --stale runs it in parts that can be interrupted." ;;
     shard) echo "A shard takes up to 25 minutes after its build." ;;
