@@ -8,9 +8,15 @@ nuget_source
 HOME=$(mktemp -d)
 export HOME DOTNET_CLI_HOME=$HOME PATH=$HOME/.dotnet/tools:$PATH
 unset NUGET_PACKAGES
+
+# Users have a compiler server by default. This one has a pipe of its own, so that stopping it disturbs no other build.
+compilers=$(dotnet msbuild "$root/src/Mommie.Templates" -getProperty:RoslynTargetsPath)/bincore
+export UseSharedCompilation=true SharedCompilationId=compiler-${HOME##*/}
+
 declare -A services=() addresses=()
 finish() {
     kill -KILL "${services[@]}" 2>/dev/null || true
+    dotnet "$compilers/VBCSCompiler.dll" -shutdown "-pipename:$SharedCompilationId" || true
     rm -rf "$HOME"
 }
 trap finish EXIT
