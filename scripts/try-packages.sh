@@ -4,13 +4,14 @@ set -euo pipefail
 root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
 . "$root/scripts/environment.sh"
 nuget_source
+compilers=$(dotnet msbuild "$root/src/Mommie.Templates" -getProperty:RoslynTargetsPath)/bincore
 
 HOME=$(mktemp -d)
 export HOME DOTNET_CLI_HOME=$HOME PATH=$HOME/.dotnet/tools:$PATH
 unset NUGET_PACKAGES
 
 # Users have a compiler server by default. This one has a pipe of its own, so that stopping it disturbs no other build.
-compilers=$(dotnet msbuild "$root/src/Mommie.Templates" -getProperty:RoslynTargetsPath)/bincore
+# The pipe is created in the temporary directory, where the bare name would collide with HOME.
 export UseSharedCompilation=true SharedCompilationId=compiler-${HOME##*/}
 
 declare -A services=() addresses=()
