@@ -18,7 +18,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: mommie
-          image: registry.example/mommie:0.6.0
+          image: registry.example/mommie:0.7.0
           workingDir: /checkout
           # Kubernetes counts from 0, and reads $$ as one dollar sign.
           command:
@@ -46,7 +46,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: mommie
-          image: registry.example/mommie:0.6.0
+          image: registry.example/mommie:0.7.0
           workingDir: /checkout
           command:
             - sh

@@ -18,7 +18,7 @@ public sealed class ReleasedCodecTests
     {
         TestTier.SkipUnlessLong("it builds two releases");
         var older = await LibraryAsync("RELEASE_0_4", PreviousRelease.Format3Commit);
-        var newer = await LibraryAsync("RELEASE_0_5", PreviousRelease.Commit);
+        var newer = await LibraryAsync("RELEASE_0_5", PreviousRelease.Format4Commit);
         using var campaign = new MachineCampaign(seed, new RandomMachines(seed).Generate(MachinesPerSeed), older);
         var (released3, released4) = (
             campaign.Run(ServiceFormat.Exact, older),
@@ -54,7 +54,7 @@ public sealed class ReleasedCodecTests
     public async Task A_delegate_in_a_static_key_needs_format_5_and_the_release_refuses_it_too()
     {
         TestTier.SkipUnlessLong("it builds a release");
-        var released = await LibraryAsync("RELEASE_0_5", PreviousRelease.Commit);
+        var released = await LibraryAsync("RELEASE_0_5", PreviousRelease.Format4Commit);
         var machines = new RandomMachines(1).Generate(MachinesPerSeed).FindAll(machine => machine.HasDelegateInKey);
         Assert.NotEmpty(machines);
         using var campaign = new MachineCampaign(1, machines, released);

@@ -6,8 +6,11 @@ namespace KeyValueStore.Tests;
 /// <summary>The key-value store as an earlier release built it, from the repository's history.</summary>
 internal static class PreviousRelease
 {
+    /// <summary>Release 0.6.0, whose services start in format 5.</summary>
+    public const string Commit = "d33642fc";
+
     /// <summary>Release 0.5.0, whose services start in format 4.</summary>
-    public const string Commit = "6af18e15";
+    public const string Format4Commit = "6af18e15";
 
     /// <summary>Release 0.4.0, whose services start in format 3.</summary>
     public const string Format3Commit = "fa44710";

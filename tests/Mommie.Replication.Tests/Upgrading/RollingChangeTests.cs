@@ -42,8 +42,8 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     }
 
     [Theory]
-    [InlineData("raft", PreviousRelease.Commit)]
-    [InlineData("pbft", PreviousRelease.Commit)]
+    [InlineData("raft", PreviousRelease.Format4Commit)]
+    [InlineData("pbft", PreviousRelease.Format4Commit)]
     [InlineData("raft", PreviousRelease.Format3Commit)]
     [InlineData("pbft", PreviousRelease.Format3Commit)]
     public async Task A_service_of_an_earlier_release_moves_to_format_5_and_keeps_its_callers(
@@ -67,7 +67,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
                 await OperateOldReplicasAsync(store, commit);
                 string[] raise = ["upgrade", "--keys", remote, "--service-format", "5"];
                 var refusal =
-                    commit == PreviousRelease.Commit
+                    commit == PreviousRelease.Format4Commit
                         ? "format 5 is not installed"
                         : "unknown whether format 5 is installed";
                 store.ReplicaAssembly = "KeyValueStore.dll";
@@ -92,7 +92,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         Assert.Contains("version 2 is not installed on r1", await Tool.RefusalAsync([.. upgrade, "2"]));
         var (_, status, _) = await Tool.OutcomeAsync("status", "--service", store.Keys);
         Assert.Contains(
-            commit == PreviousRelease.Commit
+            commit == PreviousRelease.Format4Commit
                 ? "service format 4"
                 : $"not counted: {store.Replicas.Count} running members",
             status
