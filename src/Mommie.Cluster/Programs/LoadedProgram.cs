@@ -53,7 +53,8 @@ internal sealed class LoadedProgram
     {
         try
         {
-            return AssemblyContext.Load(path).GetTypes();
+            var assembly = AssemblyContext.Load(path);
+            return [.. assembly.GetTypes(), .. assembly.GetForwardedTypes()];
         }
         catch (Exception e) when (e is IOException or BadImageFormatException or UnauthorizedAccessException)
         {
