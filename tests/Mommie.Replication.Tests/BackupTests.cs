@@ -1,8 +1,7 @@
-using Mommie.Replication;
 using Mommie.Runtime.Nodes;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary><c>mommie backup</c> and <c>mommie keys --restore</c>.</summary>
 public sealed class BackupTests : IDisposable

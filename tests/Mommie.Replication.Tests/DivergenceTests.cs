@@ -1,10 +1,9 @@
-using Mommie.Replication;
 using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A replica that differs from its peers, or from its own log.</summary>
 public sealed class DivergenceTests : IDisposable

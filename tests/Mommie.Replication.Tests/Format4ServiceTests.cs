@@ -1,17 +1,16 @@
 using System.Collections.ObjectModel;
 using System.Text;
-using KeyValueStore.Tests.Reconfiguring;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
+using Mommie.Replication.Tests.Reconfiguring;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A replica of service format 4, and the move to it.</summary>
 public sealed class Format4ServiceTests

@@ -1,12 +1,11 @@
 using System.Text;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The step to service format 5, and the callers that stay behind.</summary>
 public sealed class Format5ServiceTests

@@ -1,14 +1,13 @@
 using System.Numerics;
 using System.Text;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
 using Xunit;
-using static KeyValueStore.Tests.DirectReplica;
+using static Mommie.Replication.Tests.DirectReplica;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Service formats 1 and 2, and the move between them.</summary>
 public sealed class FormatTests

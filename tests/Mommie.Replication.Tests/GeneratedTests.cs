@@ -12,7 +12,10 @@ public sealed class GeneratedTests
         {
             var program = Path.Combine("specs", "Pbft", "Pbft.mommie");
             await Tool.MommieAsync("generate", program, "-o", directory, "--namespace", "KeyValueStore.Protocol");
-            Assert.Equal(Read(directory), Read(Path.Combine(Repository.Root, "samples", "KeyValueStore.Textbook", "Generated")));
+            Assert.Equal(
+                Read(directory),
+                Read(Path.Combine(Repository.Root, "samples", "KeyValueStore.Textbook", "Generated"))
+            );
         }
         finally
         {

@@ -2,7 +2,7 @@ using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The service format that <c>mommie keys --hosted</c> gives a new service.</summary>
 public sealed class HostedKeysTests : IDisposable

@@ -1,12 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Mommie.Replication;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Dependency injection in a process that hosts all replicas.</summary>
 public sealed class InjectionTests : IDisposable

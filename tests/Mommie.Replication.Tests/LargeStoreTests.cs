@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A store of 256 MiB as processes with default settings. The timings need an idle machine.</summary>
 public sealed class LargeStoreTests(ITestOutputHelper output)

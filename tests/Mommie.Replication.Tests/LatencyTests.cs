@@ -1,8 +1,8 @@
 using System.Diagnostics;
-using KeyValueStore.Tests.Linearizability;
+using Mommie.Replication.Tests.Linearizability;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The store on Raft as processes. The bounds need an idle machine.</summary>
 public sealed class LatencyTests(ITestOutputHelper output)

@@ -1,7 +1,7 @@
 using System.Text.RegularExpressions;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Rules for the source of Mommie.Replication that the compiler cannot check.</summary>
 public sealed partial class LayerTests

@@ -1,8 +1,7 @@
-using Mommie.Replication;
 using Mommie.Replication.Protocols;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Who leads, and leadership transfer.</summary>
 public sealed class LeadershipTests : IDisposable

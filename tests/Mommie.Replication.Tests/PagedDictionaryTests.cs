@@ -1,10 +1,9 @@
 using System.Numerics;
-using Mommie.Replication;
 using Mommie.Replication.State;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 public sealed class PagedDictionaryTests
 {

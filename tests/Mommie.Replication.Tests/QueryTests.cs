@@ -1,7 +1,6 @@
-using Mommie.Replication;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Reads outside the log.</summary>
 public sealed class QueryTests : IDisposable

@@ -1,7 +1,6 @@
 using System.Buffers.Binary;
 using System.Text;
 using System.Threading.Channels;
-using Mommie.Replication;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
@@ -11,10 +10,10 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Wire;
 using Xunit;
-using static KeyValueStore.Tests.DirectReplica;
+using static Mommie.Replication.Tests.DirectReplica;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The library without a protocol: a test orders the batches.</summary>
 public sealed class ReplicatedStateTests

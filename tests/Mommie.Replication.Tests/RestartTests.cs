@@ -1,7 +1,6 @@
-using Mommie.Replication;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Replicas of RaftService2 that come back with only their STABLE variables.</summary>
 public sealed class RestartTests : IDisposable

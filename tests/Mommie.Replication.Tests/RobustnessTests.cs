@@ -2,12 +2,11 @@ using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
-using Mommie.Replication;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>No caller stops a service, and its operator sees what is wrong.</summary>
 public sealed class RobustnessTests : IDisposable

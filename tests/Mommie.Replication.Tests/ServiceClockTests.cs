@@ -3,7 +3,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Sessions;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The replicated time of four hosts with two lanes each.</summary>
 public sealed class ServiceClockTests

@@ -1,9 +1,8 @@
-using Mommie.Replication;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The library on both protocols.</summary>
 public sealed class ServiceTests : IDisposable

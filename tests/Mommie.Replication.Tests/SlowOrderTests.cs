@@ -3,7 +3,7 @@ using Mommie.Replication.Messages;
 using Xunit;
 using HostAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A service in which no order is answered within a host's limit.</summary>
 public sealed class SlowOrderTests

@@ -1,12 +1,11 @@
 using System.Net;
 using System.Text.Json.Nodes;
 using Mommie.Hosting.Tests.Connections;
-using Mommie.Replication;
 using Mommie.Replication.Directories;
 using Mommie.Runtime.Modules.Keys;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary><c>mommie status</c> at a service in this process.</summary>
 public sealed class StatusTests : IDisposable

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Http.Features;
 using Service1;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>How the service template reads a request. scripts/try-packages.sh runs the whole template.</summary>
 public sealed class TemplateRouteTests

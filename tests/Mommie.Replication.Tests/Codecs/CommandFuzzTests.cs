@@ -1,12 +1,12 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using KeyValueStore.Tests.Applications;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Tests.Applications;
 using Xunit;
 
-namespace KeyValueStore.Tests.Fuzzed;
+namespace Mommie.Replication.Tests.Fuzzed;
 
 /// <summary>Mutated commands, in each format that a service accepts, are answered and break no promise about input.</summary>
 public sealed partial class CommandFuzzTests
@@ -30,20 +30,20 @@ public sealed partial class CommandFuzzTests
         "true",
         "[[2000000000,0],[]]",
         """{"$type":"Int64","$value":2000000000}""",
-        """{"$type":"List<KeyValueStore.Tests.Fuzzed.Wipe>","$value":[{}]}""",
-        """{"$type":"KeyValueStore.Tests.Fuzzed.Wipe[]","$value":[{}]}""",
-        """{"$type":"KeyValueStore.Tests.Fuzzed.Wipe"}""",
-        """{"$type":"KeyValueStore.Tests.Fuzzed.Tagged<KeyValueStore.Tests.Fuzzed.Wipe>","Tag":{}}""",
-        """{"$comparer":{"$type":"KeyValueStore.Tests.Fuzzed.Backwards"},"$items":[]}""",
+        """{"$type":"List<Mommie.Replication.Tests.Fuzzed.Wipe>","$value":[{}]}""",
+        """{"$type":"Mommie.Replication.Tests.Fuzzed.Wipe[]","$value":[{}]}""",
+        """{"$type":"Mommie.Replication.Tests.Fuzzed.Wipe"}""",
+        """{"$type":"Mommie.Replication.Tests.Fuzzed.Tagged<Mommie.Replication.Tests.Fuzzed.Wipe>","Tag":{}}""",
+        """{"$comparer":{"$type":"Mommie.Replication.Tests.Fuzzed.Backwards"},"$items":[]}""",
         """{"$comparer":"Reference","$items":[]}""",
         """{"$static":"High"}""",
         """{"$static":"Admin","Rights":[]}""",
-        """{"$static":"KeyValueStore.Tests.Fuzzed.ThisProcess.Owner"}""",
-        """{"$static":"KeyValueStore.Tests.Fuzzed.ThisProcess.Home"}""",
-        """{"$like":"KeyValueStore.Tests.Fuzzed.ThisProcess.Home","Id":1}""",
-        """{"$like":"KeyValueStore.Tests.Fuzzed.Sites.Main","Id":-1}""",
-        """{"$like":"KeyValueStore.Tests.Fuzzed.Role.Admin","Rights":[]}""",
-        """{"$comparer":{"$type":"KeyValueStore.Tests.Fuzzed.Signed","sign":0},"$items":[1,2]}""",
+        """{"$static":"Mommie.Replication.Tests.Fuzzed.ThisProcess.Owner"}""",
+        """{"$static":"Mommie.Replication.Tests.Fuzzed.ThisProcess.Home"}""",
+        """{"$like":"Mommie.Replication.Tests.Fuzzed.ThisProcess.Home","Id":1}""",
+        """{"$like":"Mommie.Replication.Tests.Fuzzed.Sites.Main","Id":-1}""",
+        """{"$like":"Mommie.Replication.Tests.Fuzzed.Role.Admin","Rights":[]}""",
+        """{"$comparer":{"$type":"Mommie.Replication.Tests.Fuzzed.Signed","sign":0},"$items":[1,2]}""",
         """{"Id":3}""",
         "\"bob\"",
         """{"$held":"x","$initial":"","$value":{}}""",

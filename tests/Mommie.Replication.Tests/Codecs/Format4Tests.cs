@@ -7,13 +7,12 @@ using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using Microsoft.FSharp.Collections;
 using Microsoft.FSharp.Core;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>What is plain in formats 4 and 5, what is verified, and what a command may hold.</summary>
 public sealed class Format4Tests

@@ -2,7 +2,7 @@ using System.Runtime.InteropServices;
 using Mommie.Replication.Codecs;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Whether an <see cref="OutOfMemoryException"/> is the replica's own fault, in a process with a heap of 128 MiB.</summary>
 public sealed class HeapVerdictTests

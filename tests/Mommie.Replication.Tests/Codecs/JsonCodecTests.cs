@@ -4,12 +4,11 @@ using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>What <see cref="RandomTypes"/> does not generate: identity, attributes, hostile input and changed types.</summary>
 public sealed class JsonCodecTests
@@ -130,8 +129,8 @@ public sealed class JsonCodecTests
     }
 
     [Theory]
-    [InlineData("KeyValueStore.Tests.JsonCodecTests+Vertex")]
-    [InlineData("KeyValueStore.Tests.JsonCodecTests+Listed+Unlisted")]
+    [InlineData("Mommie.Replication.Tests.JsonCodecTests+Vertex")]
+    [InlineData("Mommie.Replication.Tests.JsonCodecTests+Listed+Unlisted")]
     [InlineData("System.IO.FileInfo")]
     public void Input_selects_no_type_outside_the_declared_ones_subclasses(string name)
     {

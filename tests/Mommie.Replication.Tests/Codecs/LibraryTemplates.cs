@@ -1,4 +1,4 @@
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Types of strong-named libraries, which format 5 must handle without an attribute.</summary>
 internal static class LibraryTemplates

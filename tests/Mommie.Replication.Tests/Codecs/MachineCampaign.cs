@@ -1,6 +1,6 @@
-using KeyValueStore.Tests.Applications;
+using Mommie.Replication.Tests.Applications;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Two builds of some generated machines, and a script with the right answers for each.</summary>
 internal sealed class MachineCampaign : IDisposable

@@ -1,11 +1,11 @@
 using System.Text;
 using System.Text.RegularExpressions;
-using KeyValueStore.Tests.Applications;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Tests.Applications;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>How a trial ended, from the best to the worst.</summary>
 internal enum TrialOutcome

@@ -9,9 +9,9 @@ using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-[assembly: AllowInCommands(typeof(KeyValueStore.Tests.PortableValueTests.ByRemainder))]
+[assembly: AllowInCommands(typeof(Mommie.Replication.Tests.PortableValueTests.ByRemainder))]
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Single values in service format 5. Edited bytes stand in for a process whose static objects differ.</summary>
 public sealed class PortableValueTests

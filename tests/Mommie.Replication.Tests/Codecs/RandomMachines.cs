@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.Text;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Where a generated machine keeps its values, and who makes them.</summary>
 [Flags]
@@ -87,8 +87,7 @@ internal sealed class RandomMachines(int seed, bool appliesFixes = false)
         using System.Text.Json.Serialization;
         using Google.Protobuf;
         using Google.Protobuf.Collections;
-        using Mommie.Replication;
-        using Mommie.Runtime.Wire;
+                using Mommie.Runtime.Wire;
         using NodaTime;
         using Known = Google.Protobuf.WellKnownTypes;
 

@@ -2,12 +2,11 @@ using System.Collections;
 using System.Reflection;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Puts random types through the default codec as a state, a command, a result and a dictionary value.</summary>
 public sealed class RandomTypeTests

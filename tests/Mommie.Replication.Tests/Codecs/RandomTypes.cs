@@ -1,6 +1,6 @@
 using System.Text;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Writes random C# types, each with an expression that makes a value of it from a <c>History h</c>.</summary>
 internal sealed class RandomTypes(int seed)

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A command of a <see cref="Recipe"/>'s service: its number, its caller's build, and the version that executed it.</summary>
 internal readonly record struct SentItem(int N, int Build, int Version)
@@ -24,8 +24,7 @@ internal sealed partial record Recipe(RecipeBuild First, RecipeBuild Next, Func<
     private const string Prelude = """
         using System.Text.Json;
         using System.Text.Json.Serialization;
-        using Mommie.Replication;
-        using Mommie.Runtime.Wire;
+                using Mommie.Runtime.Wire;
 
         """;
 

@@ -1,10 +1,10 @@
-using KeyValueStore.Tests.Applications;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Tests.Applications;
 using Xunit;
 using Xunit.Sdk;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Each of the manual's recipes survives a rolling upgrade between two builds, and the switch to application version 2.</summary>
 public sealed class RecipeTests(RecipeTests.TwoBuilds processes) : IClassFixture<RecipeTests.TwoBuilds>

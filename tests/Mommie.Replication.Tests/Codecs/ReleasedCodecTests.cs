@@ -1,8 +1,8 @@
-using KeyValueStore.Tests.Applications;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Tests.Applications;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Runs the same compiled machines on this library and on builds of releases 0.4.0 and 0.5.0.</summary>
 public sealed class ReleasedCodecTests

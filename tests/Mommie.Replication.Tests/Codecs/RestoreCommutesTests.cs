@@ -1,7 +1,7 @@
 using Mommie.Replication.Codecs;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>
 /// Restoring commutes with <c>Apply</c>: a replica that restarts, in a process with other statics or from another build, has the pages and

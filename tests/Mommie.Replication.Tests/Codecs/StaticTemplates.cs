@@ -1,4 +1,4 @@
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Values that come from static fields, and others whose treatment format 5 changes.</summary>
 internal static class StaticTemplates

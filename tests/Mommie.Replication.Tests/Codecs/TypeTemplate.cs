@@ -1,4 +1,4 @@
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>
 /// A way to declare and use a type in <see cref="RandomMachines"/>. <c>#</c> is a fresh number, and <c>$I</c> an inner type with the

@@ -1,7 +1,7 @@
 using Mommie.Replication.Codecs;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Runs single templates in format 5, in each form of machine. A failure here is a minimal example.</summary>
 public sealed class TypeTemplateTests

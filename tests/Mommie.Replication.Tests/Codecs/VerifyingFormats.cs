@@ -1,7 +1,7 @@
 using Mommie.Replication.Codecs;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The service formats in which a value is plain or verified.</summary>
 internal sealed class VerifyingFormats() : TheoryData<int>(ServiceFormat.Verified, ServiceFormat.Portable)

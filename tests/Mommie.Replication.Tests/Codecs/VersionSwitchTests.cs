@@ -1,10 +1,9 @@
 using System.Collections.Immutable;
 using System.Text.Json.Serialization;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Changes of a type that also change its identity, its equality or its constants.</summary>
 public sealed class VersionSwitchTests

@@ -1,10 +1,9 @@
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A replica's state without a protocol: the test orders the batches.</summary>
 internal static class DirectReplica

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Hosting;
 using Mommie.Replication.Protocols;
@@ -9,7 +8,7 @@ using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Modules.Keys;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A <see cref="TestMachine"/> service in this process: a .NET host per replica, over loopback, with logs on disk.</summary>
 internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas = null) : IAsyncDisposable

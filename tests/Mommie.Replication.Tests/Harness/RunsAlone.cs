@@ -1,6 +1,6 @@
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>For tests whose real clusters would miss their timeouts beside one that compiles applications.</summary>
 [CollectionDefinition(nameof(RunsAlone), DisableParallelization = true)]

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A temporary directory, and free loopback ports.</summary>
 internal sealed class Scratch : IDisposable

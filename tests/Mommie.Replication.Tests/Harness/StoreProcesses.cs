@@ -6,7 +6,7 @@ using System.Text.Json.Nodes;
 using Mommie.Hosting.Tests.Connections;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The store's replicas and gateway as processes with default settings.</summary>
 internal sealed class StoreProcesses : IDisposable

@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication;
 using Mommie.Runtime.Wire;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 internal sealed record TestCommand(string Verb, string Key = "", string Value = "", Type? Unserialisable = null);
 

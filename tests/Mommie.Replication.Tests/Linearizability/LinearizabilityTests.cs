@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using Xunit;
 
-namespace KeyValueStore.Tests.Linearizability;
+namespace Mommie.Replication.Tests.Linearizability;
 
 /// <summary>Concurrent HTTP clients while the store's processes are killed, stopped and partitioned.</summary>
 public sealed class LinearizabilityTests(ITestOutputHelper output)

@@ -1,4 +1,4 @@
-namespace KeyValueStore.Tests.Linearizability;
+namespace Mommie.Replication.Tests.Linearizability;
 
 /// <summary>A read or write as its caller saw it. No two writes of a key have the same value.</summary>
 /// <param name="Key">The key.</param>

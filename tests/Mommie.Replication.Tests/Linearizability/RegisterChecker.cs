@@ -1,4 +1,4 @@
-namespace KeyValueStore.Tests.Linearizability;
+namespace Mommie.Replication.Tests.Linearizability;
 
 /// <summary>
 /// Decides whether a history of registers with unique written values is linearizable, in O(n log n), by the zones of Gibbons

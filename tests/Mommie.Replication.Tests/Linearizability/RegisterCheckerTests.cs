@@ -1,6 +1,6 @@
 using Xunit;
 
-namespace KeyValueStore.Tests.Linearizability;
+namespace Mommie.Replication.Tests.Linearizability;
 
 public sealed class RegisterCheckerTests
 {

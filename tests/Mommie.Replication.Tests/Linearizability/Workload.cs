@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 
-namespace KeyValueStore.Tests.Linearizability;
+namespace Mommie.Replication.Tests.Linearizability;
 
 /// <summary>HTTP clients that record what they see.</summary>
 internal sealed class Workload(Uri store) : IDisposable

@@ -2,7 +2,7 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Envelopes that a host attests in place of their caller's signature.</summary>
 public sealed class AttestedCallTests

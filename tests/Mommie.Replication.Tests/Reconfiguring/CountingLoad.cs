@@ -1,9 +1,8 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Mommie.Replication;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Concurrent callers of one counter. A call that is lost, fails or runs twice leaves a gap or a repetition.</summary>
 internal sealed class CountingLoad : IAsyncDisposable

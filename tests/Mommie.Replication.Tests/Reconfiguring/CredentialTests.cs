@@ -2,7 +2,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>What the processes of one credential share.</summary>
 public sealed class CredentialTests

@@ -1,5 +1,4 @@
 using System.Text;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
@@ -11,7 +10,7 @@ using Mommie.Runtime.Wire;
 using Xunit;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>
 /// An epoch of four members without a protocol. Its second replica restarts from a snapshot before every op, and must give the

@@ -1,11 +1,10 @@
 using System.Diagnostics;
-using KeyValueStore.Tests.Linearizability;
-using Mommie.Replication;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
+using Mommie.Replication.Tests.Linearizability;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Handovers of the store as processes with default settings, under callers whose history must be linearizable.</summary>
 public sealed class HandoverProcessTests(ITestOutputHelper output)

@@ -4,9 +4,9 @@ using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
 using Mommie.Runtime.Wire;
 using Xunit;
-using static KeyValueStore.Tests.Reconfiguring.DirectEpoch;
+using static Mommie.Replication.Tests.Reconfiguring.DirectEpoch;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>The ordered steps of a handover. Each seeded bug of specs/Services/Handover.mommie has a counterpart here.</summary>
 public sealed class HandoverStepTests

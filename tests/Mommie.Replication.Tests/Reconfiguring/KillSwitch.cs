@@ -3,7 +3,7 @@ using System.Globalization;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Hosting;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>The points in a handover at which a test can kill processes.</summary>
 public enum HandoverStep

@@ -2,9 +2,9 @@ using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Xunit;
-using static KeyValueStore.Tests.Reconfiguring.DirectEpoch;
+using static Mommie.Replication.Tests.Reconfiguring.DirectEpoch;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Epochs that share a host's one state machine: the examples of ADR 0073, step by step.</summary>
 public sealed class OwnershipTests

@@ -1,9 +1,8 @@
-using Mommie.Replication;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Nodes;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Stored services select their program by its hash.</summary>
 public sealed class ProgramVersionTests

@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Microsoft.Extensions.Logging.Abstractions;
-using Mommie.Replication;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
@@ -9,7 +8,7 @@ using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary><c>mommie reconfigure</c> and <c>mommie card</c> at a service in this process.</summary>
 [Collection(nameof(RunsAlone))]

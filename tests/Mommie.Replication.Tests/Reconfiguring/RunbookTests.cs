@@ -1,10 +1,9 @@
 using System.Diagnostics;
 using System.Text.RegularExpressions;
-using Mommie.Replication;
 using Mommie.Runtime.Modules.Logs;
 using Xunit;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Runs the transcripts of the runbooks in operating.md at a service in this process, whose hosts stand in for the units.</summary>
 public sealed partial class RunbookTests : IDisposable

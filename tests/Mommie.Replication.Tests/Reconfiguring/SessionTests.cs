@@ -1,10 +1,10 @@
 using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
 using Xunit;
-using static KeyValueStore.Tests.Reconfiguring.DirectEpoch;
+using static Mommie.Replication.Tests.Reconfiguring.DirectEpoch;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests.Reconfiguring;
+namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>The session table and the service's clock.</summary>
 public sealed class SessionTests

@@ -1,11 +1,10 @@
-using Mommie.Replication;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Testing.Worlds;
 using Mommie.Runtime.Modules.Platform;
 using Xunit;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>A batcher whose lanes never answer. All times are virtual.</summary>
 public sealed class BatcherTests

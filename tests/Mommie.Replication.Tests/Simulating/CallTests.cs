@@ -1,10 +1,9 @@
-using Mommie.Replication;
 using Mommie.Replication.Sessions;
 using Mommie.Replication.Testing.Scenarios;
 using Xunit;
-using static KeyValueStore.Tests.Simulating.Script;
+using static Mommie.Replication.Tests.Simulating.Script;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>What callers see of timeouts, clocks and slow calls.</summary>
 public sealed class CallTests

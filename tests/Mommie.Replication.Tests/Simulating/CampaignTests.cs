@@ -1,8 +1,7 @@
-using Mommie.Replication;
 using Mommie.Replication.Testing.Scenarios;
 using Xunit;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Seeds of the simulator, with every kind of fault.</summary>
 public sealed class CampaignTests(ITestOutputHelper output)
@@ -15,7 +14,7 @@ public sealed class CampaignTests(ITestOutputHelper output)
         var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(4, 150));
         var runs = Enumerable
             .Range(first, count)
-            .Select(seed => Scenario.Run(Campaign.Setting, (ulong)seed, Cancel) with { Lines = [] })
+            .Select(seed => Scenario.Run(SimulatedService.Setting, (ulong)seed, Cancel) with { Lines = [] })
             .ToList();
         output.WriteLine($"{runs.Sum(run => run.Handovers)} handovers, {runs.Sum(run => run.Calls)} calls");
         Assert.All(runs, run => Assert.True(run.Violations.Count == 0, run.Describe()));
@@ -31,7 +30,7 @@ public sealed class CampaignTests(ITestOutputHelper output)
         var own = Enumerable
             .Range(5, count)
             .Reverse()
-            .Select(seed => Campaign.Summary(Scenario.Run(Campaign.Setting, (ulong)seed, Cancel)))
+            .Select(seed => SimulatedService.Summary(Scenario.Run(SimulatedService.Setting, (ulong)seed, Cancel)))
             .Reverse()
             .ToList();
         Assert.Equal(own, (await other).Split('\n').Take(count));

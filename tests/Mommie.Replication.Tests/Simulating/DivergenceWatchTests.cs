@@ -1,8 +1,7 @@
-using Mommie.Replication;
 using Mommie.Replication.Testing.Scenarios;
 using Xunit;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Every replica has a state of its own, so none is outvoted, and none stops.</summary>
 public sealed class DivergenceWatchTests
@@ -34,7 +33,7 @@ public sealed class DivergenceWatchTests
     private static string FailureOf(ReplicationProtocol protocol, Func<Cluster, Task> afterwards) =>
         Scenario
             .Run(
-                Campaign.Setting with
+                SimulatedService.Setting with
                 {
                     Protocol = protocol,
                     Possible = Troubles.None,

@@ -1,10 +1,9 @@
-using Mommie.Replication;
 using Mommie.Replication.Testing.Scenarios;
 using Mommie.Replication.Testing.Worlds;
 using Xunit;
-using static KeyValueStore.Tests.Simulating.Script;
+using static Mommie.Replication.Tests.Simulating.Script;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Calls go on while a host hangs, and while all are slow.</summary>
 public sealed class FailingHostTests

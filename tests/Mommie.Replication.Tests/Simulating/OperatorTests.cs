@@ -1,12 +1,11 @@
-using Mommie.Replication;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Mommie.Replication.Testing.Scenarios;
 using Xunit;
-using static KeyValueStore.Tests.Simulating.Script;
+using static Mommie.Replication.Tests.Simulating.Script;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary><c>mommie reconfigure</c> on a bad day.</summary>
 public sealed class OperatorTests

@@ -1,18 +1,22 @@
 using System.Text;
-using Mommie.Replication;
 using Mommie.Replication.Testing.Judging;
 using Mommie.Replication.Testing.Scenarios;
 using Mommie.Runtime.Modules.Platform;
 using Xunit;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Runs one situation at a simulated <see cref="TestMachine"/> service with default settings. The judge checks its calls too.</summary>
 internal static class Script
 {
     public static void Run(ReplicationProtocol protocol, Func<Cluster, Task> script, Troubles troubles = Troubles.None)
     {
-        var setting = Campaign.Setting with { Protocol = protocol, Possible = Troubles.None, Certain = troubles };
+        var setting = SimulatedService.Setting with
+        {
+            Protocol = protocol,
+            Possible = Troubles.None,
+            Certain = troubles,
+        };
         var output = TestContext.Current.TestOutputHelper!;
         async Task LoggedAsync(Cluster cluster)
         {

@@ -1,9 +1,8 @@
-using Mommie.Replication;
 using Mommie.Replication.Testing;
 using Mommie.Runtime.Wire;
 using Xunit;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>The call that applications make.</summary>
 public sealed class ServiceSimulationTests

@@ -1,11 +1,10 @@
-using Mommie.Replication;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Network;
 using Mommie.Replication.Testing.Scenarios;
 using Xunit;
-using static KeyValueStore.Tests.Simulating.Script;
+using static Mommie.Replication.Tests.Simulating.Script;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Handovers at whole hosts, whose state is a singleton of the process.</summary>
 public sealed class SharedStateTests
@@ -106,11 +105,16 @@ public sealed class SharedStateTests
     public void Handovers_under_steady_writes_lose_none_even_if_abandoned()
     {
         var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 50));
-        var setting = Campaign.Setting with { Possible = Troubles.OldFormat | Troubles.Format4 | Troubles.SmallLimits };
+        var setting = SimulatedService.Setting with
+        {
+            Possible = Troubles.OldFormat | Troubles.Format4 | Troubles.SmallLimits,
+        };
         foreach (var seed in Enumerable.Range(first, count))
         {
             var run = Scenario.Run(setting, (ulong)seed, ChurnAsync, TestContext.Current.CancellationToken);
-            TestContext.Current.TestOutputHelper!.WriteLine($"{Campaign.Summary(run)}, {run.Abandoned} more abandoned");
+            TestContext.Current.TestOutputHelper!.WriteLine(
+                $"{SimulatedService.Summary(run)}, {run.Abandoned} more abandoned"
+            );
             Assert.True(run.Violations.Count == 0, run.Describe());
         }
     }

@@ -1,6 +1,5 @@
 using System.Buffers.Binary;
 using System.Runtime.ExceptionServices;
-using Mommie.Replication;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Sessions;
@@ -9,10 +8,10 @@ using Mommie.Replication.Testing.Scenarios;
 using Mommie.Replication.Testing.Worlds;
 using Mommie.Runtime.Modules.Platform;
 using Xunit;
-using static KeyValueStore.Tests.Simulating.Script;
+using static Mommie.Replication.Tests.Simulating.Script;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Which hosts a PBFT caller asks to vouch, and what one that fails costs it. All times are virtual.</summary>
 public sealed class VouchingTests

@@ -1,13 +1,13 @@
-using KeyValueStore.Tests.Reconfiguring;
+using KeyValueStore;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication;
 using Mommie.Replication.Hosting;
+using Mommie.Replication.Tests.Reconfiguring;
 using Xunit.MicrosoftTestingPlatform;
 using Xunit.Runner.InProc.SystemConsole;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Runs the tests, a simulation, or a replica of <see cref="StoreVersion2"/> with the command line of the store's own.</summary>
 internal static class EntryPoint
@@ -22,7 +22,11 @@ internal static class EntryPoint
                 int.Parse(garbage, null)
             ),
             ["simulate", var first, var count, .. var options] when options is [] or ["--busy"] =>
-                Simulating.Campaign.Print(int.Parse(first, null), int.Parse(count, null), isBusy: options is not []),
+                Simulating.SimulatedService.Print(
+                    int.Parse(first, null),
+                    int.Parse(count, null),
+                    isBusy: options is not []
+                ),
             // The rest is what xunit would generate. IDEs pass these options.
             _ when args.Any(arg => arg is "-automated" or "@@") => await ConsoleRunner.Run(args),
             _ => await TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions),

@@ -1,7 +1,6 @@
 using System.Drawing;
-using Mommie.Replication;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>A machine on the default codec whose statics come from its process's environment.</summary>
 internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine.Order, string>(new())

@@ -2,10 +2,9 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>Three Raft replicas of <see cref="LoanMachine"/>, each in its own process, so that their statics can differ.</summary>
 internal sealed class LoanService : IDisposable

@@ -1,7 +1,7 @@
 using System.Collections.Concurrent;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The key-value store as an earlier release built it, from the repository's history.</summary>
 internal static class PreviousRelease

@@ -6,7 +6,7 @@ using Mommie.Replication.Network;
 using Mommie.Replication.Operating;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary><c>mommie upgrade</c> with only the operator's credential, on replicas whose statics differ.</summary>
 public sealed class RemoteUpgradeTests

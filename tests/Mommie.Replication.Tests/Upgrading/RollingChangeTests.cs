@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The procedures of docs/operating.md, on processes under a load that never retries a call.</summary>
 public sealed class RollingChangeTests(ITestOutputHelper output)

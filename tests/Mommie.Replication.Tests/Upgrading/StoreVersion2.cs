@@ -1,8 +1,8 @@
 using System.Text;
-using Mommie.Replication;
+using KeyValueStore;
 using Mommie.Runtime.Wire;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The next release of the store. Version 2 writes values in upper case, which changes both results and pages.</summary>
 internal sealed class StoreVersion2 : IStateMachine<Command, Lookup>

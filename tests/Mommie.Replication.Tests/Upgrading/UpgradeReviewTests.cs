@@ -4,7 +4,7 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Xunit;
 
-namespace KeyValueStore.Tests;
+namespace Mommie.Replication.Tests;
 
 /// <summary>The step to format 5 under PBFT, when one of four members lies or members are silent.</summary>
 public sealed class UpgradeReviewTests

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.Extensions.Logging;
 using Xunit;
 
-namespace KeyValueStore.Tests.Applications;
+namespace Mommie.Replication.Tests.Applications;
 
 /// <summary>A build of Mommie.Replication.</summary>
 /// <param name="Symbol">Is defined in code that is compiled against it.</param>
@@ -30,7 +30,7 @@ internal sealed class ApplicationBuilds : IDisposable
             args[1..].Select(folder => Path.Combine(folder, name.Name + ".dll")).Where(File.Exists).Select(context.LoadFromAssemblyPath).FirstOrDefault();
         context.ResolvingUnmanagedDll += (_, name) =>
             args[1..].Where(Directory.Exists).SelectMany(folder => Directory.GetFiles(folder, name + ".*")).Select(System.Runtime.InteropServices.NativeLibrary.Load).FirstOrDefault();
-        KeyValueStore.Tests.Applications.Driver.Run(context.LoadFromAssemblyPath(args[0]));
+        Mommie.Replication.Tests.Applications.Driver.Run(context.LoadFromAssemblyPath(args[0]));
         """;
 
     private static readonly ConcurrentDictionary<string, MetadataReference> References = new();

@@ -5,7 +5,7 @@ using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
 using CallAnswer = Mommie.Replication.Messages.Answer;
 
-namespace KeyValueStore.Tests.Applications;
+namespace Mommie.Replication.Tests.Applications;
 
 /// <summary>
 /// A process of a compiled application, which acts as a caller and as a replica without a protocol. Unlike a load context, it has its own

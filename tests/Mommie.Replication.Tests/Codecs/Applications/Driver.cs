@@ -1,7 +1,6 @@
 using System.Reflection;
 using System.Text;
 using Microsoft.Extensions.Logging;
-using Mommie.Replication;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
@@ -11,7 +10,7 @@ using Mommie.Replication.Replicas;
 using Mommie.Replication.Execution;
 #endif
 
-namespace KeyValueStore.Tests.Applications;
+namespace Mommie.Replication.Tests.Applications;
 
 /// <summary>
 /// The program of an <see cref="ApplicationProcess"/>. <see cref="ApplicationBuilds"/> compiles this file against each release. An application

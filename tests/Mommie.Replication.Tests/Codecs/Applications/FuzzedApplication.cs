@@ -10,10 +10,10 @@ using Microsoft.Extensions.Primitives;
 using Mommie.Replication;
 using NodaTime;
 
-[assembly: AllowInCommands(typeof(KeyValueStore.Tests.Fuzzed.Signed))]
+[assembly: AllowInCommands(typeof(Mommie.Replication.Tests.Fuzzed.Signed))]
 
 // The command fuzzer runs this application in its own process, and compiles it again for a replica with other statics.
-namespace KeyValueStore.Tests.Fuzzed;
+namespace Mommie.Replication.Tests.Fuzzed;
 
 /// <summary>The valid commands that the fuzzer mutates.</summary>
 internal static class Orders

@@ -1,10 +1,10 @@
 using Mommie.Replication.Testing;
 using Mommie.Replication.Testing.Scenarios;
 
-namespace KeyValueStore.Tests.Simulating;
+namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Runs a <see cref="TestMachine"/> service under every kind of fault, seed by seed.</summary>
-internal static class Campaign
+internal static class SimulatedService
 {
     public static Setting Setting { get; } =
         ServiceSimulation.SettingOf<TestCommand, string>(
