@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary><c>mommie backup</c> and <c>mommie keys --restore</c>.</summary>
+[Integration]
 public sealed class BackupTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -11,45 +12,12 @@ public sealed class BackupTests : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_service_moves_from_Raft_to_Pbft_with_every_key()
-    {
-        var keys = Enumerable.Range(0, TestTier.Size(200, 25_600)).ToList();
-        await using (var old = LocalService.Create(scratch["old"], ReplicationProtocol.Raft))
-        {
-            await old.StartAsync<TestMachine>();
-            await using var client = old.Connect();
-            await ForEachAsync(keys, key => client.InvokeAsync(new("put", $"{key}", ValueOf(key)), Cancel));
-            await Tool.MommieAsync("backup", "--final", "--keys", scratch["old"], "-o", scratch["file"]);
-            await Assert.ThrowsAsync<ServiceClosedException>(() => client.InvokeAsync(new("put", "0", "lost"), Cancel));
-        }
-
-        Assert.DoesNotContain("MOM6040", await RestoreAsync());
-        await using var service = new LocalService(scratch["new"]);
-        var copy = Path.Combine(scratch["new"], "r4", "backup");
-        File.Delete(copy);
-        var refusal = await Assert.ThrowsAsync<SettingException>(() => service.StartAsync<TestMachine>("r4"));
-        Assert.Contains("Copy that backup there", refusal.Message);
-        File.Copy(scratch["file"], copy);
-
-        await service.StartAsync<TestMachine>();
-        await using var moved = service.Connect();
-        await ForEachAsync(
-            keys,
-            async key => Assert.True(ValueOf(key) == await moved.InvokeAsync(new("get", $"{key}"), Cancel))
-        );
-
-        // A restart continues from the log, not from the backup.
-        await moved.InvokeAsync(new("put", "1", "newer"), Cancel);
-        await service.StopAsync();
-        await service.StartAsync<TestMachine>();
-        Assert.Equal("newer", await moved.InvokeAsync(new("get", "1"), Cancel));
-        Assert.Equal(ValueOf(2), await moved.InvokeAsync(new("get", "2"), Cancel));
-    }
+    public Task A_service_moves_from_Raft_to_Pbft_with_every_key() => MoveToPbftAsync(mebibytes: 2);
 
     [Fact]
+    [Long]
     public async Task An_ordinary_backup_leaves_the_service_open_and_restoring_it_warns()
     {
-        TestTier.SkipUnlessLong("proves a deployment");
         await using var service = LocalService.Create(scratch["old"], ReplicationProtocol.Pbft);
         await service.StartAsync<NewerTestMachine>();
         await using var client = service.Connect();
@@ -66,13 +34,13 @@ public sealed class BackupTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(ReplicationProtocol.Raft, 30)]
     [InlineData(ReplicationProtocol.Raft, 3_000)]
     [InlineData(ReplicationProtocol.Pbft, 30)]
     [InlineData(ReplicationProtocol.Pbft, 1_000)]
     public async Task One_killed_follower_is_enough_to_rescue_every_write(ReplicationProtocol protocol, int writes)
     {
-        TestTier.Sample((protocol, writes), (ReplicationProtocol.Raft, 30));
         string survivor;
         await using (var old = LocalService.Create(scratch["old"], protocol))
         {
@@ -113,7 +81,42 @@ public sealed class BackupTests : IDisposable
 
     public void Dispose() => scratch.Dispose();
 
-    // Every hundredth value takes 1 MiB: 256 MiB in the long tier.
+    internal async Task MoveToPbftAsync(int mebibytes)
+    {
+        var keys = Enumerable.Range(0, 100 * mebibytes).ToList();
+        await using (var old = LocalService.Create(scratch["old"], ReplicationProtocol.Raft))
+        {
+            await old.StartAsync<TestMachine>();
+            await using var client = old.Connect();
+            await ForEachAsync(keys, key => client.InvokeAsync(new("put", $"{key}", ValueOf(key)), Cancel));
+            await Tool.MommieAsync("backup", "--final", "--keys", scratch["old"], "-o", scratch["file"]);
+            await Assert.ThrowsAsync<ServiceClosedException>(() => client.InvokeAsync(new("put", "0", "lost"), Cancel));
+        }
+
+        Assert.DoesNotContain("MOM6040", await RestoreAsync());
+        await using var service = new LocalService(scratch["new"]);
+        var copy = Path.Combine(scratch["new"], "r4", "backup");
+        File.Delete(copy);
+        var refusal = await Assert.ThrowsAsync<SettingException>(() => service.StartAsync<TestMachine>("r4"));
+        Assert.Contains("Copy that backup there", refusal.Message);
+        File.Copy(scratch["file"], copy);
+
+        await service.StartAsync<TestMachine>();
+        await using var moved = service.Connect();
+        await ForEachAsync(
+            keys,
+            async key => Assert.True(ValueOf(key) == await moved.InvokeAsync(new("get", $"{key}"), Cancel))
+        );
+
+        // A restart continues from the log, not from the backup.
+        await moved.InvokeAsync(new("put", "1", "newer"), Cancel);
+        await service.StopAsync();
+        await service.StartAsync<TestMachine>();
+        Assert.Equal("newer", await moved.InvokeAsync(new("get", "1"), Cancel));
+        Assert.Equal(ValueOf(2), await moved.InvokeAsync(new("get", "2"), Cancel));
+    }
+
+    // Every hundredth value takes 1 MiB.
     private static string ValueOf(int key) =>
         $"{key}".PadRight(key % 100 == 0 ? 1 << 20 : 20, (char)('a' + (key / 100 % 26)));
 

@@ -16,15 +16,15 @@ public sealed class DivergenceTests : IDisposable
 
     // r1 has the shortest timeouts, and is the first primary.
     [Theory]
+    [Integration]
     [InlineData(ReplicationProtocol.Raft, "note")]
-    [InlineData(ReplicationProtocol.Raft, "label")]
-    [InlineData(ReplicationProtocol.Pbft, "label")]
+    [LongData(ReplicationProtocol.Raft, "label")]
+    [LongData(ReplicationProtocol.Pbft, "label")]
     public async Task A_diverged_leader_stops_for_good_and_the_others_keep_the_write(
         ReplicationProtocol protocol,
         string verb
     )
     {
-        TestTier.Sample(verb, "note");
         await using var service = LocalService.Create(scratch["keys"], protocol);
         await service.StartAsync<TrimmingTestMachine>("r1");
         await service.StartAsync<TestMachine>([.. service.Replicas.Skip(1)]);
@@ -79,11 +79,11 @@ public sealed class DivergenceTests : IDisposable
     }
 
     [Theory]
-    [InlineData("label")]
+    [Integration]
+    [LongData("label")]
     [InlineData("note")]
     public async Task No_replica_recovers_another_history_than_it_logged(string verb)
     {
-        TestTier.Sample(verb, "note");
         await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
         await service.StartAsync<TestMachine>();
         await using (var client = service.Connect())

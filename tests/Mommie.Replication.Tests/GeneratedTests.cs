@@ -2,6 +2,7 @@ using Xunit;
 
 namespace KeyValueStore.Tests;
 
+[Integration]
 public sealed class GeneratedTests
 {
     [Fact]
@@ -24,6 +25,7 @@ public sealed class GeneratedTests
     }
 
     [Fact]
+    [Long]
     public async Task The_librarys_code_and_plans_are_what_generate_services_writes()
     {
         using var scratch = new Scratch();

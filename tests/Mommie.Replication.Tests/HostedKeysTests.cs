@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary>The service format that <c>mommie keys --hosted</c> gives a new service.</summary>
+[Integration]
 public sealed class HostedKeysTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -13,7 +14,7 @@ public sealed class HostedKeysTests : IDisposable
 
     [Theory]
     [InlineData("c5")]
-    [InlineData("c7", "--members", "R=7")]
+    [LongData("c7", "--members", "R=7")]
     public async Task By_default_there_are_enough_credentials_for_the_latest_format(
         string last,
         params string[] options

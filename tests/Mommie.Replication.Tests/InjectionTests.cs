@@ -34,6 +34,7 @@ public sealed class InjectionTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task The_process_leads_whichever_of_its_replicas_does()
     {
         using var host = Build(() => new());
@@ -49,6 +50,7 @@ public sealed class InjectionTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task A_handover_replaces_the_node_and_keeps_the_state_machine()
     {
         var machines = 0;

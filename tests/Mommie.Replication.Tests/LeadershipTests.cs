@@ -11,6 +11,7 @@ public sealed class LeadershipTests : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
+    [Integration]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public async Task A_leader_hands_over_and_the_application_is_told(ReplicationProtocol protocol)

@@ -46,46 +46,10 @@ public sealed class PagedDictionaryTests
         Assert.Equal(oracle.OrderBy(entry => entry.Key), paged.OrderBy(entry => entry.Key));
     }
 
-    [Theory]
-    [InlineData(1, 12)]
-    [InlineData(2, 800)]
-    public void It_behaves_like_a_dictionary_and_its_pages_depend_only_on_its_contents(int seed, int keys)
-    {
-        var random = new Random(seed);
-        var (paged, oracle) = (Empty(), new Dictionary<string, byte[]>());
-        for (var round = 0; round < TestTier.Size(6, 200); round++)
-        {
-            // Growth and shrinkage alternate, so that pages split and merge.
-            var removals = round % 3 == 2 ? 90 : 15;
-            for (var i = 0; i < keys * 2; i++)
-            {
-                var key = $"{random.Next(keys)}";
-                if (random.Next(100) < removals)
-                {
-                    Assert.Equal(oracle.Remove(key), paged.Remove(key));
-                }
-                else
-                {
-                    paged[key] = oracle[key] = Bytes(random, Sizes[random.Next(Sizes.Length)]);
-                }
-            }
-
-            AssertHolds(oracle, paged, keys);
-            var fresh = Empty();
-            foreach (var (key, value) in oracle.OrderBy(_ => random.Next()))
-            {
-                fresh[key] = value;
-            }
-
-            Assert.Equal(new PagedValue(fresh.Snapshot()), new PagedValue(paged.Snapshot()));
-            if (round % 2 == 1)
-            {
-                fresh["discarded"] = [];
-                fresh.Restore(paged.Snapshot());
-                AssertHolds(oracle, paged = fresh, keys);
-            }
-        }
-    }
+    [Fact]
+    [Campaign(Campaigns.Codec)]
+    public void It_behaves_like_a_dictionary_and_its_pages_depend_only_on_its_contents() =>
+        SeededCases.Judge(2, seed => CompareWithDictionary(seed, keys: seed % 2 == 1 ? 12 : 800));
 
     // A page then has more entries than its index has tags.
     [Fact]
@@ -216,6 +180,44 @@ public sealed class PagedDictionaryTests
         var combined = Pages.Combine(parts);
         Assert.Equal<IReadOnlyList<Page>>(parts, Pages.Split(combined), (a, b) => a.SequenceEqual(b));
         Assert.Throws<InvalidDataException>(() => Pages.Split([.. combined.SkipLast(1)]));
+    }
+
+    private static void CompareWithDictionary(int seed, int keys)
+    {
+        var random = new Random(seed);
+        var (paged, oracle) = (Empty(), new Dictionary<string, byte[]>());
+        for (var round = 0; round < TestTier.Size(6, 50); round++)
+        {
+            // Growth and shrinkage alternate, so that pages split and merge.
+            var removals = round % 3 == 2 ? 90 : 15;
+            for (var i = 0; i < keys * 2; i++)
+            {
+                var key = $"{random.Next(keys)}";
+                if (random.Next(100) < removals)
+                {
+                    Assert.Equal(oracle.Remove(key), paged.Remove(key));
+                }
+                else
+                {
+                    paged[key] = oracle[key] = Bytes(random, Sizes[random.Next(Sizes.Length)]);
+                }
+            }
+
+            AssertHolds(oracle, paged, keys);
+            var fresh = Empty();
+            foreach (var (key, value) in oracle.OrderBy(_ => random.Next()))
+            {
+                fresh[key] = value;
+            }
+
+            Assert.Equal(new PagedValue(fresh.Snapshot()), new PagedValue(paged.Snapshot()));
+            if (round % 2 == 1)
+            {
+                fresh["discarded"] = [];
+                fresh.Restore(paged.Snapshot());
+                AssertHolds(oracle, paged = fresh, keys);
+            }
+        }
     }
 
     private static PagedDictionary<string, byte[]> Empty() => new(Codec.Utf8, Codec.Bytes);

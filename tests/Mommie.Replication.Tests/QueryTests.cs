@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary>Reads outside the log.</summary>
+[Integration]
 public sealed class QueryTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -11,7 +12,7 @@ public sealed class QueryTests : IDisposable
 
     [Theory]
     [InlineData(ReplicationProtocol.Raft)]
-    [InlineData(ReplicationProtocol.Pbft)]
+    [LongData(ReplicationProtocol.Pbft)]
     public async Task A_query_at_any_replica_sees_the_write_that_another_has_just_answered(ReplicationProtocol protocol)
     {
         await using var service = LocalService.Create(scratch["keys"], protocol);

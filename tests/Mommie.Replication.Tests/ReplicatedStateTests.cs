@@ -55,13 +55,15 @@ public sealed class ReplicatedStateTests
     public void A_fault_of_the_machine_is_not_answered() =>
         Assert.Throws<InvalidOperationException>(() => Execute(NewReplica(), "c1", Command("disk")));
 
-    [Fact]
-    public void No_batch_of_a_Byzantine_client_stops_or_changes_a_replica()
+    [Theory]
+    [InlineData(300)]
+    [LongData(100_000)]
+    public void No_batch_of_a_Byzantine_client_stops_or_changes_a_replica(int batches)
     {
         var (random, replica) = (new Random(1), NewReplica());
         Call[] calls = [Call.Of(CallKind.Upgrade, 2), Call.Of(CallKind.BeginBackup, 1), Command("get")];
         var valid = new CallBatch(1, default, [.. calls]).Encode().Pages[0].Bytes;
-        for (var i = 0; i < TestTier.Size(300, 100_000); i++)
+        for (var i = 0; i < batches; i++)
         {
             var bytes = valid[..(random.Next(3) == 0 ? random.Next(1, valid.Length) : valid.Length)].ToArray();
             bytes[random.Next(bytes.Length)] = (byte)random.Next(256);

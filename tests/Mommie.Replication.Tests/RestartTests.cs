@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary>Replicas of RaftService2 that come back with only their STABLE variables.</summary>
+[Integration]
 public sealed class RestartTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -11,6 +12,7 @@ public sealed class RestartTests : IDisposable
 
     // The large values make the replicas truncate their logs, so later restarts begin from a snapshot.
     [Fact]
+    [Long]
     public async Task Every_replica_may_restart_again_and_again_and_a_rescue_still_has_every_write()
     {
         await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);

@@ -18,11 +18,11 @@ public sealed class RobustnessTests : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
+    [Integration]
     [InlineData(ReplicationProtocol.Raft)]
-    [InlineData(ReplicationProtocol.Pbft)]
+    [LongData(ReplicationProtocol.Pbft)]
     public async Task The_operator_skips_a_command_that_stops_every_replica(ReplicationProtocol protocol)
     {
-        TestTier.Sample(protocol, ReplicationProtocol.Raft);
         await using var service = LocalService.Create(scratch["keys"], protocol);
         await service.StartAsync<TestMachine>();
         await using var client = service.Connect();
@@ -47,11 +47,11 @@ public sealed class RobustnessTests : IDisposable
     }
 
     [Theory]
-    [InlineData(false)]
+    [Integration]
+    [LongData(false)]
     [InlineData(true)]
     public async Task Pbft_executes_no_oversized_call_and_goes_on(bool isPrimaryByzantine)
     {
-        TestTier.Sample(isPrimaryByzantine, true);
         await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Pbft);
         await service.StartAsync<TestMachine>("r2", "r3", "r4");
         service.Limits = isPrimaryByzantine ? Lax : new();
@@ -84,11 +84,11 @@ public sealed class RobustnessTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(8L << 20, 500_000, 40)]
     [InlineData(4L << 30, 2_000_000, 400)]
     public async Task Large_calls_never_shut_out_a_checkpoint(long quota, int size, int calls)
     {
-        TestTier.SkipUnlessLong("waits for view changes, or moves gigabytes");
         await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Pbft);
         service.Limits = new() { ChunkBytes = quota };
         await service.StartAsync<TestMachine>();
@@ -101,6 +101,7 @@ public sealed class RobustnessTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task Status_names_the_leader_and_a_follower_that_restarts_without_it_does_not_wait()
     {
         await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
@@ -122,6 +123,7 @@ public sealed class RobustnessTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task One_host_runs_two_services_and_adds_its_health_checks_once()
     {
         var builder = Host.CreateEmptyApplicationBuilder(new());
@@ -163,6 +165,7 @@ public sealed class RobustnessTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task Clients_follow_a_raised_format_and_lose_no_call()
     {
         await using var service = LocalService.CreateInFormat1(scratch["keys"], ReplicationProtocol.Raft);

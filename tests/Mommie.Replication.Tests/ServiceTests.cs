@@ -12,9 +12,11 @@ public sealed class ServiceTests : IDisposable
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
-    [InlineData(ReplicationProtocol.Raft)]
-    [InlineData(ReplicationProtocol.Pbft)]
-    public async Task Every_call_gets_its_own_answer_also_across_restarts(ReplicationProtocol protocol)
+    [InlineData(ReplicationProtocol.Raft, 4)]
+    [InlineData(ReplicationProtocol.Pbft, 4)]
+    [LongData(ReplicationProtocol.Raft, 100)]
+    [LongData(ReplicationProtocol.Pbft, 100)]
+    public async Task Every_call_gets_its_own_answer_also_across_restarts(ReplicationProtocol protocol, int largeReads)
     {
         await using var service = LocalService.Create(scratch["keys"], protocol);
         await service.StartAsync<TestMachine>();
@@ -24,7 +26,7 @@ public sealed class ServiceTests : IDisposable
             await client.InvokeAsync(new("put", "large", large), Cancel);
             var counts = Enumerable.Range(0, 200).Select(_ => client.InvokeAsync(new("count"), Cancel)).ToList();
             var reads = Enumerable
-                .Range(0, TestTier.Size(4, 100))
+                .Range(0, largeReads)
                 .Select(_ => client.InvokeAsync(new("get", "large"), Cancel))
                 .ToList();
             await Assert.ThrowsAsync<CallRefusedException>(() =>
@@ -55,11 +57,11 @@ public sealed class ServiceTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public async Task A_rolling_upgrade_refuses_no_call(ReplicationProtocol protocol)
     {
-        TestTier.Sample(protocol, ReplicationProtocol.Raft);
         await using var service = LocalService.Create(scratch["keys"], protocol);
         await service.StartAsync<TestMachine>();
         await using var client = service.Connect();
@@ -90,11 +92,11 @@ public sealed class ServiceTests : IDisposable
     }
 
     [Theory]
-    [InlineData(ReplicationProtocol.Raft)]
+    [Integration]
+    [LongData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public async Task The_log_says_that_answers_differ(ReplicationProtocol protocol)
     {
-        TestTier.Sample(protocol, ReplicationProtocol.Pbft);
         await using var service = LocalService.Create(scratch["keys"], protocol);
         await service.StartAsync<TestMachine>();
         await using var client = service.Connect(0.2);

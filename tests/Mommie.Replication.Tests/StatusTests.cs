@@ -8,6 +8,7 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary><c>mommie status</c> at a service in this process.</summary>
+[Integration]
 public sealed class StatusTests : IDisposable
 {
     private const string Notice = "mommie: found no quorum; asking once more, and waiting up to 15 s\n";

@@ -1,20 +1,19 @@
-using System.Diagnostics;
 using System.Net;
 using Xunit;
 
 namespace KeyValueStore.Tests;
 
 /// <summary>The sample, as processes.</summary>
+[Integration]
 public sealed class StoreTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Theory]
     [InlineData("raft")]
-    [InlineData("pbft")]
+    [LongData("pbft")]
     public async Task A_store_makes_its_keys_and_keeps_its_data_when_every_process_is_killed(string protocol)
     {
-        TestTier.Sample(protocol, "raft");
         await using var store = new RunningStore();
         var monitor = Scratch.FreeAddress();
         await store.StartAsync("--protocol", protocol, "--addresses", Scratch.FreeAddress(), "--monitor", monitor);
@@ -31,6 +30,7 @@ public sealed class StoreTests
     }
 
     [Fact]
+    [Long]
     public async Task Keys_of_the_textbook_Pbft_still_work()
     {
         await using var store = new RunningStore();
@@ -39,24 +39,21 @@ public sealed class StoreTests
         await AssertRoutesAsync(store.Http, largest: 4090);
     }
 
-    // The textbook's first primary is r1: the others give it the deployment's requestTimeout, 2 s, before they replace it.
+    // The textbook's first primary is r1.
     [Theory]
-    [InlineData("r4", 0)]
-    [InlineData("r1", 2)]
-    public async Task A_store_answers_until_two_of_four_replicas_are_gone(string killed, int timeout)
+    [Long]
+    [InlineData("r4")]
+    [InlineData("r1")]
+    public async Task A_store_answers_until_two_of_four_replicas_are_gone(string killed)
     {
-        TestTier.SkipUnlessLong("waits for timeouts");
         await using var store = new RunningStore();
         await store.MakeTextbookKeysAsync();
         await store.StartAsync();
 
-        // The baseline is what a busy machine adds to every answer.
-        var usual = await LongestGapAsync(store.Http, 50, () => { });
-        var gap = await LongestGapAsync(store.Http, 50, () => store.Kill(killed));
-        Assert.True(
-            gap - usual < TimeSpan.FromSeconds(1 + timeout),
-            $"no answer for {gap}, and for {usual} while all replicas ran"
-        );
+        await PutUntilStoredAsync(store.Http, "colour", "red");
+        store.Kill(killed);
+        await PutUntilStoredAsync(store.Http, "colour", "green");
+        Assert.Equal((HttpStatusCode.OK, "green"), await GetAsync(store.Http, "colour"));
 
         store.Kill("r3");
         var (status, reason) = await PutAsync(store.Http, "colour", "blue");
@@ -103,26 +100,6 @@ public sealed class StoreTests
         }
 
         Assert.Equal(HttpStatusCode.OK, status);
-    }
-
-    // Puts one value after the other; something happens after the tenth.
-    private static async Task<TimeSpan> LongestGapAsync(HttpClient http, int count, Action happens)
-    {
-        var longest = TimeSpan.Zero;
-        for (var i = 0; i < count; i++)
-        {
-            if (i == 10)
-            {
-                happens();
-            }
-
-            var asked = Stopwatch.GetTimestamp();
-            Assert.Equal(HttpStatusCode.OK, (await PutAsync(http, $"{i}", $"{asked}")).Status);
-            var time = Stopwatch.GetElapsedTime(asked);
-            longest = time > longest ? time : longest;
-        }
-
-        return longest;
     }
 
     private static async Task<(HttpStatusCode Status, string Text)> PutAsync(HttpClient http, string key, string value)

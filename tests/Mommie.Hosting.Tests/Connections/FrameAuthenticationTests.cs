@@ -9,6 +9,7 @@ public sealed class FrameAuthenticationTests
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Integration]
     public async Task Corruption_on_a_multiplexed_connection_loses_no_call()
     {
         await using var cluster = new Cluster(replicas: 1, clients: 4);

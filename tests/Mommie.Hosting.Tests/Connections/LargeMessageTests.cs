@@ -11,6 +11,7 @@ public sealed class LargeMessageTests
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Integration]
     public async Task Messages_above_the_frame_limit_cross_plain_and_multiplexed_connections()
     {
         await using var cluster = new Cluster(replicas: 1, clients: 3);

@@ -17,17 +17,33 @@ namespace Mommie.Hosting.Tests.Connections;
 /// <summary>Seeded corruption of all that a node parses from the network.</summary>
 public sealed class WireFuzzTests : IDisposable
 {
-    private static readonly int Inputs = TestTier.Size(500, 100_000);
+    private const int InputsPerSeed = 500;
 
     private readonly string keys = Directory.CreateTempSubdirectory("mommie-hosting-").FullName;
-    private readonly Random random = new(1);
 
     public void Dispose() => Directory.Delete(keys, recursive: true);
 
     [Fact]
-    public void Segments_yield_a_prefix_of_what_was_sent_however_they_are_split()
+    [Campaign(Campaigns.Fuzz)]
+    public void Segments_yield_a_prefix_of_what_was_sent_however_they_are_split() =>
+        SeededCases.Judge(1, seed => CorruptSegments(new(seed)));
+
+    [Fact]
+    [Campaign(Campaigns.Fuzz)]
+    public async Task A_handshake_is_refused_or_names_the_authenticated_peer()
     {
-        for (var i = 0; i < Inputs; i++)
+        await using var cluster = new Cluster(replicas: 1);
+        await SeededCases.JudgeAsync(1, seed => CorruptHandshakesAsync(cluster, new(seed)));
+    }
+
+    [Fact]
+    [Campaign(Campaigns.Fuzz)]
+    public Task Frames_of_a_Byzantine_peer_deliver_only_what_was_sealed() =>
+        SeededCases.JudgeAsync(1, seed => CorruptFramesAsync(Path.Combine(keys, $"{seed}"), new(seed)));
+
+    private static void CorruptSegments(Random random)
+    {
+        for (var i = 0; i < InputsPerSeed; i++)
         {
             var sent = new byte[i % 50 == 0 ? 40_000 : random.Next(2, 300)];
             random.NextBytes(sent);
@@ -37,22 +53,20 @@ public sealed class WireFuzzTests : IDisposable
             sender.Seal(sent.AsSpan(..cut), wire);
             sender.Seal(sent.AsSpan(cut..), wire);
 
-            Assert.Equal(sent, Receive(wire.WrittenSpan.ToArray()));
+            Assert.Equal(sent, Receive(wire.WrittenSpan.ToArray(), random));
             Assert.True(
-                sent.AsSpan().StartsWith(Receive(Corruption.Apply(wire.WrittenSpan.ToArray(), random))),
+                sent.AsSpan().StartsWith(Receive(Corruption.Apply(wire.WrittenSpan.ToArray(), random), random)),
                 $"input {i}"
             );
         }
     }
 
-    [Fact]
-    public async Task A_handshake_is_refused_or_names_the_authenticated_peer()
+    private static async Task CorruptHandshakesAsync(Cluster cluster, Random random)
     {
-        await using var cluster = new Cluster(replicas: 1);
         var (client, replica) = (cluster.Clients[0], cluster.Replicas[0]);
         using var exchange = new KeyExchange();
         var accepted = 0;
-        for (var i = 0; i < Inputs; i++)
+        for (var i = 0; i < InputsPerSeed; i++)
         {
             // Over TLS no proof follows, so the offer is parsed too. Without it, no made-up proof may pass.
             var (isConnecting, overTls) = (i % 2 == 0, i % 4 < 2);
@@ -80,18 +94,17 @@ public sealed class WireFuzzTests : IDisposable
             }
         }
 
-        Assert.InRange(accepted, 1, Inputs / 2);
+        Assert.InRange(accepted, Seeds.AreFixed ? 1 : 0, InputsPerSeed / 2);
         Assert.Throws<HandshakeException>(() => exchange.Derive(new byte[32], [], isConnecting: true));
     }
 
-    [Fact]
-    public async Task Frames_of_a_Byzantine_peer_deliver_only_what_was_sealed()
+    private static async Task CorruptFramesAsync(string directory, Random random)
     {
         await using var cluster = new Cluster(replicas: 1);
-        cluster.MakeKeys(keys, "HMAC-SHA256", PlanKeys.Pair, secure: false);
-        var client = cluster.SetupFrom(keys, cluster.Clients[0]);
+        cluster.MakeKeys(directory, "HMAC-SHA256", PlanKeys.Pair, secure: false);
+        var client = cluster.SetupFrom(directory, cluster.Clients[0]);
         var executed = new HashSet<long>();
-        var setup = cluster.SetupFrom(keys, cluster.Replicas[0]) with
+        var setup = cluster.SetupFrom(directory, cluster.Replicas[0]) with
         {
             Application = (Action<long>)(number => executed.Add(number)),
             Plan = cluster.Plan with
@@ -100,13 +113,14 @@ public sealed class WireFuzzTests : IDisposable
                 Digests = [new("Other", 0, "Request", "SHA-256")],
             },
         };
+        using var socket = setup.Socket;
         var frames = ValidFrames(client.Notary, client.Self, setup.Self);
         using var loop = new EventLoop(TimeProvider.System, "fuzz");
         var node = new Node(setup, loop);
         await loop.InvokeAsync(() =>
             {
                 node.Start();
-                for (var i = 0; i < Inputs; i++)
+                for (var i = 0; i < InputsPerSeed; i++)
                 {
                     var link = new MemoryLink(loop, new(client.Self, Guid.Empty, false));
                     var body = i < frames.Count ? frames[i] : Corruption.Apply(frames[i % frames.Count], random);
@@ -124,6 +138,7 @@ public sealed class WireFuzzTests : IDisposable
         await node.Ended.Soon();
         Assert.Equal([7], executed);
         Assert.DoesNotContain(cluster.Log.Messages, m => m.Level >= LogLevel.Error);
+        Directory.Delete(directory, recursive: true);
     }
 
     // One frame of each kind, without its length.
@@ -165,7 +180,7 @@ public sealed class WireFuzzTests : IDisposable
         ];
     }
 
-    private byte[] Receive(byte[] wire)
+    private static byte[] Receive(byte[] wire, Random random)
     {
         using var receiver = new SegmentMac([1]);
         var received = new List<byte>();

@@ -58,10 +58,12 @@ public sealed class CompactionTests : IDisposable
         }
     }
 
-    [Fact]
-    public async Task A_kill_at_any_step_loses_no_committed_group_of_real_files()
+    [Theory]
+    [InlineData(3)]
+    [LongData(1)]
+    public async Task A_kill_at_any_step_loses_no_committed_group_of_real_files(int stride)
     {
-        for (var step = 0; ; step += TestTier.Size(3, 1))
+        for (var step = 0; ; step += stride)
         {
             File.Delete(LogPath);
             var faulty = new FaultyDirectory(new LogDirectory(LogPath), step, isCrash: true);

@@ -11,13 +11,14 @@ namespace Mommie.Hosting.Tests.Durability;
 /// <summary>Whatever a write-ahead log holds, recovery refuses it or gives a right result, and can be interrupted.</summary>
 public sealed class LogFuzzTests : IDisposable
 {
-    private static readonly int Inputs = TestTier.Size(300, 100_000);
+    private const int Inputs = 300;
 
     private readonly string keys = Directory.CreateTempSubdirectory("mommie-hosting-").FullName;
 
     public void Dispose() => Directory.Delete(keys, recursive: true);
 
     [Fact]
+    [Campaign(Campaigns.Fuzz)]
     public async Task A_mutated_file_is_refused_or_loses_only_a_torn_tail()
     {
         byte[][] groups =
@@ -38,30 +39,35 @@ public sealed class LogFuzzTests : IDisposable
 
         var mark = whole.Written[^8..];
         var refused = 0;
-        for (var seed = 0; seed < Inputs; seed++)
-        {
-            var bytes = Mutate(whole.Written, new(seed));
-            var disk = new MemoryDisk(bytes);
-            try
+        SeededCases.Judge(
+            Inputs,
+            seed =>
             {
-                using var log = disk.Open(mayBegin: false);
-                var read = log.Read().Select(g => g.ToArray()).ToList();
-                Assert.Equal(groups.Take(read.Count), read);
-                Assert.Equal(written.Incarnation, log.Incarnation);
-                var cutOff = bytes.Skip((int)log.Length + 1).ToArray();
-                Assert.True(cutOff.AsSpan().IndexOf(mark) < 0, $"seed {seed} lost a flushed group");
+                var bytes = Mutate(whole.Written, new(seed));
+                var disk = new MemoryDisk(bytes);
+                try
+                {
+                    using var log = disk.Open(mayBegin: false);
+                    var read = log.Read().Select(g => g.ToArray()).ToList();
+                    Assert.Equal(groups.Take(read.Count), read);
+                    Assert.Equal(written.Incarnation, log.Incarnation);
+                    var cutOff = bytes.Skip((int)log.Length + 1).ToArray();
+                    Assert.True(cutOff.AsSpan().IndexOf(mark) < 0, "a flushed group is lost");
+                }
+                catch (LogException)
+                {
+                    refused++;
+                    Assert.Equal(bytes, disk.Written);
+                }
             }
-            catch (LogException)
-            {
-                refused++;
-                Assert.Equal(bytes, disk.Written);
-            }
-        }
+        );
 
-        Assert.InRange(refused, 1, Inputs - 1);
+        Assert.True(!Seeds.AreFixed || refused is > 0 and < Inputs, $"{refused} were refused");
     }
 
     [Fact]
+    [Integration]
+    [Campaign(Campaigns.Fuzz)]
     public async Task Mutated_entries_with_valid_checksums_are_refused_or_repeat_real_answers()
     {
         await using var cluster = new Cluster(replicas: 1);
@@ -75,26 +81,29 @@ public sealed class LogFuzzTests : IDisposable
             Logger = Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance,
         };
         var refused = 0;
-        for (var seed = 0; seed < Inputs; seed++)
-        {
-            await using var node = new NodeHost(
-                alone with
-                {
-                    Notary = new Notary(setup.Plan, setup.Program.RecordTypes, "c1", setup.Directory!.Keys),
-                    Log = new GivenLog([Mutate(entries, new(seed))]),
-                }
-            );
-            var answers = new List<object>();
-            node.Output += output => answers.Add(output.Arguments[0]);
-            var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
-            Assert.True(failure is null or LogException, $"seed {seed}: {failure}");
-            refused += failure is null ? 0 : 1;
-            await node.DisposeAsync();
-            await node.Completion;
-            Assert.All(answers, answer => Assert.True(failure is null && answer is 2L or 4L or 6L, $"seed {seed}"));
-        }
+        await SeededCases.JudgeAsync(
+            Inputs,
+            async seed =>
+            {
+                await using var node = new NodeHost(
+                    alone with
+                    {
+                        Notary = new Notary(setup.Plan, setup.Program.RecordTypes, "c1", setup.Directory!.Keys),
+                        Log = new GivenLog([Mutate(entries, new(seed))]),
+                    }
+                );
+                var answers = new List<object>();
+                node.Output += output => answers.Add(output.Arguments[0]);
+                var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
+                Assert.True(failure is null or LogException, $"{failure}");
+                refused += failure is null ? 0 : 1;
+                await node.DisposeAsync();
+                await node.Completion;
+                Assert.All(answers, answer => Assert.True(failure is null && answer is 2L or 4L or 6L));
+            }
+        );
 
-        Assert.InRange(refused, 1, Inputs - 1);
+        Assert.True(!Seeds.AreFixed || refused is > 0 and < Inputs, $"{refused} were refused");
     }
 
     [Fact]

@@ -236,6 +236,8 @@ public sealed class SnapshotTests : IAsyncDisposable
     }
 
     [Fact]
+    [Integration]
+    [Campaign(Campaigns.Fuzz)]
     public async Task A_mutated_snapshot_with_a_valid_checksum_is_refused_or_loaded()
     {
         // It has a delivered statement, a pending one, waiting calls, an undelivered OUTPUT, runs and a watermark.
@@ -252,19 +254,23 @@ public sealed class SnapshotTests : IAsyncDisposable
             snapshot = Assert.Single(log.Read()).ToArray();
         }
 
-        var (alone, inputs, refused) = (Alone(Client), TestTier.Size(300, 100_000), 0);
-        for (var seed = 0; seed < inputs; seed++)
-        {
-            var mutated = LogFuzzTests.Mutate(snapshot, new(seed));
-            await using var node = new NodeHost(alone(new LogFuzzTests.GivenLog([mutated])));
-            var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
-            Assert.True(failure is null or LogException, $"seed {seed}: {failure}");
-            refused += failure is null ? 0 : 1;
-            await node.DisposeAsync();
-            await node.Completion;
-        }
+        const int Inputs = 300;
+        var (alone, refused) = (Alone(Client), 0);
+        await SeededCases.JudgeAsync(
+            Inputs,
+            async seed =>
+            {
+                var mutated = LogFuzzTests.Mutate(snapshot, new(seed));
+                await using var node = new NodeHost(alone(new LogFuzzTests.GivenLog([mutated])));
+                var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
+                Assert.True(failure is null or LogException, $"{failure}");
+                refused += failure is null ? 0 : 1;
+                await node.DisposeAsync();
+                await node.Completion;
+            }
+        );
 
-        Assert.InRange(refused, 1, inputs - 1);
+        Assert.True(!Seeds.AreFixed || refused is > 0 and < Inputs, $"{refused} were refused");
     }
 
     // A client that has taken ask(1), and holds ask(2).

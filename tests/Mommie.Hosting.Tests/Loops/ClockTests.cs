@@ -3,6 +3,7 @@ using Xunit;
 
 namespace Mommie.Hosting.Tests.Loops;
 
+[Integration]
 public sealed class ClockTests
 {
     [Fact]

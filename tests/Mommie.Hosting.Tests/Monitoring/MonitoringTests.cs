@@ -81,6 +81,7 @@ public sealed class MonitoringTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task A_node_whose_application_hangs_or_throws_is_not_live()
     {
         await using var cluster = ClusterWithKeys(replicas: 1);
@@ -105,6 +106,7 @@ public sealed class MonitoringTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task A_node_whose_disk_stalls_warns_and_is_not_ready_until_it_flushes()
     {
         await using var cluster = ClusterWithKeys(replicas: 1);

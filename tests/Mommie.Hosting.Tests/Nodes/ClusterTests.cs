@@ -112,6 +112,7 @@ public sealed class ClusterTests
     }
 
     [Fact]
+    [Integration]
     public async Task A_replica_that_reads_nothing_stops_nobody_and_is_given_up()
     {
         await using var cluster = new Cluster(replicas: 3);

@@ -25,6 +25,7 @@ public sealed class EarlyOutputTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task Only_the_latest_outputs_are_kept_and_the_loss_is_logged()
     {
         await using var cluster = new Cluster(replicas: 1);

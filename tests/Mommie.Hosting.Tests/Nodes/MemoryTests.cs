@@ -7,15 +7,18 @@ namespace Mommie.Hosting.Tests.Nodes;
 /// <summary>They look at the memory of the whole process, so nothing runs beside them.</summary>
 [CollectionDefinition(nameof(MemoryTests), DisableParallelization = true)]
 [Collection(nameof(MemoryTests))]
+[Integration]
 public sealed class MemoryTests
 {
     private static CancellationToken Ending => TestContext.Current.CancellationToken;
 
-    [Fact]
-    public async Task Messages_do_not_grow_the_memory()
+    [Theory]
+    [InlineData(200_000)]
+    [LongData(1_000_000)]
+    public async Task Messages_do_not_grow_the_memory(int messages)
     {
         const int Replicas = 3;
-        var callsOfRound = TestTier.Size(200_000, 1_000_000) / (2 * Replicas) / 4;
+        var callsOfRound = messages / (2 * Replicas) / 4;
         await using var cluster = new Cluster(Replicas, clients: 64);
         await cluster.StartReplicasAsync();
         await using var gateway = cluster.Gateway();

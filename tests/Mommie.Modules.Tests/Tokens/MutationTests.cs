@@ -11,15 +11,16 @@ namespace Mommie.Modules.Tests.Tokens;
 public sealed class MutationTests
 {
     private static readonly string[] Receivers = ["c", "r1", "r2", "r3", "d"];
+    private static readonly string[] Mechanisms = ["Plain", "HMAC-SHA256", "ED25519", "GROUP-HMAC-SHA256"];
 
-    [Theory]
-    [InlineData("HMAC-SHA256", 1)]
-    [InlineData("ED25519", 2)]
-    [InlineData("GROUP-HMAC-SHA256", 3)]
-    [InlineData("Plain", 4)]
-    public void A_changed_message_says_nothing_new(string mechanism, int seed)
+    [Fact]
+    [Campaign(Campaigns.Fuzz)]
+    public void A_changed_message_says_nothing_new() =>
+        SeededCases.Judge(Mechanisms.Length, seed => ChangeMessages(Mechanisms[seed % Mechanisms.Length], seed));
+
+    private static void ChangeMessages(string mechanism, int seed)
     {
-        var count = TestTier.Size(5_000, 100_000) / 4;
+        var count = TestTier.Size(1_250, 5_000);
         var random = new Random(seed);
         var deployment = Of([Line(Everybody, Everybody, mechanism)], [Line("c r1 r2 r3", "c r1 r2 r3", "ED25519")]);
         var (messages, said) = Conversation(deployment, mechanism == "Plain");
@@ -46,7 +47,7 @@ public sealed class MutationTests
         }
 
         // Some changes exchange whole messages: the loop does reach what is accepted.
-        Assert.NotEqual(0, accepted);
+        Assert.True(accepted > 0 || !Seeds.AreFixed);
     }
 
     // Messages of all kinds: with and without evidence, citing and not.

@@ -9,12 +9,13 @@ using Xunit;
 namespace Mommie.Replication.Tests.Fuzzed;
 
 /// <summary>Mutated commands, in each format that a service accepts, are answered and break no promise about input.</summary>
+[Integration]
 public sealed partial class CommandFuzzTests
 {
-    private const int SeedsPerShard = 50;
-    private const int CommandsPerSeed = 5_000;
     private const int BatchSize = 50;
     private const long MaxHeapBytes = 512 << 20;
+
+    private static readonly int CommandsPerSeed = TestTier.Size(500, 5_000);
 
     private static readonly string[] Fragments =
     [
@@ -54,23 +55,10 @@ public sealed partial class CommandFuzzTests
     ];
 
     [Theory]
-    [ClassData<VerifyingFormats>]
+    [Campaign(Campaigns.Codec)]
+    [LongData(ServiceFormat.Verified)]
+    [InlineData(ServiceFormat.Portable)]
     public void No_mutated_command_stops_a_replica_or_gets_past_the_checks(int format)
-    {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, SeedsPerShard));
-        Fuzz(format, first, count);
-    }
-
-    // The seeds need two shards: in format 4, each new machine encodes NodaTime's static calendar tables.
-    [Theory]
-    [ClassData<VerifyingFormats>]
-    public void Nor_does_one_of_the_further_seeds(int format)
-    {
-        TestTier.SkipUnlessLong("it continues the long tier's seeds");
-        Fuzz(format, 1 + SeedsPerShard, SeedsPerShard);
-    }
-
-    private static void Fuzz(int format, int first, int count)
     {
         // Only format 5 promises that replicas with different statics agree.
         using var builds = new ApplicationBuilds();
@@ -82,11 +70,17 @@ public sealed partial class CommandFuzzTests
                     Library.Current
                 )
                 : null;
-        var executed = Enumerable.Range(first, count).Sum(seed => Run(seed, format, peer));
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{executed:N0} of {count * CommandsPerSeed:N0} commands were executed"
+        SeededCases.Judge(
+            1,
+            seed =>
+            {
+                var executed = Run(seed, format, peer);
+                if (Seeds.AreFixed)
+                {
+                    Assert.InRange(executed, CommandsPerSeed / 20, CommandsPerSeed * 9 / 10);
+                }
+            }
         );
-        Assert.InRange(executed, count * CommandsPerSeed / 20, count * CommandsPerSeed * 9 / 10);
     }
 
     private static int Run(int seed, int format, ApplicationProcess? peer)

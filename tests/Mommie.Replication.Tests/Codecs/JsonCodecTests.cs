@@ -89,6 +89,7 @@ public sealed class JsonCodecTests
     }
 
     [Theory]
+    [Long]
     [ClassData<VerifyingFormats>]
     public void A_long_chain_needs_no_deep_stack_and_is_no_command(int format)
     {

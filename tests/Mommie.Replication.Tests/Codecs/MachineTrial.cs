@@ -81,12 +81,6 @@ internal sealed partial class MachineTrial(MachineScript script, ApplicationProc
         Assert.True(lines.Length == 0, lines);
     }
 
-    public static void Report(string run, List<MachineTrial> trials)
-    {
-        var counts = trials.CountBy(trial => trial.Outcome).OrderBy(count => count.Key);
-        TestContext.Current.TestOutputHelper?.WriteLine($"{run}: {string.Join(", ", counts)}");
-    }
-
     /// <summary>The first command, answer or snapshot whose bytes differ in another run of the script; null if there is none.</summary>
     public string? DifferenceFrom(MachineTrial other) =>
         transcript

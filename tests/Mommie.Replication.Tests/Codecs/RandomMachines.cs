@@ -87,7 +87,8 @@ internal sealed class RandomMachines(int seed, bool appliesFixes = false)
         using System.Text.Json.Serialization;
         using Google.Protobuf;
         using Google.Protobuf.Collections;
-                using Mommie.Runtime.Wire;
+        using Mommie.Replication;
+        using Mommie.Runtime.Wire;
         using NodaTime;
         using Known = Google.Protobuf.WellKnownTypes;
 

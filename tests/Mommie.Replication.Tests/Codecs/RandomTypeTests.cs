@@ -5,10 +5,12 @@ using Microsoft.CodeAnalysis.CSharp;
 using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 using Xunit;
+using Xunit.Sdk;
 
 namespace Mommie.Replication.Tests;
 
 /// <summary>Puts random types through the default codec as a state, a command, a result and a dictionary value.</summary>
+[Integration]
 public sealed class RandomTypeTests
 {
     private const int TypesPerAssembly = 100;
@@ -17,37 +19,51 @@ public sealed class RandomTypeTests
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     [Theory]
-    [InlineData(ServiceFormat.Exact)]
-    [InlineData(ServiceFormat.Verified)]
+    [Campaign(Campaigns.Codec)]
+    [LongData(ServiceFormat.Exact)]
+    [LongData(ServiceFormat.Verified)]
     [InlineData(ServiceFormat.Portable)]
     public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time(int format)
     {
         using var scope = new CodecContext(format).Enter();
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 30));
+        SeededCases.Judge(
+            1,
+            seed =>
+            {
+                var supported = CountSupported(Compile(seed, format));
+                if (Seeds.AreFixed)
+                {
+                    Assert.InRange(supported, TypesPerAssembly * 9 / 10, TypesPerAssembly - 1);
+                }
+            }
+        );
+    }
+
+    private static int CountSupported(Assembly assembly)
+    {
         var check = typeof(RandomTypeTests).GetMethod(
             nameof(IsSupported),
             BindingFlags.Static | BindingFlags.NonPublic
         )!;
         var supported = 0;
-        foreach (var seed in Enumerable.Range(first, count))
+        foreach (var make in assembly.GetType("Samples")!.GetMethods().Where(method => method.IsStatic))
         {
-            var assembly = Compile(seed, format);
-            foreach (var make in assembly.GetType("Samples")!.GetMethods().Where(method => method.IsStatic))
+            object? Make(int history, bool isReversed) =>
+                make.Invoke(null, [Activator.CreateInstance(assembly.GetType("History")!, history, isReversed)]);
+            try
             {
-                object? Make(int history, bool isReversed) =>
-                    make.Invoke(null, [Activator.CreateInstance(assembly.GetType("History")!, history, isReversed)]);
-                TestContext.Current.TestOutputHelper?.WriteLine($"seed {seed}: {make.Name}");
                 var verdict = check
                     .MakeGenericMethod(make.ReturnType)
                     .Invoke(null, BindingFlags.DoNotWrapExceptions, null, [(Func<int, bool, object?>)Make], null);
                 supported += verdict is true ? 1 : 0;
             }
+            catch (Exception e)
+            {
+                throw new XunitException($"{make.Name}, of type {make.ReturnType}", e);
+            }
         }
 
-        TestContext.Current.TestOutputHelper?.WriteLine(
-            $"{supported} of {count * TypesPerAssembly} types are supported"
-        );
-        Assert.InRange(supported, count * TypesPerAssembly * 9 / 10, (count * TypesPerAssembly) - 1);
+        return supported;
     }
 
     private static bool IsSupported<T>(Func<int, bool, object?> make)

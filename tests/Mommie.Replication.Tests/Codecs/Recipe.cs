@@ -24,7 +24,8 @@ internal sealed partial record Recipe(RecipeBuild First, RecipeBuild Next, Func<
     private const string Prelude = """
         using System.Text.Json;
         using System.Text.Json.Serialization;
-                using Mommie.Runtime.Wire;
+        using Mommie.Replication;
+        using Mommie.Runtime.Wire;
 
         """;
 

@@ -7,6 +7,7 @@ using Xunit.Sdk;
 namespace Mommie.Replication.Tests;
 
 /// <summary>Each of the manual's recipes survives a rolling upgrade between two builds, and the switch to application version 2.</summary>
+[Integration]
 public sealed class RecipeTests(RecipeTests.TwoBuilds processes) : IClassFixture<RecipeTests.TwoBuilds>
 {
     private readonly List<SentItem> stored = [];

@@ -7,91 +7,71 @@ namespace Mommie.Replication.Tests;
 /// Restoring commutes with <c>Apply</c>: a replica that restarts, in a process with other statics or from another build, has the pages and
 /// answers of one that never does. Callers see what they would without the library.
 /// </summary>
-public sealed class RestoreCommutesTests(RestoreCommutesTests.Campaigns campaigns)
-    : IClassFixture<RestoreCommutesTests.Campaigns>
+[Integration]
+public sealed class RestoreCommutesTests
 {
-    /// <summary>The long tier's seeds come in blocks, one to a shard.</summary>
-    public static TheoryData<int> Blocks => [0, 1, 2, 3];
+    private static readonly int MachinesPerSeed = TestTier.Size(30, 60);
 
-    public static MatrixTheoryData<int, int> Upgrades =>
-        new([ServiceFormat.Exact, ServiceFormat.Verified], Blocks.Select(row => row.Data));
+    private static readonly TypeTemplate[] OfFormat5 =
+    [
+        .. StaticTemplates.Portable,
+        .. StaticTemplates.Exceptions,
+        .. LibraryTemplates.All,
+    ];
 
-    [Theory]
-    [MemberData(nameof(Blocks))]
-    public void A_restored_replica_behaves_as_one_that_never_stopped(int seedBlock)
+    [Fact]
+    [Campaign(Campaigns.Codec)]
+    public void A_restored_replica_behaves_as_one_that_never_stopped_also_across_an_upgrade() =>
+        SeededCases.Judge(1, JudgeMachines);
+
+    [Fact]
+    [Long]
+    public void The_same_trials_find_the_losses_of_format_3_and_an_upgrade_adds_none()
     {
-        var all = campaigns.Run(seedBlock, ServiceFormat.Portable);
-        MachineTrial.Report("format 5", all);
-        MachineTrial.AssertNone(all.Where(trial => trial.IsFault));
-        Assert.InRange(all.Count(trial => trial.IsRight), all.Count * 3 / 4, all.Count);
+        string[] lost = ["static initial state", "collection expression", "file type", "overriding collection"];
+        var generated = new RandomMachines(1).Generate(1_000);
+        var machines = lost.SelectMany(feature => generated.Where(one => one.Features.Contains(feature)).Take(12));
+        using var campaign = new MachineCampaign(1, [.. machines.Distinct()]);
+        var format3 = campaign.Run(ServiceFormat.Exact);
+        var faults = format3.FindAll(trial => trial.Outcome > TrialOutcome.Refused);
+        Assert.All(lost, feature => Assert.Contains(faults, trial => trial.Machine.Features.Contains(feature)));
+        AssertUpgradeBreaksNothing(campaign, ServiceFormat.Exact, format3);
     }
 
-    [Theory]
-    [MemberData(nameof(Blocks))]
-    public void So_it_does_in_format_4_for_the_types_that_format_4_supports(int seedBlock)
+    private static void JudgeMachines(int seed)
     {
-        TypeTemplate[] later = [.. StaticTemplates.Portable, .. StaticTemplates.Exceptions, .. LibraryTemplates.All];
-        var all = campaigns
-            .Run(seedBlock, ServiceFormat.Verified)
-            .FindAll(trial => !trial.Machine.Templates.Intersect(later).Any());
-        Assert.NotEmpty(all);
+        using var campaign = new MachineCampaign(seed, new RandomMachines(seed).Generate(MachinesPerSeed));
+        var format5 = campaign.Run(ServiceFormat.Portable);
+        MachineTrial.AssertNone(format5.Where(trial => trial.IsFault));
+
+        var format4 = campaign.Run(ServiceFormat.Verified);
+        var supported = format4.FindAll(trial => !trial.Machine.Templates.Intersect(OfFormat5).Any());
         MachineTrial.AssertNone(
-            all.Where(trial =>
+            supported.Where(trial =>
                 trial.Machine.HasDelegateInKey ? !trial.RefusesDelegate : !trial.IsRight && !trial.RefusesUnstorable
             )
         );
-    }
-
-    [Fact]
-    public void The_same_trials_find_that_format_4_takes_a_callers_static_for_the_replicas() =>
-        Assert.Contains(
-            campaigns.Run(0, ServiceFormat.Verified).Zip(campaigns.Run(0, ServiceFormat.Portable)),
-            pair =>
-                pair is { First.Outcome: TrialOutcome.Wrong or TrialOutcome.Diverged, Second.IsRight: true }
-                && pair.First.Machine.Features.Any(feature =>
-                    feature is "static of the process" or "static record of the process"
-                )
-        );
-
-    [Fact]
-    public void The_same_trials_find_the_losses_of_format_3()
-    {
-        TestTier.SkipUnlessLong("it needs hundreds of machines");
-        var faults = campaigns.Run(0, ServiceFormat.Exact).FindAll(trial => trial.Outcome > TrialOutcome.Refused);
-        Assert.All(
-            ["static initial state", "collection expression", "file type", "overriding collection"],
-            feature => Assert.Contains(faults, trial => trial.Machine.Features.Contains(feature))
-        );
-    }
-
-    [Theory]
-    [MemberData(nameof(Upgrades))]
-    public void An_upgrade_in_mid_run_breaks_nothing_that_worked(int format, int seedBlock)
-    {
-        TestTier.Sample(format, ServiceFormat.Verified);
-        var upgraded = campaigns.Run(seedBlock, format, upgrades: true);
-        MachineTrial.Report($"upgraded from encoding {format}", upgraded);
-        MachineTrial.AssertNone(MachineTrial.Regressions(campaigns.Run(seedBlock, format), upgraded));
-    }
-
-    /// <summary>The tier's machines, and the runs that several tests share.</summary>
-    public sealed class Campaigns : IDisposable
-    {
-        private readonly Dictionary<(int, int, bool), List<MachineTrial>> runs = [];
-        private readonly Dictionary<int, MachineCampaign> bySeed = [];
-
-        public void Dispose() => bySeed.Values.ToList().ForEach(campaign => campaign.Dispose());
-
-        internal List<MachineTrial> Run(int block, int format, bool upgrades = false)
+        AssertUpgradeBreaksNothing(campaign, ServiceFormat.Verified, format4);
+        if (Seeds.AreFixed)
         {
-            var seeds = TestTier.SeedBlock(block, TestTier.Size(1, 2));
-            return runs[(block, format, upgrades)] =
-                runs.GetValueOrDefault((block, format, upgrades))
-                ?? [.. seeds.SelectMany(seed => Of(seed).Run(format, upgrades: upgrades))];
+            Assert.InRange(format5.Count(trial => trial.IsRight), MachinesPerSeed * 3 / 4, MachinesPerSeed);
+            Assert.NotEmpty(supported);
+            Assert.Contains(format4.Zip(format5), pair => TakesCallersStaticForReplicas(pair.First, pair.Second));
         }
-
-        private MachineCampaign Of(int seed) =>
-            bySeed[seed] =
-                bySeed.GetValueOrDefault(seed) ?? new(seed, new RandomMachines(seed).Generate(TestTier.Size(30, 250)));
+        else
+        {
+            AssertUpgradeBreaksNothing(campaign, ServiceFormat.Exact, campaign.Run(ServiceFormat.Exact));
+        }
     }
+
+    // A known fault of format 4, which shows that the trials can find one.
+    private static bool TakesCallersStaticForReplicas(MachineTrial format4, MachineTrial format5) =>
+        format4.Outcome is TrialOutcome.Wrong or TrialOutcome.Diverged
+        && format5.IsRight
+        && format4.Machine.Features.Any(feature =>
+            feature is "static of the process" or "static record of the process"
+        );
+
+    private static void AssertUpgradeBreaksNothing(MachineCampaign campaign, int format, List<MachineTrial> before) =>
+        MachineTrial.AssertNone(MachineTrial.Regressions(before, campaign.Run(format, upgrades: true)));
 }

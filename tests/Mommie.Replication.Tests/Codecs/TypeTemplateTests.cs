@@ -4,41 +4,44 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary>Runs single templates in format 5, in each form of machine. A failure here is a minimal example.</summary>
+[Integration]
 public sealed class TypeTemplateTests
 {
-    [Fact]
-    public void Commands_and_states_may_hold_NodaTime_and_Protobuf_types()
+    [Theory]
+    [InlineData(false)]
+    [LongData(true)]
+    public void Commands_and_states_may_hold_NodaTime_and_Protobuf_types(bool inEveryForm)
     {
         var machines = new RandomMachines(0).Each(LibraryTemplates.All);
         var sample = machines.FindAll(machine => machine.Form == (MachineForm.Small | MachineForm.Sent));
-        MachineTrial.AssertNone(Run(TestTier.Size(sample, machines)).Where(trial => !trial.IsRight));
+        MachineTrial.AssertNone(Run(inEveryForm ? machines : sample).Where(trial => !trial.IsRight));
     }
 
     [Fact]
+    [Long]
     public void A_static_object_means_the_same_in_every_process_and_build()
     {
-        TestTier.SkipUnlessLong("it compiles over a hundred machines twice");
         MachineTrial.AssertNone(
             Run(new RandomMachines(0).Each(StaticTemplates.Portable)).Where(trial => !trial.IsRight)
         );
     }
 
     [Theory]
+    [Long]
     [InlineData(false)]
     [InlineData(true)]
     public void Each_exception_names_its_fix_and_the_fix_works(bool isFixed)
     {
-        TestTier.SkipUnlessLong("it compiles dozens of machines twice");
         var trials = Run(new RandomMachines(0, isFixed).Each(StaticTemplates.Exceptions));
         MachineTrial.AssertNone(trials.Where(trial => !trial.IsRight && (isFixed || !trial.NamesFix)));
     }
 
     [Fact]
+    [Long]
     public void A_caller_in_format_4_still_recognises_static_objects_after_the_upgrade()
     {
         TypeTemplate[] all = [.. StaticTemplates.Portable, .. StaticTemplates.Exceptions];
-        var sample = Array.FindAll(all, template => template.Feature == "item of a static frozen dictionary");
-        var machines = new RandomMachines(0, appliesFixes: true).Each(TestTier.Size(sample, all));
+        var machines = new RandomMachines(0, appliesFixes: true).Each(all);
         using var campaign = new MachineCampaign(0, machines.FindAll(one => one.Form.HasFlag(MachineForm.Sent)));
         campaign.KeepCallersOld();
         var before = campaign.Run(ServiceFormat.Verified);

@@ -4,12 +4,15 @@ using Xunit;
 namespace Mommie.Replication.Tests.Linearizability;
 
 /// <summary>Concurrent HTTP clients while the store's processes are killed, stopped and partitioned.</summary>
+[Long]
+[Collection(nameof(RunsAlone))]
 public sealed class LinearizabilityTests(ITestOutputHelper output)
 {
     private const int Clients = 16;
     private const int AnswersBetweenFaults = 300;
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan LongestRun = TimeSpan.FromMinutes(20);
 
     private enum Fault
     {
@@ -21,17 +24,23 @@ public sealed class LinearizabilityTests(ITestOutputHelper output)
         CutRandomLinks,
     }
 
-    [Theory]
-    [InlineData("raft")]
-    [InlineData("pbft")]
-    public async Task The_history_is_linearizable_and_no_acknowledged_write_is_lost(string protocol)
+    // A campaign has time for a run of each protocol. A seed that is repeated runs long enough to reach its failure.
+    [Fact]
+    [Campaign(Campaigns.Soak)]
+    public Task The_history_is_linearizable_and_no_acknowledged_write_is_lost()
     {
-        TestTier.SkipUnlessLong("injects faults for twenty minutes");
+        var wanted = Seeds.Campaign?.Remaining / 2 ?? TestTier.Size(TimeSpan.Zero, LongestRun);
+        var duration = wanted < LongestRun ? wanted : LongestRun;
+        return SeededCases.JudgeAsync(2, seed => SoakAsync(seed % 2 == 1 ? "raft" : "pbft", new(seed), duration));
+    }
+
+    private async Task SoakAsync(string protocol, Random random, TimeSpan duration)
+    {
         using var store = new StoreProcesses(protocol, canPartition: true);
         using var workload = new Workload(store.Url);
         using var stop = new CancellationTokenSource();
         var clients = Task.WhenAll(Enumerable.Range(0, Clients).Select(i => workload.RunClientAsync(i, stop.Token)));
-        var faults = await InjectFaultsAsync(store, workload, TimeSpan.FromMinutes(20));
+        var faults = await InjectFaultsAsync(store, workload, random, duration);
         await stop.CancelAsync();
         await clients;
         using var deadline = new CancellationTokenSource(Patience);
@@ -45,12 +54,19 @@ public sealed class LinearizabilityTests(ITestOutputHelper output)
         Assert.NotNull(RegisterChecker.FindViolation(WithStaleRead(workload.History)));
     }
 
-    // The store must answer again after each fault, and no process may end by itself.
-    private static async Task<int> InjectFaultsAsync(StoreProcesses store, Workload workload, TimeSpan duration)
+    // Each kind of fault comes once, and then random ones follow for the duration.
+    // The store must answer again after each, and no process may end by itself.
+    private static async Task<int> InjectFaultsAsync(
+        StoreProcesses store,
+        Workload workload,
+        Random random,
+        TimeSpan duration
+    )
     {
-        var random = new Random(1);
+        var kinds = Enum.GetValues<Fault>();
+        random.Shuffle(kinds);
         var faults = new List<Fault>();
-        for (var clock = Stopwatch.StartNew(); ; faults.Add(await InjectAsync(store, random)))
+        for (var clock = Stopwatch.StartNew(); ; )
         {
             var (target, since) = (workload.Answered + AnswersBetweenFaults, clock.Elapsed);
             while (workload.Answered < target && clock.Elapsed - since < Patience)
@@ -58,14 +74,15 @@ public sealed class LinearizabilityTests(ITestOutputHelper output)
             var context = $"after {string.Join(", ", faults.TakeLast(5))} (fault {faults.Count})\n{store.Log}";
             Assert.False(store.Exited.Any(), $"{string.Join(", ", store.Exited)} ended {context}");
             Assert.True(workload.Answered >= target, $"no answers {context}");
-            if (clock.Elapsed >= duration)
+            if (faults.Count >= kinds.Length && clock.Elapsed >= duration)
                 return faults.Count;
+            faults.Add(kinds[faults.Count < kinds.Length ? faults.Count : random.Next(kinds.Length)]);
+            await InjectAsync(store, faults[^1], random);
         }
     }
 
-    private static async Task<Fault> InjectAsync(StoreProcesses store, Random random)
+    private static async Task InjectAsync(StoreProcesses store, Fault fault, Random random)
     {
-        var fault = random.GetItems(Enum.GetValues<Fault>(), 1)[0];
         var replica = store.Replicas[random.Next(store.Replicas.Count)];
         var length = TimeSpan.FromSeconds(0.1 * Math.Pow(150, random.NextDouble()));
         var links = store
@@ -83,7 +100,6 @@ public sealed class LinearizabilityTests(ITestOutputHelper output)
                 _ => PartitionAsync(store, (a, b) => links.Contains((a, b)), length),
             }
         );
-        return fault;
     }
 
     private static async Task KillAsync(StoreProcesses store, IReadOnlyList<string> names, TimeSpan length)

@@ -4,12 +4,14 @@ namespace Mommie.Replication.Tests.Linearizability;
 
 public sealed class RegisterCheckerTests
 {
-    [Fact]
-    public void It_agrees_with_a_search_of_all_orders()
+    [Theory]
+    [InlineData(3_000)]
+    [LongData(300_000)]
+    public void It_agrees_with_a_search_of_all_orders(int histories)
     {
         var random = new Random(1);
         var verdicts = new List<bool>();
-        for (var i = 0; i < TestTier.Size(3_000, 300_000); i++)
+        for (var i = 0; i < histories; i++)
         {
             var history = RandomHistory(random);
             verdicts.Add(HasLinearization(history, null));

@@ -15,6 +15,7 @@ internal sealed class Workload(Uri store) : IDisposable
     private readonly ConcurrentQueue<Operation> history = new();
     private long values;
     private long answered;
+    private long timedOut;
     private long failed;
     private long longestWait;
 
@@ -22,7 +23,16 @@ internal sealed class Workload(Uri store) : IDisposable
 
     public long Answered => Interlocked.Read(ref answered);
 
+    /// <summary>The calls that ran out of time, as any may on a busy machine.</summary>
+    public long TimedOut => Interlocked.Read(ref timedOut);
+
+    /// <summary>The calls that got no answer for another reason, such as a refusal.</summary>
     public long Failed => Interlocked.Read(ref failed);
+
+    /// <summary>Whether the gateway's response says that the replicas did not answer in time.</summary>
+    public static bool IsTimeout(HttpStatusCode status, string body) =>
+        status == HttpStatusCode.ServiceUnavailable
+        && body.StartsWith("too few replicas answered", StringComparison.Ordinal);
 
     /// <summary>The longest that an answered call has taken since this was last asked.</summary>
     public TimeSpan TakeLongestWait() => new(Interlocked.Exchange(ref longestWait, 0));
@@ -82,28 +92,33 @@ internal sealed class Workload(Uri store) : IDisposable
     // Null if the outcome is unknown.
     private async Task<(HttpStatusCode Status, string Body)?> SendAsync(HttpRequestMessage request)
     {
+        bool isTimeout;
         try
         {
             var start = Stopwatch.GetTimestamp();
             using var response = await http.SendAsync(request);
+            var body = await response.Content.ReadAsStringAsync();
             if (response.StatusCode is HttpStatusCode.OK or HttpStatusCode.NotFound)
             {
                 Interlocked.Increment(ref answered);
                 lock (history)
                     longestWait = Math.Max(longestWait, Stopwatch.GetElapsedTime(start).Ticks);
-                return (response.StatusCode, await response.Content.ReadAsStringAsync());
+                return (response.StatusCode, body);
             }
+
+            isTimeout = IsTimeout(response.StatusCode, body);
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
         {
             // The gateway is down or stopped.
+            isTimeout = e is TaskCanceledException;
         }
         finally
         {
             request.Dispose();
         }
 
-        Interlocked.Increment(ref failed);
+        Interlocked.Increment(ref isTimeout ? ref timedOut : ref failed);
         await Task.Delay(10 * Pause);
         return null;
     }

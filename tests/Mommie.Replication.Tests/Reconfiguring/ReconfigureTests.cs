@@ -12,7 +12,8 @@ namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary><c>mommie reconfigure</c> and <c>mommie card</c> at a service in this process.</summary>
 [Collection(nameof(RunsAlone))]
-public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
+[Integration]
+public sealed class ReconfigureTests : IDisposable
 {
     private readonly Scratch scratch = new();
 
@@ -21,6 +22,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     private string Keys => scratch["keys"];
 
     [Fact]
+    [Long]
     public async Task No_limit_on_calls_stops_the_service_or_shuts_out_the_operator()
     {
         await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
@@ -42,6 +44,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Long]
     public async Task Status_shows_a_vacant_seat_and_tuned_timeouts_outlast_the_choice_of_a_protocol()
     {
         await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
@@ -84,6 +87,7 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     }
 
     [Fact]
+    [Long]
     public async Task An_older_service_is_upgraded_gets_a_new_replica_and_becomes_encrypted_PBFT_without_a_stop()
     {
         await using var service = LocalService.CreateInFormat1(Keys, ReplicationProtocol.Raft);
@@ -126,13 +130,13 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public async Task Cards_come_from_other_machines_old_keys_are_refused_and_a_sleeper_goes_on(
         ReplicationProtocol protocol
     )
     {
-        TestTier.SkipUnlessLong("proves five deployments");
         await using var service = LocalService.Create(Keys, protocol);
         await service.StartAsync<TestMachine>();
         Directory.Move(Path.Combine(Keys, "c2"), scratch["sleeper"]);
@@ -200,22 +204,31 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
-    public async Task Ten_thousand_callers_and_a_hundred_handovers_leave_memory_and_disk_flat(
-        ReplicationProtocol protocol
+    public Task Callers_that_come_and_go_during_handovers_are_each_served_once(ReplicationProtocol protocol) =>
+        ChurnAsync(protocol, rounds: 10, callersPerRound: 10, _ => { });
+
+    public void Dispose() => scratch.Dispose();
+
+    /// <summary>Runs a handover beside new callers in each round, and returns the sizes after every tenth.</summary>
+    internal async Task<List<(long Heap, long Disk)>> ChurnAsync(
+        ReplicationProtocol protocol,
+        int rounds,
+        int callersPerRound,
+        Action<string> report
     )
     {
-        TestTier.SkipUnlessLong("takes ten minutes");
         await using var service = LocalService.Create(Keys, protocol);
         await service.StartAsync<TestMachine>();
         await service.ReconfigureAsync([]);
         var sizes = new List<(long Heap, long Disk)>();
-        for (var round = 1; round <= 100; round++)
+        for (var round = 1; round <= rounds; round++)
         {
             var callers = Parallel.ForAsync(
                 0,
-                100,
+                callersPerRound,
                 new ParallelOptions { MaxDegreeOfParallelism = 8 },
                 async (_, cancel) =>
                 {
@@ -233,19 +246,15 @@ public sealed class ReconfigureTests(ITestOutputHelper output) : IDisposable
                     .EnumerateFiles("*", SearchOption.AllDirectories)
                     .Sum(file => file.Length);
                 sizes.Add((ManagedHeap.LiveBytes(), disk));
-                output.WriteLine(
+                report(
                     $"{round} handovers: heap {sizes[^1].Heap >> 10} KiB, disk {disk >> 10} KiB, resident {Environment.WorkingSet >> 20} MiB"
                 );
             }
         }
 
-        // The session table is full from the 41st round on.
-        Assert.Equal("10000", await GetAsync(Keys));
-        Assert.InRange(sizes[^1].Heap, 0, sizes[4..7].Max(size => size.Heap) * 1.25);
-        Assert.InRange(sizes[^1].Disk, 0, sizes[4..7].Max(size => size.Disk) * 1.25);
+        Assert.Equal($"{rounds * callersPerRound}", await GetAsync(Keys));
+        return sizes;
     }
-
-    public void Dispose() => scratch.Dispose();
 
     private static ReplicatedClient<TestCommand, string> Connect(string keys, params string[] clients) =>
         new(

@@ -6,6 +6,7 @@ using Xunit;
 namespace Mommie.Replication.Tests.Reconfiguring;
 
 /// <summary>Runs the transcripts of the runbooks in operating.md at a service in this process, whose hosts stand in for the units.</summary>
+[Integration]
 public sealed partial class RunbookTests : IDisposable
 {
     private static readonly Dictionary<string, string> Transcripts = Transcript()
@@ -14,7 +15,8 @@ public sealed partial class RunbookTests : IDisposable
 
     private readonly Scratch scratch = new();
 
-    public static TheoryData<string> Runbooks => [.. Transcripts.Keys];
+    public static IEnumerable<TheoryDataRow> Runbooks =>
+        TestTier.Rows(Transcripts.Keys, "Runbooks", "Revoke a credential");
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
@@ -22,7 +24,6 @@ public sealed partial class RunbookTests : IDisposable
     [MemberData(nameof(Runbooks))]
     public async Task A_runbook_does_what_its_transcript_shows_and_keeps_the_data(string runbook)
     {
-        TestTier.Sample(runbook, "Runbooks", "Revoke a credential");
         await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
         await PrepareAsync(runbook, service);
         var addresses = new Dictionary<string, string>();

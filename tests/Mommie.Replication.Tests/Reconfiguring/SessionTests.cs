@@ -126,6 +126,7 @@ public sealed class SessionTests
     }
 
     [Fact]
+    [Integration]
     public void Replays_never_execute_twice_and_the_table_stays_bounded()
     {
         var (table, random) = (new SessionTable(), new Random(1));

@@ -4,36 +4,48 @@ using Xunit;
 namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Seeds of the simulator, with every kind of fault.</summary>
+[Integration]
 public sealed class CampaignTests(ITestOutputHelper output)
 {
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
-
     [Fact]
+    [Campaign(Campaigns.Services)]
     public void No_seed_violates_a_promise()
     {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(4, 150));
-        var runs = Enumerable
-            .Range(first, count)
-            .Select(seed => Scenario.Run(SimulatedService.Setting, (ulong)seed, Cancel) with { Lines = [] })
-            .ToList();
-        output.WriteLine($"{runs.Sum(run => run.Handovers)} handovers, {runs.Sum(run => run.Calls)} calls");
-        Assert.All(runs, run => Assert.True(run.Violations.Count == 0, run.Describe()));
-        Assert.InRange(runs.Sum(run => run.Handovers), count, int.MaxValue);
+        const int Runs = 2;
+        var (handovers, calls) = (0, 0);
+        SeededCases.Judge(
+            Runs,
+            seed =>
+            {
+                var run = SimulatedService.Judge(SimulatedService.Setting, seed);
+                (handovers, calls) = (handovers + run.Handovers, calls + run.Calls);
+            }
+        );
+        output.WriteLine($"{handovers} handovers, {calls} calls");
+        Assert.True(!Seeds.AreFixed || handovers >= Runs, $"only {handovers} handovers");
     }
 
     // Another process has other string hashes, another temporary directory and cold code.
     [Fact]
-    public async Task A_seed_gives_the_same_run_in_another_process()
+    [Long]
+    [Campaign(Campaigns.Services)]
+    public Task A_seed_gives_the_same_run_in_another_process() =>
+        SeededCases.JudgeAsync(
+            1,
+            async seed =>
+            {
+                var own = SimulatedService.Summary(SimulatedService.Judge(SimulatedService.Setting, seed));
+                var other = await Tool.RunAsync("dotnet", Tool.PathOf(Tool.TestAssembly), "simulate", $"{seed}", "1");
+                Assert.Contains(own, other.Split('\n'));
+            },
+            first: 5
+        );
+
+    [Fact]
+    public void Shrinking_keeps_only_the_kinds_of_fault_that_a_failure_needs()
     {
-        var count = TestTier.Size(2, 20);
-        var other = Tool.RunAsync("dotnet", Tool.PathOf(Tool.TestAssembly), "simulate", "5", $"{count}");
-        var own = Enumerable
-            .Range(5, count)
-            .Reverse()
-            .Select(seed => SimulatedService.Summary(Scenario.Run(SimulatedService.Setting, (ulong)seed, Cancel)))
-            .Reverse()
-            .ToList();
-        Assert.Equal(own, (await other).Split('\n').Take(count));
+        const Troubles Needed = Troubles.Crashes | Troubles.OldFormat;
+        Assert.Equal(Needed, SimulatedService.Shrink(Troubles.All, troubles => troubles.HasFlag(Needed)));
     }
 
     [Fact]
@@ -87,9 +99,9 @@ public sealed class CampaignTests(ITestOutputHelper output)
         );
 
     [Fact]
+    [Long]
     public async Task The_plans_are_what_the_script_proves()
     {
-        TestTier.SkipUnlessLong("proves six deployments");
         using var scratch = new Scratch();
         await Tool.RunAsync(
             "bash",

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Replication.Tests.Simulating;
 
 /// <summary>Every replica has a state of its own, so none is outvoted, and none stops.</summary>
+[Integration]
 public sealed class DivergenceWatchTests
 {
     [Theory]

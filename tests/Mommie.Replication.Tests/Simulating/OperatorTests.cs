@@ -13,6 +13,7 @@ public sealed class OperatorTests
     private static readonly string[] R4 = [$"r4={Cluster.AddressOf("r4")}"];
 
     [Fact]
+    [Integration]
     public void A_member_that_cannot_join_leaves_the_old_epoch_in_charge() =>
         Run(
             ReplicationProtocol.Raft,
@@ -29,6 +30,7 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    [Integration]
     public void Members_that_cannot_reach_each_other_get_no_epoch() =>
         Run(
             ReplicationProtocol.Raft,
@@ -62,6 +64,7 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    [Integration]
     public void Under_Raft_a_member_is_absent_after_30_seconds_unless_a_replica_hears_from_it() =>
         Run(
             ReplicationProtocol.Raft,
@@ -84,6 +87,7 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    [Integration]
     public void Under_PBFT_only_the_operator_makes_a_member_absent() =>
         Run(
             ReplicationProtocol.Pbft,
@@ -98,6 +102,7 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    [Integration]
     public void A_vacant_seat_may_not_cost_a_failure_to_spare() =>
         Run(
             ReplicationProtocol.Raft,
@@ -138,6 +143,7 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    [Integration]
     public void A_rotation_revives_neither_a_revoked_nor_a_replaced_key() =>
         Run(
             ReplicationProtocol.Raft,
@@ -194,6 +200,7 @@ public sealed class OperatorTests
         );
 
     [Fact]
+    [Integration]
     public void A_repeated_addition_keeps_the_key_and_a_revoked_name_is_free() =>
         Run(
             ReplicationProtocol.Raft,
@@ -238,6 +245,7 @@ public sealed class OperatorTests
         );
 
     [Theory]
+    [Integration]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public void Of_overlapping_commands_each_ends_soon(ReplicationProtocol protocol) =>

@@ -10,10 +10,12 @@ public sealed class ServiceSimulationTests
     private static readonly SimulationOptions Brief = new() { Runs = 1, Calls = 40 };
 
     [Fact]
+    [Long]
     public void A_correct_state_machine_passes() =>
         ServiceSimulation.Run(() => new Totals(), random => random.Next(-2, 100), _ => 0, Brief);
 
     [Fact]
+    [Long]
     public void A_member_that_snapshots_forget_fails_with_a_seed_that_repeats_it()
     {
         string Failure() =>
@@ -39,13 +41,17 @@ public sealed class ServiceSimulationTests
 
     // By seed, a replica cannot replay its log, or all go on with different states.
     [Theory]
-    [InlineData(ReplicationProtocol.Raft)]
-    [InlineData(ReplicationProtocol.Pbft)]
+    [Integration]
+    [InlineData(ReplicationProtocol.Raft, 1)]
+    [InlineData(ReplicationProtocol.Pbft, 1)]
+    [LongData(ReplicationProtocol.Raft, 10)]
+    [LongData(ReplicationProtocol.Pbft, 10)]
     public void A_state_machine_that_is_not_deterministic_fails_with_advice_for_its_developer(
-        ReplicationProtocol protocol
+        ReplicationProtocol protocol,
+        int seeds
     )
     {
-        foreach (var seed in Enumerable.Range(1, TestTier.Size(3, 20)))
+        foreach (var seed in Enumerable.Range(1, seeds))
         {
             var message = FailureOf(() => new Erratic(), Brief with { Seed = seed, Protocol = protocol });
             Assert.Contains("random numbers", message);
@@ -56,6 +62,7 @@ public sealed class ServiceSimulationTests
     }
 
     [Fact]
+    [Integration]
     public void Every_application_version_is_run_in_turn()
     {
         var versions = new List<int>();
@@ -75,6 +82,7 @@ public sealed class ServiceSimulationTests
         Assert.Contains("shares Sharing.Tables, a PagedDictionary", FailureOf(() => new Sharing()));
 
     [Fact]
+    [Long]
     public void A_value_that_cannot_be_stored_fails_with_its_name() =>
         Assert.Contains(
             nameof(Hooks.Next),

@@ -10,6 +10,7 @@ namespace Mommie.Replication.Tests.Simulating;
 public sealed class SharedStateTests
 {
     [Theory]
+    [Integration]
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public void A_host_whose_old_replica_lags_has_every_write(ReplicationProtocol protocol) =>
@@ -39,9 +40,14 @@ public sealed class SharedStateTests
 
     // Each handover kills the hosts later than the one before.
     [Theory]
-    [InlineData(ReplicationProtocol.Raft)]
-    [InlineData(ReplicationProtocol.Pbft)]
-    public void Hosts_may_lose_power_at_any_flush_between_the_seal_and_the_erasure(ReplicationProtocol protocol) =>
+    [Integration]
+    [InlineData(ReplicationProtocol.Raft, 4)]
+    [LongData(ReplicationProtocol.Raft, 1)]
+    [LongData(ReplicationProtocol.Pbft, 1)]
+    public void Hosts_may_lose_power_at_any_flush_between_the_seal_and_the_erasure(
+        ReplicationProtocol protocol,
+        int stride
+    ) =>
         Run(
             protocol,
             async cluster =>
@@ -54,7 +60,7 @@ public sealed class SharedStateTests
                         host.Process!.KillAtSync(flushes, losesPower: true);
                     }
                 };
-                for (var count = 1; flushes < 20; count++, flushes += TestTier.Size(4, 1))
+                for (var count = 1; flushes < 20; count++, flushes += stride)
                 {
                     Assert.Equal($"{count}", await caller.SendAsync("count"));
                     await new SimulatedOperator(cluster).ChangeAsync(new());
@@ -102,21 +108,14 @@ public sealed class SharedStateTests
         );
 
     [Fact]
+    [Campaign(Campaigns.Services)]
     public void Handovers_under_steady_writes_lose_none_even_if_abandoned()
     {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(1, 50));
         var setting = SimulatedService.Setting with
         {
             Possible = Troubles.OldFormat | Troubles.Format4 | Troubles.SmallLimits,
         };
-        foreach (var seed in Enumerable.Range(first, count))
-        {
-            var run = Scenario.Run(setting, (ulong)seed, ChurnAsync, TestContext.Current.CancellationToken);
-            TestContext.Current.TestOutputHelper!.WriteLine(
-                $"{SimulatedService.Summary(run)}, {run.Abandoned} more abandoned"
-            );
-            Assert.True(run.Violations.Count == 0, run.Describe());
-        }
+        SeededCases.Judge(1, seed => SimulatedService.Judge(setting, seed, ChurnAsync));
     }
 
     // Each pinned state is followed by a write, which a restore of that state would lose.

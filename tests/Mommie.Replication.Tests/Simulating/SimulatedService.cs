@@ -1,5 +1,7 @@
 using Mommie.Replication.Testing;
 using Mommie.Replication.Testing.Scenarios;
+using Xunit;
+using Xunit.Sdk;
 
 namespace Mommie.Replication.Tests.Simulating;
 
@@ -15,6 +17,41 @@ internal static class SimulatedService
         {
             FirstVersion = 2,
         };
+
+    private static IEnumerable<Troubles> Kinds =>
+        Enum.GetValues<Troubles>().Where(kind => kind is not (Troubles.None or Troubles.All));
+
+    /// <summary>Runs a seed. If it violates a promise, fails with a run that does so under as few kinds of fault as possible.</summary>
+    public static RunReport Judge(Setting setting, int seed, Func<Cluster, Task>? script = null)
+    {
+        var cancel = TestContext.Current.CancellationToken;
+        RunReport Run(Setting one) =>
+            script is null ? Scenario.Run(one, (ulong)seed, cancel) : Scenario.Run(one, (ulong)seed, script, cancel);
+
+        var run = Run(setting);
+        if (run.Violations is not [var first, ..])
+        {
+            return run;
+        }
+
+        var needed = Shrink(
+            TroublesOf(setting, seed),
+            troubles =>
+            {
+                var smaller = Run(setting with { Possible = Troubles.None, Certain = troubles });
+                var fails = smaller.Violations is [var other, ..] && other.Kind == first.Kind;
+                run = fails ? smaller : run;
+                return fails;
+            }
+        );
+        throw new XunitException($"with only the faults {needed}, {run.Describe()}");
+    }
+
+    /// <summary>Removes each kind of fault without which a run still fails.</summary>
+    public static Troubles Shrink(Troubles troubles, Func<Troubles, bool> fails) =>
+        Kinds
+            .Where(kind => troubles.HasFlag(kind))
+            .Aggregate(troubles, (kept, kind) => fails(kept & ~kind) ? kept & ~kind : kept);
 
     /// <summary>The command <c>simulate FIRST COUNT</c>: a line for each seed and violation, or with one seed, its whole log.</summary>
     public static int Print(int first, int count, bool isBusy)
@@ -35,6 +72,22 @@ internal static class SimulatedService
 
     public static string Summary(RunReport run) =>
         $"seed {run.Seed}: {run.Handovers} handovers, {run.Calls} calls, {run.Events} events, digest {run.Digest:x8}";
+
+    // Those that the seed chooses from the possible ones.
+    private static Troubles TroublesOf(Setting setting, int seed)
+    {
+        var chosen = Troubles.None;
+        Scenario.Run(
+            setting,
+            (ulong)seed,
+            cluster =>
+            {
+                chosen = cluster.Troubles;
+                return Task.CompletedTask;
+            }
+        );
+        return chosen;
+    }
 
     private static string Key(Random random) => $"k{random.Next(40)}";
 

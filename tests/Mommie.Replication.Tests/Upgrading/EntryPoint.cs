@@ -9,7 +9,7 @@ using Xunit.Runner.InProc.SystemConsole;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>Runs the tests, a simulation, or a replica of <see cref="StoreVersion2"/> with the command line of the store's own.</summary>
+/// <summary>Runs the tests, a simulation, a benchmark, or a replica of <see cref="StoreVersion2"/> with the command line of the store's own.</summary>
 internal static class EntryPoint
 {
     private static async Task<int> Main(string[] args) =>
@@ -27,6 +27,7 @@ internal static class EntryPoint
                     int.Parse(count, null),
                     isBusy: options is not []
                 ),
+            ["bench", .. var arguments] => await Benchmarks.RunAsync(arguments),
             // The rest is what xunit would generate. IDEs pass these options.
             _ when args.Any(arg => arg is "-automated" or "@@") => await ConsoleRunner.Run(args),
             _ => await TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions),

@@ -14,9 +14,9 @@ public sealed class RemoteUpgradeTests
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
     [Fact]
+    [Long]
     public async Task A_format_that_would_reject_a_command_is_refused()
     {
-        TestTier.SkipUnlessLong("runs replicas' processes");
         using var service = new LoanService(ServiceFormat.Sessions);
         await service.StartAllAsync("4%");
         await using var client = service.Connect();
@@ -28,9 +28,9 @@ public sealed class RemoteUpgradeTests
     }
 
     [Fact]
+    [Long]
     public async Task Format_5_stores_the_contents_on_which_the_members_agree()
     {
-        TestTier.SkipUnlessLong("restarts replicas' processes");
         using var service = new LoanService(ServiceFormat.Verified);
         await service.StartAllAsync("4%");
         await using var client = service.Connect();
@@ -58,9 +58,9 @@ public sealed class RemoteUpgradeTests
     }
 
     [Fact]
+    [Long]
     public async Task A_member_that_missed_a_forced_step_takes_the_agreed_contents()
     {
-        TestTier.SkipUnlessLong("restarts replicas' processes");
         using var service = new LoanService(ServiceFormat.Verified);
         await service.StartAllAsync("4%");
         await using var client = service.Connect();
@@ -84,9 +84,9 @@ public sealed class RemoteUpgradeTests
     }
 
     [Fact]
+    [Long]
     public async Task A_constant_that_differs_after_a_restart_is_logged_once_by_each_host()
     {
-        TestTier.SkipUnlessLong("waits for the hosts' next comparison");
         using var service = new LoanService(ServiceFormat.Portable);
         await service.StartAllAsync("4%");
         await service.StopAsync("r3");
@@ -100,9 +100,9 @@ public sealed class RemoteUpgradeTests
     }
 
     [Fact]
+    [Long]
     public async Task A_replica_that_diverges_over_a_new_static_field_names_it_and_the_fix()
     {
-        TestTier.SkipUnlessLong("runs replicas' processes");
         using var service = new LoanService(ServiceFormat.Portable);
         await Task.WhenAll(
             service.StartAsync("r1", "4%"),

@@ -1,16 +1,18 @@
 using System.Diagnostics;
-using System.Net;
 using Xunit;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>The procedures of docs/operating.md, on processes under a load that never retries a call.</summary>
+/// <summary>The procedures of docs/operating.md, on processes under a load of which no call may be refused.</summary>
+[Long]
+[Collection(nameof(RunsAlone))]
 public sealed class RollingChangeTests(ITestOutputHelper output)
 {
     private const int StoredValues = 2_000;
     private const int Connections = 8;
 
     private static readonly TimeSpan MaxLoadTime = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(50);
 
     private volatile Behaviour expected = Behaviour.Old;
 
@@ -21,37 +23,78 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         New,
     }
 
-    private static CancellationToken Cancel => TestContext.Current.CancellationToken;
+    // Four consecutive seeds make each change, and eight make it under each protocol.
+    [Fact]
+    [Campaign(Campaigns.Soak)]
+    public Task A_rolling_change_refuses_no_call_and_keeps_the_data() =>
+        SeededCases.JudgeAsync(
+            4,
+            seed =>
+            {
+                var protocol = (seed + (seed / 4)) % 2 == 1 ? "raft" : "pbft";
+                expected = Behaviour.Old;
+                return (seed % 4) switch
+                {
+                    0 => ChangeTimeoutAndVersionAsync(protocol),
+                    1 => ReplacePreviousReleaseAsync(protocol),
+                    2 => MoveToFormat5Async(protocol, PreviousRelease.Format4Commit),
+                    _ => MoveToFormat5Async(protocol, PreviousRelease.Format3Commit),
+                };
+            }
+        );
 
-    [Theory]
-    [InlineData("raft", "RaftService2", "electionTimeout=1500ms")]
-    [InlineData("pbft", "PbftService2", "requestTimeout=1500ms")]
-    public async Task A_timeout_change_and_an_upgrade_refuse_no_call(string protocol, string program, string timeout)
+    [Fact]
+    public async Task A_store_that_the_previous_release_wrote_on_the_textbook_Pbft_keeps_its_data()
     {
-        TestTier.SkipUnlessLong("restarts each replica three times");
+        // More than the 128 requests between checkpoints, so that the replicas have one, and a log after it.
+        const int Values = 150;
+        await using var store = new RunningStore();
+        var present = store.Assembly;
+        store.Assembly = await PreviousRelease.StoreAsync(PreviousRelease.Commit);
+        await store.MakeTextbookKeysAsync();
+        await store.StartAsync();
+        for (var i = 0; i < Values; i++)
+        {
+            await store.Http.WriteAsync($"key{i}", $"value{i}");
+        }
+
+        await store.KillAllAsync();
+        store.Assembly = present;
+        await store.StartAsync();
+        for (var i = 0; i < Values; i++)
+        {
+            Assert.Equal($"value{i}", await store.Http.ReadAsync($"key{i}"));
+        }
+
+        await store.Http.WriteAsync("key0", "newer");
+        Assert.Equal("newer", await store.Http.ReadAsync("key0"));
+    }
+
+    private async Task ChangeTimeoutAndVersionAsync(string protocol)
+    {
         using var store = new StoreProcesses(protocol, canPartition: false);
         await UnderLoadAsync(
             store,
             protocol,
             async () =>
             {
-                await ChangeTimeoutAsync(store, protocol, program, timeout);
+                await ChangeTimeoutAsync(store, protocol);
                 await UpgradeAsync(store);
             }
         );
     }
 
-    [Theory]
-    [InlineData("raft", PreviousRelease.Format4Commit)]
-    [InlineData("pbft", PreviousRelease.Format4Commit)]
-    [InlineData("raft", PreviousRelease.Format3Commit)]
-    [InlineData("pbft", PreviousRelease.Format3Commit)]
-    public async Task A_service_of_an_earlier_release_moves_to_format_5_and_keeps_its_callers(
-        string protocol,
-        string commit
-    )
+    // It has the present service format, so the restarts that end every change are the whole upgrade.
+    private async Task ReplacePreviousReleaseAsync(string protocol)
     {
-        TestTier.SkipUnlessLong("builds an earlier release");
+        var release = await PreviousRelease.StoreAsync(PreviousRelease.Commit);
+        using var store = new StoreProcesses(protocol, canPartition: false, release: release);
+        store.ReplicaAssembly = "KeyValueStore.dll";
+        await UnderLoadAsync(store, protocol, () => Task.CompletedTask);
+    }
+
+    private async Task MoveToFormat5Async(string protocol, string commit)
+    {
         using var scratch = new Scratch();
         using var store = new StoreProcesses(
             protocol,
@@ -103,7 +146,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     {
         using var http = new HttpClient { BaseAddress = store.Url };
         await store.WaitForGatewayAsync();
-        await ForEachStoredAsync((key, value) => PutAsync(http, key, value));
+        await ForEachStoredAsync(http.WriteAsync);
 
         using var stop = new CancellationTokenSource(MaxLoadTime);
         var load = Task.WhenAll(Enumerable.Range(0, Connections).Select(c => LoadAsync(http, c, stop.Token)));
@@ -125,13 +168,15 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         output.WriteLine(
             $"{protocol}: {connections.Sum(c => c.Calls):N0} calls, the longest {connections.Max(c => c.Longest).TotalSeconds:F1} s"
         );
-        await ForEachStoredAsync(async (key, value) => Assert.Equal(value, await http.GetStringAsync(key, Cancel)));
+        await ForEachStoredAsync(async (key, value) => Assert.Equal(value, await http.ReadAsync(key)));
         Assert.Empty(store.Exited);
         Assert.False(store.HasLogged("differ"));
     }
 
-    private static async Task ChangeTimeoutAsync(StoreProcesses store, string protocol, string program, string timeout)
+    private static async Task ChangeTimeoutAsync(StoreProcesses store, string protocol)
     {
+        var (program, timeout) =
+            protocol == "raft" ? ("RaftService2", "electionTimeout=1500ms") : ("PbftService2", "requestTimeout=1500ms");
         string[] source = [$"specs/Services/{program}.mommie", "--deployment", $"specs/Services/{protocol}2.deploy"];
         await Tool.MommieAsync(["keys", .. source, "--update", "-o", store.Keys, "--timeout", timeout]);
         await RestartEachAsync(store);
@@ -171,13 +216,6 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
             async (i, _) => await action($"stored{i}", new Random(i).GetHexString(4096, lowercase: true))
         );
 
-    private static async Task PutAsync(HttpClient http, string key, string value)
-    {
-        using var content = new StringContent(value);
-        using var response = await http.PutAsync(key, content, Cancel);
-        Assert.True(response.StatusCode == HttpStatusCode.OK, await response.Content.ReadAsStringAsync(Cancel));
-    }
-
     // Writes a key and reads it back, until it is told to stop.
     private async Task<(int Calls, TimeSpan Longest)> LoadAsync(HttpClient http, int connection, CancellationToken stop)
     {
@@ -186,9 +224,9 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         {
             var (key, value, before) = ($"load{connection}-{calls % 100}", $"value{calls}", expected);
             var start = Stopwatch.GetTimestamp();
-            await PutAsync(http, key, value);
+            await http.WriteAsync(key, value);
             var written = Stopwatch.GetTimestamp();
-            var read = await http.GetStringAsync(key, Cancel);
+            var read = await http.ReadAsync(key);
             longest = new[]
             {
                 longest,
@@ -203,6 +241,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
                 _ => [value, value.ToUpperInvariant()],
             };
             Assert.Contains(read, allowed);
+            await Task.Delay(Pause, CancellationToken.None);
         }
 
         return (calls, longest);
