@@ -4,7 +4,7 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary><c>mommie backup</c> and <c>mommie keys --restore</c>.</summary>
-[Integration]
+[Long]
 public sealed class BackupTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -15,7 +15,6 @@ public sealed class BackupTests : IDisposable
     public Task A_service_moves_from_Raft_to_Pbft_with_every_key() => MoveToPbftAsync(mebibytes: 2);
 
     [Fact]
-    [Long]
     public async Task An_ordinary_backup_leaves_the_service_open_and_restoring_it_warns()
     {
         await using var service = LocalService.Create(scratch["old"], ReplicationProtocol.Pbft);
@@ -34,7 +33,6 @@ public sealed class BackupTests : IDisposable
     }
 
     [Theory]
-    [Long]
     [InlineData(ReplicationProtocol.Raft, 30)]
     [InlineData(ReplicationProtocol.Raft, 3_000)]
     [InlineData(ReplicationProtocol.Pbft, 30)]

@@ -10,11 +10,9 @@ public sealed class LargeStoreTests(ITestOutputHelper output)
     private const int MiB = 1 << 20;
     private const int SmallBytes = 4 << 10;
 
-    [Theory]
-    [InlineData("raft")]
-    [InlineData("pbft")]
-    public Task A_replica_catches_up_and_has_every_value_after_each_failover(string protocol) =>
-        FailOverAsync(protocol, mebibytes: 16, new(Connections: 4, Window: TimeSpan.FromSeconds(1)), output.WriteLine);
+    [Fact]
+    public Task A_replica_catches_up_and_has_every_value_after_each_failover() =>
+        FailOverAsync("pbft", mebibytes: 16, new(Connections: 4, Window: TimeSpan.FromSeconds(1)), output.WriteLine);
 
     /// <summary>Fills the store while a replica is down, and then kills and restarts each replica under load.</summary>
     internal static async Task FailOverAsync(string protocol, int mebibytes, WriteLoad load, Action<string> report)

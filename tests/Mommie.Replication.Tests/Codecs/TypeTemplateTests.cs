@@ -4,21 +4,14 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary>Runs single templates in format 5, in each form of machine. A failure here is a minimal example.</summary>
-[Integration]
+[Long]
 public sealed class TypeTemplateTests
 {
-    [Theory]
-    [InlineData(false)]
-    [LongData(true)]
-    public void Commands_and_states_may_hold_NodaTime_and_Protobuf_types(bool inEveryForm)
-    {
-        var machines = new RandomMachines(0).Each(LibraryTemplates.All);
-        var sample = machines.FindAll(machine => machine.Form == (MachineForm.Small | MachineForm.Sent));
-        MachineTrial.AssertNone(Run(inEveryForm ? machines : sample).Where(trial => !trial.IsRight));
-    }
+    [Fact]
+    public void Commands_and_states_may_hold_NodaTime_and_Protobuf_types() =>
+        MachineTrial.AssertNone(Run(new RandomMachines(0).Each(LibraryTemplates.All)).Where(trial => !trial.IsRight));
 
     [Fact]
-    [Long]
     public void A_static_object_means_the_same_in_every_process_and_build()
     {
         MachineTrial.AssertNone(
@@ -27,7 +20,6 @@ public sealed class TypeTemplateTests
     }
 
     [Theory]
-    [Long]
     [InlineData(false)]
     [InlineData(true)]
     public void Each_exception_names_its_fix_and_the_fix_works(bool isFixed)
@@ -37,7 +29,6 @@ public sealed class TypeTemplateTests
     }
 
     [Fact]
-    [Long]
     public void A_caller_in_format_4_still_recognises_static_objects_after_the_upgrade()
     {
         TypeTemplate[] all = [.. StaticTemplates.Portable, .. StaticTemplates.Exceptions];
