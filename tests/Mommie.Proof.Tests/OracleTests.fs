@@ -11,6 +11,7 @@ open Mommie.Proof.Proof
 open Mommie.Proof.Tests.Support
 open Mommie.Testing
 open Mommie.Testing.Choices
+open Mommie.Seeding
 
 let internal chance (r: Random) percent = r.Next 100 < percent
 
@@ -397,47 +398,25 @@ let private compare (seed: int) =
     let c = caseOf seed
     agrees $"seed {seed}" c.Program c.Deployment [ c.Cluster ] (fun _ -> c.Sites)
 
-/// How many deployments are compared; more in a long run.
-let internal count = Tier.pick 20 300
-
-/// Compares a quarter of them, each by its seed, and tells every difference.
-let internal compareAll (block: int) (compare: int -> bool) =
-    let seeds = [ block * count / 4 .. (block + 1) * count / 4 - 1 ]
-    let differences = Collections.Generic.List<string>()
-
-    let proved =
-        seeds
-        |> List.filter (fun seed ->
-            try
-                compare seed
-            with e ->
-                differences.Add $"seed {seed}: {e.Message}"
-                false)
-
-    if differences.Count > 0 then
-        failtest (
-            $"{differences.Count} of {seeds.Length} differ\n"
-            + String.concat "\n\n" differences
-        )
+/// Compares a few seeds, or those of a campaign.
+let internal compareAll (compare: int -> bool) =
+    let proved = Draw.map 5 0 compare
 
     // Both verdicts must occur, or the comparison would say little.
-    if seeds.Length > 4 then
-        Expect.isLessThan proved.Length seeds.Length "some are refuted"
+    if Seeds.AreFixed then
+        Expect.contains proved false "some are refuted"
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "oracle"
         [
-            for block in 0..3 ->
-                test $"the solver agrees with enumeration on random deployments, block {block}" {
-                    Tier.longUnless (block = 0)
+            oracleTest Campaigns.Deployments Tier.quick "the solver agrees with enumeration on random deployments" {
+                compareAll compare
+            }
 
-                    compareAll block compare
-                }
-
-            yield
-                test "a deployment with a stage that nobody can evaluate proves nothing" {
-                    Expect.isFalse (compare 74) "proved"
-                }
+            test "a deployment with a stage that nobody can evaluate proves nothing" {
+                Expect.isFalse (compare 74) "proved"
+            }
         ]

@@ -7,6 +7,7 @@ open Expecto
 open Mommie.Proof.Tests.OracleTests
 open Mommie.Testing
 open Mommie.Testing.Choices
+open Mommie.Seeding
 
 /// Everybody in a cluster, by role, and who the program's roles do not know.
 type private People =
@@ -642,22 +643,13 @@ let tests =
     testList
         "random programs"
         [
-            for block in 0..3 do
-                test $"the solver agrees with enumeration on random programs, block {block}" {
-                    Tier.longUnless (block = 0)
-
-                    compareAll block (compare Ordinary)
+            for tier, name, variety in
+                [
+                    Tier.long, "random programs", Ordinary
+                    Tier.long, "relays and weights", Extended
+                    Tier.long, "routes from parties", Relying
+                ] do
+                oracleTest Campaigns.Deployments tier $"the solver agrees with enumeration on {name}" {
+                    compareAll (compare variety)
                 }
-
-            test "the solver agrees with enumeration on relays and weights" {
-                Tier.longOnly ()
-
-                compareAll 0 (compare Extended)
-            }
-
-            test "the solver agrees with enumeration on routes from parties" {
-                Tier.longOnly ()
-
-                compareAll 0 (compare Relying)
-            }
         ]

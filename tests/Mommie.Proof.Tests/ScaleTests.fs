@@ -86,7 +86,8 @@ let private naming (n: int) (theirs: string) =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "scale"
         [
             test "twice the sites and lines are proved by the same questions" {
@@ -97,8 +98,9 @@ let tests =
             }
 
             for theirs in [ "HMAC-SHA256"; "RSA"; "GROUP-HMAC-SHA256"; "Plain"; "Plain, RSA" ] do
-                test $"a thousand names on a line of {theirs} are as good as three" {
-                    Tier.longUnless (theirs = "HMAC-SHA256" || theirs = "Plain")
+                testIn
+                    (Tier.onlyIf (theirs <> "HMAC-SHA256") Tier.long)
+                    $"a thousand names on a line of {theirs} are as good as three" {
 
                     let few = verify plainProgram (naming 3 theirs)
                     // What grows with pairs of names takes minutes.
@@ -118,8 +120,7 @@ let tests =
                 Expect.stringContains attack "as x999" "who it is"
             }
 
-            test "hundreds of sites under hundreds of lines" {
-                Tier.longOnly ()
+            testIn Tier.long "hundreds of sites under hundreds of lines" {
                 let n = 300
                 let obligations, texts, seconds = proved n
 

@@ -11,6 +11,7 @@ open Mommie.Proof.Results
 open Mommie.Proof.Proof
 open Mommie.Proof.Tests.Support
 open Mommie.Testing
+open Mommie.Seeding
 
 let private guard kind symbol : Guard =
     {
@@ -69,15 +70,17 @@ let private verdictWith solver (programText: string) (deploy: string) =
     verifyDeployment { defaults with Solver = solver } (program programText) ("test.deploy", deployment deploy)
 
 let private second (name: string) =
-    test $"the same verdicts from {name} as a process" {
+    oracleTest Campaigns.Deployments Tier.integration $"the same verdicts from {name} as a process" {
         if not (find name) then
             skiptest $"{name} is not installed"
 
-        for row in
-            TableTests.rows
-            |> List.indexed
-            |> List.filter (fun (k, _) -> k % Tier.pick 30 5 = 0)
-            |> List.map snd do
+        let rows =
+            if Seeds.AreFixed then
+                List.chunkBySize 30 TableTests.rows |> Seq.map List.head
+            else
+                Seeds.Sample(TableTests.rows, 1)
+
+        for row in rows do
             let own = verify row.Program row.Deployment
             let other = verdictWith (Solver.Program name) row.Program row.Deployment
 
@@ -85,7 +88,9 @@ let private second (name: string) =
                 match b.Verdict with
                 // Another solver may not confirm; it must never contradict.
                 | Discharge.Undecided _ -> ()
-                | verdict -> Expect.equal verdict a.Verdict $"{row.Name}: {a.Id}"
+                | verdict ->
+                    Expect.equal verdict a.Verdict $"{row.Name}: {a.Id}"
+                    Seeds.Judged()
     }
 
 [<Tests>]
@@ -183,7 +188,7 @@ let tests =
                 Expect.equal (List.distinct ids) ids "no two obligations have one id"
                 Expect.all files (fun f -> not (f.Text.Contains '\r')) "lines end with a line feed"
             }
-            test "what a prover has verified before changes nothing that it says of a deployment" {
+            testIn Tier.integration "what a prover has verified before changes nothing that it says of a deployment" {
                 use used = new Prover(defaults)
 
                 let ask (p: Prover) text =
@@ -326,7 +331,7 @@ let diagnostics =
 
                 Expect.equal (r.Diagnostics |> List.map _.Code) [ "MOM3020" ] "the code"
             }
-            test "MOM3122: what is not proved yet is undecided" {
+            testIn Tier.integration "MOM3122: what is not proved yet is undecided" {
                 for more in
                     [
                         "C -> z : HMAC-SHA256;\nz <-> R : MATRIX(R, f);\n"

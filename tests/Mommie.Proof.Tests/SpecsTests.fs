@@ -57,7 +57,8 @@ let private complaints (r: DeploymentResult) =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "specs"
         [
             for path in files specs do

@@ -25,6 +25,9 @@ public sealed class CampaignRun
         oraclesLeft = Number(fields[4]);
     }
 
+    /// <summary>The seed that the campaign was given.</summary>
+    public int Seed => seed;
+
     /// <summary>Whether the current oracle has had its share of the time.</summary>
     public bool IsOracleOver => clock.GetUtcNow() >= oracleEnd;
 

@@ -35,9 +35,10 @@ public static class Seeds
     public static IEnumerable<T> Sample<T>(IEnumerable<T> corpus, int count)
     {
         var all = corpus.ToList();
-        var positions = Campaign is null && Chosen is (var first, var chosen)
-            ? Enumerable.Range(first, chosen).Where(position => position <= all.Count)
-            : Campaign?.Walk(all.Count) ?? CampaignRun.Shuffled(all.Count, seed: 1).Take(count);
+        var positions =
+            Campaign is null && Chosen is (var first, var chosen)
+                ? Enumerable.Range(first, chosen).Where(position => position <= all.Count)
+                : Campaign?.Walk(all.Count) ?? CampaignRun.Shuffled(all.Count, seed: 1).Take(count);
         return positions.Select(position => all[position - 1]);
     }
 

@@ -13,6 +13,7 @@ open Mommie.Testing.Random
 open Mommie.Testing.Random.Constructs
 open Mommie.Soundness.Tests.Exploration
 open Mommie.Soundness.Tests.Oracles.Subject
+open Mommie.Seeding
 
 /// Counts by key.
 [<Sealed>]
@@ -46,8 +47,8 @@ type Report =
         Support: Tally<string * Mommie.Core.Semantics.Features.Feature>
         /// the disagreements, each with its shrunk program
         Findings: ConcurrentQueue<string>
-        /// started with the campaign
-        Age: Stopwatch
+        /// the seeds that were drawn
+        Drawn: ResizeArray<int>
     }
 
 /// The test runner holds back `Console.Error` until a test ends, and a campaign runs for long.
@@ -153,9 +154,7 @@ let private signs: (string * Text.RegularExpressions.Regex) list =
     |> List.map (fun (name, pattern) -> name, Text.RegularExpressions.Regex pattern)
 
 /// Counting takes further plans of each program, and the quick tier's samples are too small for its result to mean anything.
-let private countsSupport: bool =
-    Mommie.Testing.Tier.isLong
-    || not (String.IsNullOrEmpty(Environment.GetEnvironmentVariable "MOMMIE_SEEDS"))
+let private countsSupport: bool = not Seeds.AreFixed
 
 let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject: Subject) : unit =
     use overdue = new CancellationTokenSource(programTime)
@@ -172,6 +171,7 @@ let private examine (report: Report) (oracles: Oracle list) (seed: int) (subject
         | Outcome.Skipped -> ()
         | Outcome.Agrees ->
             report.Comparisons.Add((oracle.Name, "agree"), 1)
+            Seeds.Judged()
 
             if countsSupport then
                 for pair in SupportedPairs.exercised oracle subject do
@@ -260,45 +260,36 @@ let empty () : Report =
         Pairs = Tally()
         Support = Tally()
         Findings = ConcurrentQueue()
-        Age = Stopwatch.StartNew()
+        Drawn = ResizeArray()
     }
 
-/// After MOMMIE_SECONDS, a campaign starts no further program.
-let private timeLimit: TimeSpan =
-    match Int32.TryParse(Environment.GetEnvironmentVariable "MOMMIE_SECONDS") with
-    | true, seconds -> TimeSpan.FromSeconds(float seconds)
-    | _ -> TimeSpan.MaxValue
-
-/// Whether the campaign has had its time.
-let isOver (report: Report) : bool = report.Age.Elapsed >= timeLimit
-
-/// Compares `count` programs, from the seed `first` on. Which ones does not depend on the number of workers.
+/// A test compares `count` programs, from the seed `first` on. Which ones does not depend on the number of workers.
+/// A campaign has one worker, and draws seeds until its time is up.
 let run (oracles: Oracle list) (workers: int) (first: int) (count: int) : Report =
     let report = empty ()
 
-    if count = 1 then
-        say "%s" (Programs.generate first)
-
-    while report.Programs["compared"] < count && not (isOver report) do
-        let from = first + report.Programs["generated"]
-        let seeds = [| from .. from + min 2_000 (count - report.Programs["compared"]) - 1 |]
-
+    let attemptAll (degree: int) (seeds: int seq) : unit =
         Parallel.ForEach(
             Partitioner.Create(
-                seeds |> Seq.takeWhile (fun _ -> not (isOver report)),
+                seeds
+                |> Seq.map (fun seed ->
+                    report.Drawn.Add seed
+                    seed),
                 EnumerablePartitionerOptions.NoBuffering
             ),
-            ParallelOptions(MaxDegreeOfParallelism = workers),
+            ParallelOptions(MaxDegreeOfParallelism = degree),
             attempt report oracles
         )
         |> ignore
 
-        if seeds.Length > 500 then
-            say
-                "up to seed %d: %d of %d programs compared"
-                (first + report.Programs["generated"] - 1)
-                report.Programs["compared"]
-                count
+    if Seeds.AreFixed then
+        while report.Programs["compared"] < count do
+            attemptAll workers (Seeds.Draw(count - report.Programs["compared"], first + report.Drawn.Count))
+    else
+        attemptAll (if isNull Seeds.Campaign then workers else 1) (Seeds.Draw(count, first))
+
+    if report.Drawn.Count = 1 then
+        say "%s" (Programs.generate report.Drawn[0])
 
     report
 
@@ -318,7 +309,7 @@ let topUp (oracles: Oracle list) (first: int) (least: int) (report: Report) : un
 
     let seeds =
         seq { first .. first + least * seedsPerMissingProgram - 1 }
-        |> Seq.takeWhile (fun _ -> wanted.Count > 0 && not (isOver report))
+        |> Seq.takeWhile (fun _ -> wanted.Count > 0)
 
     for seed in seeds do
         if
@@ -330,8 +321,8 @@ let topUp (oracles: Oracle list) (first: int) (least: int) (report: Report) : un
 /// How many candidates `addFailing` tries for each program that it needs.
 let private candidatesPerFailure: int = 500
 
-/// Compares up to `count` programs that fail in this way. Consecutive seeds would give some kinds too seldom.
-let addFailing (oracles: Oracle list) (kind: ErrorKind) (count: int) (report: Report) : unit =
+/// Compares up to `count` programs that fail in this way, from a seed on. Consecutive seeds would give some kinds too seldom.
+let addFailing (oracles: Oracle list) (kind: ErrorKind) (count: int) (from: int) (report: Report) : unit =
     let fails (seed: int) : bool =
         match Programs.typed (Programs.generate seed) |> Result.bind subjectOf with
         | Ok(Some subject) ->
@@ -340,7 +331,12 @@ let addFailing (oracles: Oracle list) (kind: ErrorKind) (count: int) (report: Re
             | _ -> false
         | _ -> false
 
-    let first = if kind.IsEqualSortKeys then Programs.firstFeatured else 1
+    let first =
+        from
+        + (if kind.IsEqualSortKeys then
+               Programs.firstFeatured - 1
+           else
+               0)
 
     seq { first .. first + 9_999_999 }
     |> Seq.filter (Programs.mayFailWith kind)

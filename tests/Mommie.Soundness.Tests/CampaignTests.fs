@@ -1,5 +1,4 @@
-/// The campaigns of each tier. MOMMIE_SEEDS=FIRST:COUNT runs COUNT programs from the seed FIRST instead;
-/// a COUNT of 1 prints the program.
+/// Generated programs through the oracles of `Oracles`. MOMMIE_SEEDS=SEED:1 prints a program.
 module Mommie.Soundness.Tests.CampaignTests
 
 open System
@@ -9,15 +8,9 @@ open Mommie.Proof
 open Mommie.Checking.Tlc
 open Mommie.Testing
 open Mommie.Soundness.Tests.Oracles
+open Mommie.Seeding
 
-let internal chosen: (int * int) option =
-    match Environment.GetEnvironmentVariable "MOMMIE_SEEDS" with
-    | null
-    | "" -> None
-    | text ->
-        match text.Split ':' |> Array.map Int32.TryParse with
-        | [| true, first; true, count |] -> Some(first, count)
-        | _ -> failtest $"MOMMIE_SEEDS is {text}; expected FIRST:COUNT"
+
 
 /// Each pair of construct and position must be evaluated in one of so many programs.
 let private programsPerPair: int = 2_500
@@ -28,49 +21,49 @@ let internal kindOf (seed: int) : int =
     |> List.tryFind (fun first -> seed >= first)
     |> Option.defaultValue 1
 
-/// Whether a campaign from this seed on must reach the oracle. The quick samples with features or time are too small for some.
-let private mustReach (first: int) (oracle: Subject.Oracle) : bool =
+/// Ends a test if MOMMIE_SEEDS names programs of another kind than those from this seed on.
+let internal requireKind (from: int) : unit =
+    if
+        Seeds.Chosen.HasValue
+        && (let struct (first, _) = Seeds.Chosen.Value in kindOf first <> from)
+    then
+        Tier.notApplicable "MOMMIE_SEEDS names programs of another kind"
+
+/// So many programs are enough to reach every oracle that applies to their kind.
+let private manyPrograms: int = 1_000
+
+/// Whether programs from this seed on must reach the oracle. The tests' samples with features or time are too small for some.
+let private mustReach (first: int) (areMany: bool) (oracle: Subject.Oracle) : bool =
     if first >= Random.Programs.firstTimed then
-        Tier.isLong && Time.oracles |> List.exists (fun own -> own.Name = oracle.Name)
+        areMany && Time.oracles |> List.exists (fun own -> own.Name = oracle.Name)
     // One program in twenty reaches it, and the quick sample has twelve.
-    elif oracle.Name = "TLC: default limits" && not Tier.isLong then
+    elif oracle.Name = "TLC: default limits" && not areMany then
         false
     elif Rewrites.needsFeature oracle.Name then
-        first >= Random.Programs.firstFeatured && Tier.isLong
+        first >= Random.Programs.firstFeatured && areMany
     else
         first < Random.Programs.firstFeatured
 
-let private agree (oracles: Subject.Oracle list) (workers: int) (from: int, size: int) : unit =
-    let first, count = defaultArg chosen (from, size)
+let private agree (oracles: Subject.Oracle list) (workers: int) (first: int, size: int) : unit =
+    requireKind first
     let isFeatured = first >= Random.Programs.firstFeatured
-
-    if kindOf first <> from then
-        Tier.notApplicable "MOMMIE_SEEDS names the seeds of another campaign"
-
     let legal = Campaign.pairsFrom first
+    let report = Campaign.run oracles workers first size
+    let count = report.Programs["compared"]
+    let areMany = count >= manyPrograms
 
     let least =
         match Int32.TryParse(Environment.GetEnvironmentVariable "MOMMIE_PAIRS") with
         | true, programs -> programs
         | _ -> count / programsPerPair
 
-    let report = Campaign.run oracles workers first count
-
-    Campaign.topUp
-        oracles
-        (if isFeatured then
-             first + 10_000_000
-         else
-             1_000_000 + 100 * first)
-        least
-        report
-
+    Campaign.topUp oracles (Seq.max report.Drawn + 1) least report
     Campaign.print legal least report
     Campaign.printUnexercised oracles report
 
     Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
 
-    if chosen.IsNone && not (Campaign.isOver report) then
+    if Seeds.AreFixed || areMany then
         Expect.isLessThan
             report.Programs["generated"]
             (20 + (if isFeatured then 3 else 2) * count)
@@ -78,21 +71,28 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (from: int, size
 
         Expect.isEmpty (Campaign.uncovered legal least report) "pairs that were evaluated too seldom"
 
-        for oracle in List.filter (mustReach first) oracles do
+        for oracle in List.filter (mustReach first areMany) oracles do
             Expect.isGreaterThan report.Comparisons[oracle.Name, "agree"] 0 $"{oracle.Name} compared something"
 
-        if first >= Random.Programs.firstTimed && Tier.isLong then
+        if first >= Random.Programs.firstTimed && areMany then
             Expect.isGreaterThan report.Programs[Time.orderMatters] (count / 6) Time.orderMatters
             Expect.isGreaterThan report.Programs[Time.lossesMatter] (count / 100) Time.lossesMatter
 
-/// So many programs with each kind of evaluation error go through the reductions and TLC.
-let private programsPerError: int = 5
+/// A program with each kind of evaluation error goes through the reductions and TLC.
+let private agreeOnErrors (jvm: ResidentTlc.Jvm) : unit =
+    let kinds =
+        Random.Constructs.every<ErrorKind>()
+        |> List.filter Random.Constructs.isGenerated
 
-let private agreeOnError (kind: ErrorKind) (jvm: ResidentTlc.Jvm) : unit =
-    let report = Campaign.empty ()
-    Campaign.addFailing (Safety.oracles @ Tlc.oracles jvm) kind programsPerError report
-    Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
-    Expect.equal report.Programs[Campaign.failingWith (Some kind)] programsPerError "programs that fail so"
+    for seed in Seeds.Draw kinds.Length do
+        let kind, report = kinds[seed % kinds.Length], Campaign.empty ()
+        // Rounds start far apart, or they would find the same program.
+        let from = 1 + int (int64 ((seed - 1) / kinds.Length) * 10_007L % 80_000_000L)
+        Campaign.addFailing (Safety.oracles @ Tlc.oracles jvm) kind 1 from report
+        Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
+
+        if Seeds.AreFixed then
+            Expect.equal report.Programs[Campaign.failingWith (Some kind)] 1 $"programs that fail with {kind}"
 
 let internal withTlc (run: ResidentTlc.Jvm -> unit) : unit =
     match Tools.find None with
@@ -117,11 +117,15 @@ let featureTests: Test =
     testList
         "generated programs with features"
         [
-            test "the checker agrees with itself" {
-                agree embedded Environment.ProcessorCount (first, Tier.pick 30 5_000)
+            oracleTest Campaigns.Soundness Tier.quick "the checker agrees with itself" {
+                agree embedded Environment.ProcessorCount (first, 30)
             }
-            test "TLC agrees" { withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, Tier.pick 2 500)) }
-            test "prove agrees" { withProver (fun oracles -> agree oracles 1 (first, Tier.pick 6 1_000)) }
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees" {
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, 2))
+            }
+            oracleTest Campaigns.Invariants Tier.integration "prove agrees" {
+                withProver (fun oracles -> agree oracles 1 (first, 6))
+            }
         ]
 
 [<Tests>]
@@ -131,51 +135,65 @@ let timeTests: Test =
     testList
         "generated programs with deadlines and losses"
         [
-            test "the checker agrees with itself" {
-                agree (embedded @ Time.oracles) Environment.ProcessorCount (first, Tier.pick 20 5_000)
+            oracleTest Campaigns.Soundness Tier.quick "the checker agrees with itself" {
+                agree (embedded @ Time.oracles) Environment.ProcessorCount (first, 20)
             }
-            test "TLC agrees" { withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, Tier.pick 2 500)) }
-            test "prove agrees" { withProver (fun oracles -> agree oracles 1 (first, Tier.pick 4 1_000)) }
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees" {
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, 2))
+            }
+            oracleTest Campaigns.Invariants Tier.integration "prove agrees" {
+                withProver (fun oracles -> agree oracles 1 (first, 4))
+            }
         ]
 
-/// So many programs of each kind of seed go through the oracle, which must compare at least an eighth of them.
-let private agreeOnSteps (oracles: Subject.Oracle list) (workers: int) (size: int) : unit =
-    let kinds =
-        [
-            1, size
-            Random.Programs.firstFeatured, size / 4
-            Random.Programs.firstTimed, size / 4
-        ]
+/// So many programs go through the oracle, which must compare at least an eighth of them.
+let private agreeOnSteps (oracles: Subject.Oracle list) (workers: int) (first: int) (size: int) : unit =
+    requireKind first
+    let count = if first = 1 then size else max 1 (size / 4)
+    let report = Campaign.run oracles workers first count
+    Campaign.print [||] 0 report
+    Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
 
-    for first, count in chosen |> Option.fold (fun _ seeds -> [ seeds ]) kinds do
-        let report = Campaign.run oracles workers first count
-        Campaign.print [||] 0 report
-        Expect.isEmpty (String.concat "\n" (Seq.truncate 3 report.Findings)) "disagreements"
+    if Seeds.AreFixed then
         Expect.isGreaterThanOrEqual report.Comparisons[oracles.Head.Name, "agree"] (count / 8) "programs compared"
+
+/// The kinds of generated program, each with its first seed.
+let internal kinds: (string * int) list =
+    [
+        "plain", 1
+        "with features", Random.Programs.firstFeatured
+        "with time", Random.Programs.firstTimed
+    ]
 
 [<Tests>]
 let stepTests: Test =
     testList
         "generated claims about steps"
         [
-            test "the checker agrees with the edges of the reference semantics" {
-                agreeOnSteps Steps.oracles Environment.ProcessorCount (Tier.pick 60 3_000)
-            }
-            test "TLC agrees" { withTlc (fun jvm -> agreeOnSteps [ Steps.ofTlc jvm ] 1 (Tier.pick 3 350)) }
-            test "prove proves none that is false" {
-                match Solver.find Solver.InProcess with
-                | Error reason -> skiptest reason
-                | Ok solver -> agreeOnSteps [ Steps.ofProver solver ] 1 (Tier.pick 12 800)
-            }
+            for kind, first in kinds do
+                oracleTest Campaigns.Soundness Tier.quick $"the checker agrees with the reference semantics, {kind}" {
+                    agreeOnSteps Steps.oracles Environment.ProcessorCount first 60
+                }
+
+                oracleTest Campaigns.Tlc (if first = 1 then Tier.integration else Tier.long) $"TLC agrees, {kind}" {
+                    withTlc (fun jvm -> agreeOnSteps [ Steps.ofTlc jvm ] 1 first 3)
+                }
+
+                oracleTest Campaigns.Invariants Tier.quick $"prove proves none that is false, {kind}" {
+                    match Solver.find Solver.InProcess with
+                    | Error reason -> skiptest reason
+                    | Ok solver -> agreeOnSteps [ Steps.ofProver solver ] 1 first 12
+                }
         ]
 
 [<Tests>]
 let tests: Test =
-    testList
+    listIn
+        Tier.integration
         "generated programs"
         [
-            test "reductions, limits and rewrites keep every verdict" {
-                agree embedded Environment.ProcessorCount (1, Tier.pick 400 10_000)
+            oracleTest Campaigns.Soundness Tier.quick "reductions, limits and rewrites keep every verdict" {
+                agree embedded Environment.ProcessorCount (1, 400)
             }
             test "a pair is exercised only if the reduction has an effect and the program has the feature" {
                 let gapsOf (members: string) : string =
@@ -212,17 +230,13 @@ let tests: Test =
 
                 Expect.equal (List.map excuses [ 1; 2 ]) [ true; false ] "n reaches 1, but not 2"
             }
-            test "TLC gives the same verdicts and states" {
-                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (1, Tier.pick 12 800))
+            oracleTest Campaigns.Tlc Tier.quick "TLC gives the same verdicts and states" {
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (1, 12))
             }
-            for kind in
-                Random.Constructs.every<ErrorKind>()
-                |> List.filter Random.Constructs.isGenerated do
-                test $"the oracles agree on the evaluation error {kind}" {
-                    Tier.longOnly ()
-                    withTlc (agreeOnError kind)
-                }
-            test "prove proves nothing that the checker refutes" {
-                withProver (fun oracles -> agree oracles 1 (1, Tier.pick 50 2_000))
+            oracleTest Campaigns.Tlc Tier.long "the oracles agree on each kind of evaluation error" {
+                withTlc agreeOnErrors
+            }
+            oracleTest Campaigns.Invariants Tier.quick "prove proves nothing that the checker refutes" {
+                withProver (fun oracles -> agree oracles 1 (1, 50))
             }
         ]

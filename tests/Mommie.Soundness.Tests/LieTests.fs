@@ -9,6 +9,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Testing
 open Mommie.Soundness.Tests.Oracles
+open Mommie.Seeding
 
 /// How a follower names the block that the next one must extend.
 type private Link =
@@ -92,8 +93,11 @@ let private chains: string list =
     ]
     |> List.mapi (fun i text -> text (if i % 5 = 0 then "DEPTH 0;" else ""))
 
-let private sample (count: int) : string list =
-    chains |> List.randomSampleWith (Random 1) (min count chains.Length)
+let private sample (count: int) : string seq =
+    if Seeds.AreFixed then
+        List.randomSampleWith (Random 1) count chains
+    else
+        Seeds.Sample(chains, count)
 
 let private check (reductions: Set<Plan.Reduction>) (text: string) : ModelResult =
     let program = FeatureRewrites.retyped text
@@ -113,7 +117,7 @@ let private codes (result: ModelResult) : string list =
     |> List.filter _.StartsWith("MOM403", StringComparison.Ordinal)
 
 /// The oracles' outcomes, but for those that were skipped.
-let private compared (oracles: Subject.Oracle list) (texts: string list) : Subject.Outcome list =
+let private compared (oracles: Subject.Oracle list) (texts: string seq) : Subject.Outcome list =
     [
         for text in texts do
             let probed = text.Replace("INVARIANT Safe : FORALL f IN F : !f.fooled", "")
@@ -123,7 +127,9 @@ let private compared (oracles: Subject.Oracle list) (texts: string list) : Subje
                     match oracle.Compare subject with
                     | Subject.Outcome.Differs how -> failtest $"{oracle.Name}: {how} in\n{text}"
                     | Subject.Outcome.Skipped -> ()
-                    | outcome -> outcome
+                    | outcome ->
+                        Seeds.Judged()
+                        outcome
     ]
 
 /// A follower of a Byzantine leader, with these declarations, members and MODEL items.
@@ -419,26 +425,27 @@ let all: Test =
     testList
         "lies"
         [
-            test "a Byzantine node passes every test for a digest or hash" {
-                for text in sample (Tier.pick 12 chains.Length) do
+            oracleTest Campaigns.Soundness Tier.integration "a Byzantine node passes every test for a digest or hash" {
+                for text in sample 12 do
                     for reductions in [ Plan.allReductions; Set.empty ] do
                         Expect.equal (check reductions text).Verdict Verdict.Violated text
+                        Seeds.Judged()
             }
-            test "chains agree with concrete Byzantine nodes and without reductions" {
-                let outcomes =
-                    compared (Adversary.oracles @ Safety.oracles) (sample (Tier.pick 6 chains.Length))
+            oracleTest
+                Campaigns.Soundness
+                Tier.integration
+                "chains agree with concrete Byzantine nodes and without reductions" {
+                let outcomes = compared (Adversary.oracles @ Safety.oracles) (sample 6)
 
                 Expect.isNonEmpty outcomes "comparisons"
             }
-            test "TLC agrees on chains" {
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees on chains" {
                 match Tools.find None with
                 | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
                 | Ok tools ->
                     use jvm = new ResidentTlc.Jvm(tools)
 
-                    Expect.isNonEmpty
-                        (compared [ (Tlc.oracles jvm).Head ] (sample (Tier.pick 6 chains.Length)))
-                        "comparisons"
+                    Expect.isNonEmpty (compared [ (Tlc.oracles jvm).Head ] (sample 6)) "comparisons"
             }
             yield! limits
             yield! dags

@@ -7,6 +7,7 @@ open Expecto
 open Mommie.Testing
 open Mommie.Testing.Choices
 open Mommie.Soundness.Tests.Oracles
+open Mommie.Seeding
 
 /// How a program spells what concerns the types X and Y. Each has a round `r` and a Bool of its own.
 type private Spelling =
@@ -124,12 +125,12 @@ let private outcomeOf (text: string) : (Exploration.Valuation list option * bool
 
 [<Tests>]
 let tests: Test =
-    test "a pattern over several types equals one over a merged record" {
-        let count = Tier.pick 12 600
+    oracleTest Campaigns.Soundness Tier.quick "a pattern over several types equals one over a merged record" {
+        let count = 12
 
         let compared =
             [
-                for seed in 1..count do
+                for seed in Seeds.Draw count do
                     let text = program separate seed
 
                     match outcomeOf text, outcomeOf (program merged seed) with
@@ -139,10 +140,12 @@ let tests: Test =
                         if live.IsSome && expectedLive.IsSome then
                             Expect.equal live expectedLive $"the property of seed {seed}:\n{text}"
 
+                        Seeds.Judged()
                         live
                     | _ -> ()
             ]
 
-        Expect.isGreaterThan compared.Length (count / 2) "programs that were small enough"
-        Expect.containsAll compared [ Some true; Some false ] "both verdicts occur"
+        if Seeds.AreFixed then
+            Expect.isGreaterThan compared.Length (count / 2) "programs that were small enough"
+            Expect.containsAll compared [ Some true; Some false ] "both verdicts occur"
     }

@@ -7,6 +7,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Testing.Choices
 open Mommie.Testing
 open Mommie.Soundness.Tests.Oracles
+open Mommie.Seeding
 
 /// A member of A votes, and two collectors count the vote. Each seed mixes the ways in which a vote can reach a collector or fail to.
 let private program (seed: int) : string =
@@ -65,11 +66,12 @@ let private outcomeOf (typed: Program) : (Exploration.Valuation list option * bo
 /// For each program that is small enough: its text, and whether the second type changes its states and its temporal verdict.
 let private changes (meaning: Program -> Program) (count: int) : (string * bool * bool) seq =
     seq {
-        for seed in 1..count do
+        for seed in Seeds.Draw count do
             let typed = FeatureRewrites.retyped (program seed)
 
             match outcomeOf typed, Rewrites.mute.Apply typed |> Option.bind (meaning >> outcomeOf) with
             | Some(probes, live), Some(newProbes, newLive) ->
+                Seeds.Judged()
                 program seed, probes <> newProbes, live.IsSome && newLive.IsSome && live <> newLive
             | _ -> ()
     }
@@ -79,16 +81,18 @@ let tests: Test =
     testList
         "a second type that nobody issues"
         [
-            test "changes nothing" {
-                let count = Tier.pick 16 400
+            oracleTest Campaigns.Soundness Tier.quick "changes nothing" {
+                let count = 16
                 let compared = List.ofSeq (changes id count)
-                Expect.isGreaterThan compared.Length (count / 2) "programs that were small enough"
+
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan compared.Length (count / 2) "programs that were small enough"
 
                 for text, states, verdict in compared do
                     Expect.equal (states, verdict) (false, false) text
             }
 
-            test "changes states and temporal verdicts if it is matched by companions" {
+            testIn Tier.integration "changes states and temporal verdicts if it is matched by companions" {
                 let compared = Seq.cache (changes Mommie.Core.Typing.Companions.add 400)
                 Expect.exists compared (fun (_, states, _) -> states) "other states"
                 Expect.exists compared (fun (_, _, verdict) -> verdict) "another temporal verdict"

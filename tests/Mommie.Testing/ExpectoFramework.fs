@@ -15,11 +15,14 @@ open Microsoft.Testing.Platform.Extensions.Messages
 open Microsoft.Testing.Platform.Extensions.TestFramework
 open Microsoft.Testing.Platform.Requests
 open Microsoft.Testing.Platform.Services
+open Mommie.Seeding
 
-/// The options that select tests, as xunit names them. An Expecto test has only its dotted name; `*` matches anything.
+/// The options that select tests, as xunit names them. They match a dotted name or a trait; `*` matches anything.
 type private FilterOptions() =
     static member Including: string list = [ "filter-method"; "filter-display-name" ]
     static member Excluding: string = "filter-not-display-name"
+    static member WithTrait: string = "filter-trait"
+    static member WithoutTrait: string = "filter-not-trait"
 
     interface IExtension with
         member _.Uid = "Mommie.Expecto.Filter"
@@ -31,8 +34,7 @@ type private FilterOptions() =
     interface ICommandLineOptionsProvider with
         member _.GetCommandLineOptions() =
             let option (name: string) (effect: string) : CommandLineOption =
-                let description =
-                    $"{effect} the tests whose dotted names match one of the patterns."
+                let description = $"{effect} the tests that match one of the patterns."
 
                 CommandLineOption(name, description, ArgumentArity.OneOrMore, false)
 
@@ -40,6 +42,8 @@ type private FilterOptions() =
                 for name in FilterOptions.Including do
                     option name "Runs"
                 option FilterOptions.Excluding "Omits"
+                option FilterOptions.WithTrait "Runs"
+                option FilterOptions.WithoutTrait "Omits"
             |]
 
         member _.ValidateOptionArgumentsAsync(_, _) = ValidationResult.ValidTask
@@ -49,23 +53,41 @@ type private FilterOptions() =
 /// F# or C#, is started, listed and counted in one way.
 type private ExpectoFramework(tests: FlatTest list, options: ICommandLineOptions) =
 
-    let nameOf (flat: FlatTest) =
-        ExpectoConfig.defaultConfig.joinWith.format flat.name
-
     /// None if the option is absent.
-    let matches (name: string) (option: string) : bool option =
+    let matches (texts: string list) (option: string) : bool option =
         match options.TryGetOptionArgumentList option with
         | true, NonNull patterns ->
-            Some(
-                patterns
-                |> Array.exists (fun pattern -> FileSystemName.MatchesSimpleExpression(pattern, name))
-            )
+            Seq.allPairs patterns texts
+            |> Seq.exists (fun (pattern, text) -> FileSystemName.MatchesSimpleExpression(pattern, text))
+            |> Some
         | _ -> None
 
-    let isSelected (name: string) : bool =
+    let isSelected (flat: FlatTest) : bool =
+        let name, traits = [ Tier.nameOf flat ], Tier.traitsOf flat
+
         matches name FilterOptions.Excluding <> Some true
+        && matches traits FilterOptions.WithoutTrait <> Some true
+        && matches traits FilterOptions.WithTrait <> Some false
         && FilterOptions.Including
            |> List.forall (fun option -> matches name option <> Some false)
+
+    /// In a campaign, the oracles run one at a time, each for its share of the time.
+    let scheduled (flat: FlatTest) : Test =
+        let named (code: TestCode) : Test =
+            TestLabel(Tier.nameOf flat, TestCase(code, flat.state), flat.state)
+
+        match Seeds.Campaign, flat.test with
+        | NonNull campaign, Sync run ->
+            let timed () : unit =
+                campaign.BeginOracle()
+
+                try
+                    run ()
+                finally
+                    campaign.EndOracle(Tier.nameOf flat)
+
+            testSequenced (named (Sync timed))
+        | _ -> Test.Sequenced(flat.sequenced, named flat.test)
 
     let wanted (filter: ITestExecutionFilter) =
         let chosen =
@@ -75,8 +97,7 @@ type private ExpectoFramework(tests: FlatTest list, options: ICommandLineOptions
                 uids.Contains
             | _ -> fun _ -> true
 
-        tests
-        |> List.filter (fun flat -> chosen (nameOf flat) && isSelected (nameOf flat))
+        tests |> List.filter (fun flat -> chosen (Tier.nameOf flat) && isSelected flat)
 
     let node (name: string) (properties: IProperty list) =
         TestNode(Uid = TestNodeUid name, DisplayName = name, Properties = PropertyBag(List.toArray properties))
@@ -120,7 +141,7 @@ type private ExpectoFramework(tests: FlatTest list, options: ICommandLineOptions
                 match context.Request with
                 | :? DiscoverTestExecutionRequest as request ->
                     for flat in wanted request.Filter do
-                        do! publish (nameOf flat) [ DiscoveredTestNodeStateProperty.CachedInstance ]
+                        do! publish (Tier.nameOf flat) [ DiscoveredTestNodeStateProperty.CachedInstance ]
                 | :? RunTestExecutionRequest as request ->
                     let printer =
                         { TestPrinters.silent with
@@ -136,11 +157,7 @@ type private ExpectoFramework(tests: FlatTest list, options: ICommandLineOptions
                                     report name [ ErrorTestNodeStateProperty failure; timing duration ]
                         }
 
-                    let tree =
-                        wanted request.Filter
-                        |> List.map (fun flat ->
-                            let one = TestLabel(nameOf flat, TestCase(flat.test, flat.state), flat.state)
-                            Test.Sequenced(flat.sequenced, one))
+                    let tree = List.map scheduled (wanted request.Filter)
 
                     let! _ =
                         evalTestsWithCancel

@@ -1,35 +1,49 @@
-/// The test tier and update mode, as selected by `./test.sh --long` and `./test.sh --update`.
+/// The tiers, as labels on tests, and the options of `./test.sh` that a test can observe.
 module Mommie.Testing.Tier
 
 open System
 open Expecto
+open Mommie.Seeding
 
-let private isSet (variable: string) : bool =
-    Environment.GetEnvironmentVariable variable = "1"
+/// Traits as xunit has them, such as `Tier=long`. If a test has several tiers, the slowest wins.
+type Label = Label of traits: string list
 
-/// Whether corpora and soak tests run at full size.
-let isLong: bool = isSet "MOMMIE_LONG"
+/// The tier of a test without a label.
+let quick: Label = Label []
+
+/// Larger samples, processes and clusters. CI runs them too.
+let integration: Label = Label [ "Tier=integration" ]
+
+/// The slow tests, which only `./test.sh --long` runs.
+let long: Label = Label [ "Tier=long" ]
+
+/// `slow` if the condition holds, and otherwise the quick tier.
+let onlyIf (condition: bool) (slow: Label) : Label = if condition then slow else quick
+
+/// Expecto has no traits, so each travels as a part of the test's name that starts with this.
+let private prefix: string = "\000"
+
+/// Puts the label on a test, or on every test of a list.
+let apply (Label traits: Label) (test: Test) : Test =
+    List.fold (fun inner (each: string) -> TestLabel(prefix + each, inner, Normal)) test traits
+
+let private isTrait (part: string) : bool =
+    part.StartsWith(prefix, StringComparison.Ordinal)
+
+/// The traits of a test and of the lists around it.
+let internal traitsOf (flat: FlatTest) : string list =
+    flat.name |> List.filter isTrait |> List.map _.Substring(prefix.Length)
+
+/// The dotted name of a test.
+let internal nameOf (flat: FlatTest) : string =
+    flat.name |> List.filter (isTrait >> not) |> String.concat "."
 
 /// Whether tests rewrite their expected files instead of comparing with them.
-let isUpdating: bool = isSet "MOMMIE_UPDATE"
+let isUpdating: bool = Environment.GetEnvironmentVariable "MOMMIE_UPDATE" = "1"
 
-/// The value for the current tier.
-let pick (quick: 'a) (long: 'a) : 'a = if isLong then long else quick
-
-/// Leaves the running test to the long tier. ./test.sh recognizes the reason, and does not count it as skipped.
-let longOnly () : unit =
-    if not isLong then
-        skiptest "long tier: run ./test.sh --long"
+/// The size of one case, such as its limit on states. A campaign has time for larger ones than a test.
+let size (inTest: 'a) (inCampaign: 'a) : 'a =
+    if Seeds.AreFixed then inTest else inCampaign
 
 /// Ends a case of a corpus to which its test does not apply. ./test.sh lists the reason, and counts no skip.
 let notApplicable (reason: string) : 'a = skiptest $"not applicable: {reason}"
-
-/// Leaves the running test to the long tier, unless its case is in the sample of a corpus.
-let longUnless (isSampled: bool) : unit =
-    if not isSampled then
-        longOnly ()
-
-/// The seeds 1 to `count`. After the first ten, the quick tier stops once the corpus has the coverage its test asserts.
-let seeds (count: int) (isCovered: unit -> bool) : int seq =
-    seq { 1..count }
-    |> Seq.takeWhile (fun seed -> isLong || seed <= 10 || not (isCovered ()))

@@ -41,14 +41,26 @@ let tests (assembly: Assembly) : Result<FlatTest list, string> =
         |> List.tryFind (fun (_, test) -> not (reached |> List.exists (fun other -> obj.ReferenceEquals(other, test))))
 
     let twice =
-        flat |> List.countBy _.name |> List.tryFind (fun (_, times) -> times > 1)
+        flat |> List.countBy Tier.nameOf |> List.tryFind (fun (_, times) -> times > 1)
+
+    let has (wanted: string) (each: FlatTest) : bool =
+        List.contains wanted (Tier.traitsOf each)
+
+    let unwalked =
+        flat
+        |> List.tryFind (fun each -> has Sampled.otherCase each && not (has Sampled.walked each))
 
     match unreached, twice with
     | Some(property, _), _ ->
         Result.Error $"{property.DeclaringType}.{property.Name} would never run: mark it [<Tests>] or put it in a list"
-    | _, Some(name, _) ->
-        let name = String.concat "." name
-        Result.Error $"two tests are named '{name}'"
+    | _, Some(name, _) -> Result.Error $"two tests are named '{name}'"
     | _ when flat |> List.exists (fun each -> each.state = Focused) ->
         Result.Error "a focused test (ftest, ftestList) would keep all others from running"
-    | _ -> Ok flat
+    | _ when unwalked.IsSome ->
+        Result.Error $"'{Tier.nameOf unwalked.Value}' would never run: pass its list to Sampled.corpus"
+    | _ ->
+        let isIdle (each: FlatTest) : bool =
+            has Sampled.otherCase each
+            || (has Sampled.campaignOnly each && Mommie.Seeding.Seeds.AreFixed)
+
+        Ok(List.filter (isIdle >> not) flat)

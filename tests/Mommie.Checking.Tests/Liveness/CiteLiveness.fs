@@ -8,14 +8,14 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let private planOf (text: string) : Plan.Plan =
     let program = typed text
     Plans.live Plan.allReductions program program.Models.Head (List.last program.Properties)
 
 /// Compares the verdicts of a random program; returns those with and without its citations.
-let private compareOne (seed: int) : Verdict * Verdict =
-    let text = CiteGenerator.generate seed
+let private compareOne (seed: int) (text: string) : Verdict * Verdict =
     let decide = RetireLiveness.decide 1_000L
     let exact = without "lazy"
     let verdict, ofBare = decide exact text, decide exact (CiteGenerator.uncited text)
@@ -44,7 +44,8 @@ let private checkDespiteRetire (text: string) (expected: string) : unit =
 
 [<Tests>]
 let tests: Test =
-    testList
+    listIn
+        Tier.integration
         "liveness with CITING"
         [
             for name, text, expected in CiteCases.all do
@@ -89,14 +90,20 @@ let tests: Test =
                 Expect.isEmpty (planOf text).Live.Value.Cite.Pairs "components"
             }
 
-            test "random programs agree with arrival steps, the coarse machine, and the program without CITING" {
-                let count = Tier.pick 16 600
-                let verdicts = List.map compareOne [ 1..count ]
+            oracleTest
+                Campaigns.Engine
+                Tier.quick
+                "random programs agree with arrival steps, the coarse machine, and the program without CITING" {
+                let count = 16
+
+                let verdicts =
+                    Draw.texts count 1 CiteGenerator.generate (fun seed -> compareOne seed >> RetireLiveness.ifDecided)
 
                 let isCommon (pair: Verdict * Verdict) : bool =
                     (List.filter ((=) pair) verdicts).Length > count / 20
 
-                Expect.isTrue (isCommon (Verdict.Holds, Verdict.Violated)) "some are live thanks to CITING"
-                Expect.isTrue (isCommon (Verdict.Violated, Verdict.Violated)) "some cite too little"
+                if Seeds.AreFixed then
+                    Expect.isTrue (isCommon (Verdict.Holds, Verdict.Violated)) "some are live thanks to CITING"
+                    Expect.isTrue (isCommon (Verdict.Violated, Verdict.Violated)) "some cite too little"
             }
         ]

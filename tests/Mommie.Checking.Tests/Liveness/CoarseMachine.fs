@@ -8,6 +8,7 @@ open Mommie.Checking.Liveness.Temporal
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// The coarse and the exact machine's answers on the last property.
 let private answers (limit: int64) (text: string) : Answer * Lazy<Answer> =
@@ -92,21 +93,26 @@ let tests: Test =
                 Expect.equal exact.Value.Verdict Verdict.Holds "the exact machine"
             }
 
-            test "it never contradicts the exact machine" {
+            oracleTest Campaigns.Engine Tier.integration "it never contradicts the exact machine" {
                 let handWritten =
                     [
                         for _, text, _ in CiteCases.all @ Periodic.cases @ RetireLiveness.cases @ Timeouts.cases -> text
                     ]
 
+                let generate (seed: int) : string =
+                    generators[seed % generators.Length](seed / generators.Length)
+
                 let random =
-                    [
-                        for seed in 1 .. Tier.pick 4 400 do
-                            for generate in generators -> generate seed
-                    ]
+                    Draw.texts (4 * generators.Length) generators.Length generate (fun _ text ->
+                        Some(compareOne text) |> Option.filter (_.IsUndecided >> not))
 
-                let verdicts = List.map compareOne (handWritten @ random)
+                let verdicts = List.map compareOne (Tier.size handWritten []) @ random
 
-                for verdict in [ Verdict.Holds; Verdict.Violated ] do
-                    Expect.isGreaterThan (List.filter ((=) verdict) verdicts).Length (verdicts.Length / 10) $"{verdict}"
+                if Seeds.AreFixed then
+                    for verdict in [ Verdict.Holds; Verdict.Violated ] do
+                        Expect.isGreaterThan
+                            (List.filter ((=) verdict) verdicts).Length
+                            (verdicts.Length / 10)
+                            $"{verdict}"
             }
         ]

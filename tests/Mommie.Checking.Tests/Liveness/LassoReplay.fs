@@ -16,6 +16,7 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let private outcome (program: Program) (recording: Recording) =
     match Replay.replay program recording with
@@ -381,10 +382,10 @@ let tests =
                     | other -> failtestf "%A" other
             }
 
-            test "no step leads back" {
+            oracleTest Campaigns.Engine Tier.quick "no step leads back" {
                 let mutable steps = 0
 
-                for seed in Tier.seeds 60 (fun () -> steps > 20_000) do
+                for seed in Draw.untilCovered 60 (fun () -> steps > 20_000) do
                     let program = typed (Liveness.generate seed)
                     let property = program.Properties |> List.find (fun p -> not p.IsInvariant)
 
@@ -392,15 +393,17 @@ let tests =
                         let back, some = leadsBack reductions 400 program property
                         Expect.isFalse back $"seed {seed}"
                         steps <- steps + some
+                        Seeds.Judged()
 
-                Expect.isGreaterThan steps 20_000 "steps"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan steps 20_000 "steps"
             }
 
-            test "a cycle with steps of any kind is refused" {
+            oracleTest Campaigns.Engine Tier.integration "a cycle with steps of any kind is refused" {
                 let kinds = HashSet<StepKind>()
                 let wanted = [ StepKind.Transition; StepKind.Deliver; StepKind.Crash ]
 
-                for seed in Tier.seeds 25 (fun () -> kinds.IsSupersetOf wanted) do
+                for seed in Draw.untilCovered 25 (fun () -> kinds.IsSupersetOf wanted) do
                     let program = typed (Liveness.generate seed)
                     let property = program.Properties |> List.find (fun p -> not p.IsInvariant)
 
@@ -412,17 +415,22 @@ let tests =
                                 let found = refused program (from cycle recording) $"seed {seed}, cycle {cycle}"
                                 Expect.stringContains found.Message "the cycle does not close" "said"
                                 kinds.Add (List.last recording.Trace.Steps).Kind |> ignore
+                                Seeds.Judged()
 
-                for kind in wanted do
-                    Expect.isTrue (kinds.Contains kind) $"{kind}"
+                if Seeds.AreFixed then
+                    for kind in wanted do
+                        Expect.isTrue (kinds.Contains kind) $"{kind}"
             }
 
-            test "random programs: what is found is accepted, and of a property that holds nothing is" {
+            oracleTest
+                Campaigns.Engine
+                Tier.integration
+                "random programs: what is found is accepted, and of a property that holds nothing is" {
                 let mutable found = 0
                 let mutable tried = 0
                 let mutable fair = 0
 
-                for seed in Tier.seeds 60 (fun () -> found > 5 && tried > 200 && fair > 5) do
+                for seed in Draw.untilCovered 60 (fun () -> found > 5 && tried > 200 && fair > 5) do
                     let text = Liveness.generate seed
                     let program = typed text
                     let property = program.Properties |> List.find (fun p -> not p.IsInvariant)
@@ -431,6 +439,7 @@ let tests =
                         match recordingOf reductions program with
                         | _, Some recording ->
                             found <- found + 1
+                            Seeds.Judged()
                             accepted program recording $"seed {seed}:\n{text}"
 
                             // Those accepted on the way are runs that violate it as well.
@@ -441,12 +450,14 @@ let tests =
                         | { Verdict = Verdict.Holds }, None ->
                             for recording in lassos seed reductions program property do
                                 tried <- tried + 1
+                                Seeds.Judged()
                                 let r = refused program recording $"seed {seed}:\n{text}"
                                 Expect.equal r.Step (recording.Trace.Steps.Length + 1) r.Message
                         | _ -> ()
 
-                Expect.isGreaterThan found 5 "violations among them"
-                Expect.isGreaterThan tried 200 "and runs of programs that hold"
-                Expect.isGreaterThan fair 5 "and random runs that violate"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan found 5 "violations among them"
+                    Expect.isGreaterThan tried 200 "and runs of programs that hold"
+                    Expect.isGreaterThan fair 5 "and random runs that violate"
             }
         ]

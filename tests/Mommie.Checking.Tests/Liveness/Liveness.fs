@@ -11,6 +11,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
 open Mommie.Testing.Choices
+open Mommie.Seeding
 
 let private explicitly = without "deliver"
 
@@ -195,9 +196,7 @@ let private known =
 
             Expect.equal (word (verdict Plan.allReductions 500_000L (written "TwoPhase" correct))) "holds" "it does not"
         }
-        test "reliable broadcast delivers to all or none" {
-            Tier.longOnly ()
-
+        testIn Tier.long "reliable broadcast delivers to all or none" {
             Expect.equal (word (verdict Plan.allReductions 500_000L (written "Bracha" []))) "holds" "Delivery, Totality"
 
             let seeded =
@@ -258,8 +257,7 @@ let generate (seed: int) =
     else
         changed.Replace("Y(TRUE);", "Y(TRUE) UNTIL [R >= 2, ME, NOONE] Y;")
 
-let private compareOne seed =
-    let text = generate seed
+let private compareOne (seed: int) (text: string) =
     let used = verdict Plan.allReductions 4_000L text
 
     match used.Verdict with
@@ -281,19 +279,19 @@ let tests =
         "liveness"
         (known
          @ [
-             test "random programs: what was used alone says the same as every arrival a step" {
-                 let count, first = Tier.pick 24 500, 1
+             oracleTest
+                 Campaigns.Engine
+                 Tier.integration
+                 "random programs: what was used alone says the same as every arrival a step" {
+                 let count = 24
 
-                 let words =
-                     [ first .. first + count - 1 ]
-                     |> List.choose compareOne
-                     |> List.countBy id
-                     |> Map.ofList
+                 let words = Draw.texts count 1 generate compareOne |> List.countBy id |> Map.ofList
 
                  let number w =
                      Map.tryFind w words |> Option.defaultValue 0
 
-                 Expect.isGreaterThan (number "holds") (count / 20) "some hold"
-                 Expect.isGreaterThan (number "violated") (count / 20) "some do not"
+                 if Seeds.AreFixed then
+                     Expect.isGreaterThan (number "holds") (count / 20) "some hold"
+                     Expect.isGreaterThan (number "violated") (count / 20) "some do not"
              }
          ])

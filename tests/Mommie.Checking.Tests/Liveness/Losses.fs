@@ -7,6 +7,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// A source, a relay and a destination, with a property of the destination.
 let private system (faults: string) (source: string) (relay: string) (formula: string) (items: string) : string =
@@ -108,8 +109,7 @@ let private coarsely (text: string) : Verdict =
     |> _.Verdict
 
 /// Compares the machines on a random program; returns its verdicts without and with LOSSES.
-let private compareOne (seed: int) : Verdict * Verdict =
-    let text = generators[seed % generators.Length] seed
+let private compareOne (seed: int) (text: string) : Verdict * Verdict =
     let decide = RetireLiveness.decide 1_500L
 
     let reliable, verdict =
@@ -166,12 +166,21 @@ let tests: Test =
                 Expect.equal (coarsely text) Verdict.Violated "the coarse machine"
             }
 
-            test "random programs agree with arrival steps and the coarse machine, and only gain runs" {
-                let verdicts = List.map compareOne [ 1 .. Tier.pick 12 400 ]
-                Expect.exists verdicts (snd >> _.IsHolds) "some hold"
-                Expect.exists verdicts (snd >> _.IsViolated) "some do not"
+            oracleTest
+                Campaigns.Engine
+                Tier.quick
+                "random programs agree with arrival steps and the coarse machine, and only gain runs" {
+                let generate (seed: int) : string =
+                    generators[seed % generators.Length] seed
 
-                if verdicts.Length > 100 then
+                let verdicts =
+                    Draw.texts 12 1 generate (fun seed -> compareOne seed >> RetireLiveness.ifDecided)
+
+                if Seeds.AreFixed then
+                    Expect.exists verdicts (snd >> _.IsHolds) "some hold"
+                    Expect.exists verdicts (snd >> _.IsViolated) "some do not"
+
+                if verdicts.Length > 400 then
                     Expect.contains verdicts (Verdict.Holds, Verdict.Violated) "some fail only with LOSSES"
             }
         ]

@@ -6,6 +6,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let private timed (transitions: string) (claim: string) : string =
     program
@@ -84,8 +85,7 @@ let generate (seed: int) : string =
     ServiceGenerator.extend seed (Liveness.generate seed)
 
 /// The verdict, if it is known with and without *deliver*, which must agree with each other, `replay` and random walks.
-let private compareOne (seed: int) : string option =
-    let text = generate seed
+let private compareOne (text: string) : string option =
 
     let options =
         { defaults with
@@ -149,8 +149,10 @@ let tests: Test =
                 let names = (check text).Violation.Value.Values |> List.map _.Name
                 Expect.equal (names |> List.filter _.StartsWith("never")) [ "never: u.Once" ] "explained"
             }
-            test "random programs" {
-                let verdicts = [ 1 .. Tier.pick 12 500 ] |> List.choose compareOne
-                Expect.equal (Set.ofList verdicts) (set [ "holds"; "violated" ]) "both verdicts occur"
+            oracleTest Campaigns.Engine Tier.quick "random programs" {
+                let verdicts = Draw.texts 12 1 generate (fun _ -> compareOne)
+
+                if Seeds.AreFixed then
+                    Expect.equal (Set.ofList verdicts) (set [ "holds"; "violated" ]) "both verdicts occur"
             }
         ]

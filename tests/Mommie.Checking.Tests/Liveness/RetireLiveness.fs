@@ -10,6 +10,7 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
 open Mommie.Testing.Choices
+open Mommie.Seeding
 
 let private ask: string = "PUBLISH [ME, S, NOONE] Ask(1);"
 let private retire: string = "RETIRE [ME, _, _] Ask;"
@@ -212,6 +213,10 @@ let private generatePair (seed: int) : string * string =
 /// A random program that RETIREs, with a temporal property.
 let generate (seed: int) : string = fst (generatePair seed)
 
+/// Two verdicts that an oracle has compared, unless the first is undecided.
+let ifDecided (verdicts: Verdict * Verdict) : (Verdict * Verdict) option =
+    if (fst verdicts).IsUndecided then None else Some verdicts
+
 /// The property's verdict alone: the reduced machine, which refuses most random RETIREs, is not searched.
 let decide (limit: int64) (reductions: Set<Plan.Reduction>) (text: string) : Verdict =
     let program = typed text
@@ -299,14 +304,18 @@ let tests: Test =
                 Expect.stringContains result.Violation.Value.Message "has retired" "why"
             }
 
-            test "random programs agree with arrival steps, and with the program without RETIRE" {
-                let count = Tier.pick 12 300
-                let verdicts = List.map compareOne [ 1..count ]
+            oracleTest
+                Campaigns.Engine
+                Tier.quick
+                "random programs agree with arrival steps, and with the program without RETIRE" {
+                let count = 12
+                let verdicts = Draw.choose count 1 (compareOne >> ifDecided)
 
                 let isCommon (pair: Verdict * Verdict) : bool =
                     (List.filter ((=) pair) verdicts).Length > count / 20
 
-                Expect.isTrue (isCommon (Verdict.Holds, Verdict.Holds)) "some RETIREs are harmless"
-                Expect.isTrue (isCommon (Verdict.Violated, Verdict.Holds)) "some are premature"
+                if Seeds.AreFixed then
+                    Expect.isTrue (isCommon (Verdict.Holds, Verdict.Holds)) "some RETIREs are harmless"
+                    Expect.isTrue (isCommon (Verdict.Violated, Verdict.Holds)) "some are premature"
             }
         ]

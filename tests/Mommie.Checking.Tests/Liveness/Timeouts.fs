@@ -9,6 +9,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// A client sends its request to the next server after each timeout, without limit. Only the server of the latest attempt counts.
 let private retrying (faults: string) (timeout: string) (formula: string) (items: string) : string =
@@ -119,8 +120,7 @@ let private decide (reductions: Set<Plan.Reduction>) (text: string) : Verdict =
         .Verdict
 
 /// Compares the verdicts of a random program; returns those with TIMELY and without it.
-let private compareOne (seed: int) : Verdict * Verdict =
-    let text = delayed seed
+let private compareOne (seed: int) (text: string) : Verdict * Verdict =
 
     let verdicts =
         [ "TIMELY d;"; "TIMELY d EXCEPT 1;"; "" ]
@@ -182,12 +182,15 @@ let tests: Test =
                 Expect.contains (result.Explosion.Value.Suggestions |> List.map _.Line) "TIMELY d, slow;" "suggestion"
             }
 
-            test "random programs agree with arrival steps, and lose runs only" {
-                let verdicts = List.map compareOne [ 1 .. Tier.pick 12 600 ]
-                Expect.exists verdicts (fst >> _.IsHolds) "some hold"
-                Expect.exists verdicts (fst >> _.IsViolated) "some do not"
+            oracleTest Campaigns.Engine Tier.quick "random programs agree with arrival steps, and lose runs only" {
+                let verdicts =
+                    Draw.texts 12 1 delayed (fun seed -> compareOne seed >> RetireLiveness.ifDecided)
 
-                if verdicts.Length > 100 then
+                if Seeds.AreFixed then
+                    Expect.exists verdicts (fst >> _.IsHolds) "some hold"
+                    Expect.exists verdicts (fst >> _.IsViolated) "some do not"
+
+                if verdicts.Length > 400 then
                     Expect.contains verdicts (Verdict.Holds, Verdict.Violated) "some hold only with TIMELY"
             }
         ]

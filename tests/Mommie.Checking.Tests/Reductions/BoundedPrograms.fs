@@ -16,6 +16,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Runs
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// More states than these are not worth their time.
 let private most = 1_500
@@ -118,7 +119,7 @@ let private some program (set: HashSet<State>) (other: HashSet<State>) =
     )
     |> String.concat "\n"
 
-/// The subsets of the reductions to try: all, none, and six more by the seed; every one in the long tier.
+/// The subsets of the reductions to try: all, none, and six more by the seed; every one in a campaign.
 let private subsets (seed: int) (reductions: Set<Plan.Reduction>) =
     let all = Set.toList reductions
 
@@ -131,7 +132,7 @@ let private subsets (seed: int) (reductions: Set<Plan.Reduction>) =
 
     let last = (1 <<< all.Length) - 1
 
-    if Tier.isLong then
+    if not Seeds.AreFixed then
         [ 0..last ] |> List.map chosen
     else
         let r = Random seed
@@ -383,19 +384,14 @@ let tests =
                 violated (text publish (publish + retire))
             }
 
-            for first in 1..15..60 do
-                test $"the same can be reached with timers, sequences and maps, from seed {first}" {
-                    Tier.longUnless (first = 1)
+            oracleTest Campaigns.Engine Tier.integration "the same can be reached with timers, sequences and maps" {
+                let decided =
+                    Draw.texts 4 1 ServiceGenerator.generate (fun seed text ->
+                        let outcome = compareOne seed text
+                        Expect.isEmpty outcome.Different $"seed {seed}: %A{outcome.Different}\n{text}"
+                        Some outcome.Decided |> Option.filter (fun count -> count > 0))
 
-                    let outcomes =
-                        [
-                            for seed in first .. first + Tier.pick 4 15 - 1 do
-                                let text = ServiceGenerator.generate seed
-                                let outcome = compareOne seed text
-                                Expect.isEmpty outcome.Different $"seed {seed}: %A{outcome.Different}\n{text}"
-                                outcome
-                        ]
-
-                    Expect.isGreaterThan (outcomes |> List.sumBy _.Decided) outcomes.Length "comparisons are decided"
-                }
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan (List.sum decided) 4 "comparisons are decided"
+            }
         ]

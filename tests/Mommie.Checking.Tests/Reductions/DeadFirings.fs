@@ -7,6 +7,8 @@ open Mommie.Core.Semantics
 open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
+open Mommie.Seeding
+open Mommie.Testing
 
 let private withDead: Options =
     { defaults with
@@ -38,8 +40,7 @@ let private summary (options: Options) (text: string) : string * int64 * bool =
     word result, result.DistinctStates, List.contains "dead" result.Reductions
 
 /// Compares searches of a random program with the reference semantics, which keeps every instance. Whether any were dropped.
-let private agrees (seed: int) : bool =
-    let text = RoundPrograms.generate seed
+let private agrees (text: string) : bool =
     let program = typed text
 
     let started, placements =
@@ -81,10 +82,18 @@ let tests: Test =
     testList
         "dead instances"
         [
-            test "random programs have the swept states of the reference semantics" {
-                let most = Mommie.Testing.Tier.pick 40 1_000
-                let dropping = [ 1..most ] |> List.filter agrees
-                Expect.isGreaterThan dropping.Length (most / 10) "programs in which states were merged"
+            oracleTest
+                Campaigns.Engine
+                Tier.integration
+                "random programs have the swept states of the reference semantics" {
+                let most = 40
+
+                let dropping =
+                    Draw.texts most 1 RoundPrograms.generate (fun _ -> agrees >> Some)
+                    |> List.filter id
+
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan dropping.Length (most / 10) "programs in which states were merged"
             }
 
             test "those of past rounds are forgotten" {

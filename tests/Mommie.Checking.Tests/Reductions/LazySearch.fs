@@ -11,6 +11,7 @@ open Mommie.Checking.Search
 open Mommie.Checking.Reductions
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
+open Mommie.Testing
 
 /// Without symmetry, so that there is something to search.
 let private putting workers =
@@ -52,7 +53,7 @@ let tests =
     testList
         "searches that put firings off"
         [
-            test "goes on from a checkpoint to the same result" {
+            testIn Tier.integration "goes on from a checkpoint to the same result" {
                 let directory = Directory.CreateTempSubdirectory("mommie-test-").FullName
                 let path = Path.Combine(directory, "c")
 

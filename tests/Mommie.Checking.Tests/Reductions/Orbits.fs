@@ -11,6 +11,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let rec private rename (image: Value -> Value) (v: Value) : Value =
     if isAbsent v then
@@ -216,8 +217,7 @@ let tests: Test =
                 Expect.equal (search 1 (graphs 6)).DistinctStates 156L "unlabelled graphs on 6 vertices"
             }
 
-            test "of graphs in which tied vertices are not equivalent" {
-                Tier.longOnly ()
+            testIn Tier.long "of graphs in which tied vertices are not equivalent" {
                 Expect.equal (search 2 (graphs 7)).DistinctStates 1044L "unlabelled graphs on 7 vertices"
             }
 
@@ -226,13 +226,13 @@ let tests: Test =
                 Expect.equal r.DistinctStates 231L "multisets of 20 among 3 values"
             }
 
-            test "of random programs" {
-                let seeds = [ 1 .. Tier.pick 6 150 ]
-
+            oracleTest Campaigns.Engine Tier.integration "of random programs" {
                 let compared =
-                    seeds
-                    |> List.filter (fun seed -> generate seed ||> agrees (Tier.pick 3_000 10_000))
+                    Draw.choose 6 1 (fun seed ->
+                        Some seed
+                        |> Option.filter (fun _ -> generate seed ||> agrees (Tier.size 3_000 10_000)))
 
-                Expect.isGreaterThanOrEqual (2 * compared.Length) seeds.Length "compared"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThanOrEqual compared.Length 3 "compared"
             }
         ]

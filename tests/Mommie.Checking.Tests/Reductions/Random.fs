@@ -9,6 +9,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
 open Mommie.Testing.Choices
+open Mommie.Seeding
 
 let private chance (r: Random) percent = r.Next 100 < percent
 
@@ -173,11 +174,10 @@ let private verdict reductions limit text =
         p
         p.Models.Head
 
-let private stateLimit: int64 = Tier.pick 4_000L 20_000L
+let private stateLimit: int64 = Tier.size 4_000L 20_000L
 
 /// Compares the verdicts of a program under all reductions and under others; gives how many comparisons were decided.
-let private compareOne (seed: int) =
-    let text = generate seed
+let private compareOne (seed: int) (text: string) =
     let reference = verdict Plan.allReductions stateLimit text
 
     match reference.Verdict with
@@ -203,15 +203,23 @@ let tests =
     testList
         "random programs"
         [
-            test "the verdict does not depend on the reductions" {
-                let count, first = Tier.pick 20 500, 1
+            oracleTest Campaigns.Engine Tier.integration "the verdict does not depend on the reductions" {
+                let count, first = 20, 1
 
-                let decided = [ first .. first + count - 1 ] |> List.sumBy compareOne
-                Expect.isGreaterThan decided (count * 2) "most comparisons are decided"
+                let decided =
+                    Draw.texts count first generate (fun seed text ->
+                        Some(compareOne seed text) |> Option.filter (fun n -> n > 0))
+                    |> List.sum
+
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan decided (count * 2) "most comparisons are decided"
             }
 
-            test "the verdict does not depend on the reductions of the search, where more of them apply" {
-                let count, first = Tier.pick 20 500, 1
+            oracleTest
+                Campaigns.Engine
+                Tier.integration
+                "the verdict does not depend on the reductions of the search, where more of them apply" {
+                let count, first = 20, 1
 
                 let mutable decided = 0
                 let mutable smaller = 0
@@ -224,7 +232,7 @@ let tests =
                         .Replace("[P,", "[_,")
                         .Replace("{ P }", "R")
 
-                for seed in first .. first + count - 1 do
+                for seed in Seeds.Draw(count, first) do
                     let text = generateFor true (seed / 2)
                     let text = if seed % 2 = 0 then text else nameless text
                     let whole = verdict Plan.stateReductions stateLimit text
@@ -236,17 +244,19 @@ let tests =
                     | _ ->
                         Expect.equal (word reduced) (word whole) (sprintf "seed %d:\n%s" seed text)
                         decided <- decided + 1
+                        Seeds.Judged()
 
                         if reduced.DistinctStates < whole.DistinctStates then
                             smaller <- smaller + 1
 
-                Expect.isGreaterThan decided (count / 3) "most are decided"
-                Expect.isGreaterThan smaller (count / 12) "some are smaller"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan decided (count / 3) "most are decided"
+                    Expect.isGreaterThan smaller (count / 12) "some are smaller"
             }
 
             test "random programs are not all alike" {
                 let words =
-                    [ 1 .. Tier.pick 20 40 ]
+                    [ 1..20 ]
                     |> List.map (fun seed -> word (verdict Plan.allReductions stateLimit (generate seed)))
                     |> List.countBy id
                     |> Map.ofList

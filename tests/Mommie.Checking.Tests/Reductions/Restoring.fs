@@ -10,6 +10,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
 open Mommie.Testing.Choices
+open Mommie.Seeding
 
 /// A server that asks, publishes and restores in a random order, and a client that hears a liar and the server: of answers, or of what READS returns.
 let generate (seed: int) : string =
@@ -105,7 +106,8 @@ let rec private subsets items =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "RESTORES"
         [
             test "a liar says what was answered before, whatever is reduced" {
@@ -115,11 +117,9 @@ let tests =
                 let program = typed (File.ReadAllText path)
 
                 for model in program.Models do
-                    // Every subset takes its time: one MODEL shows it, the others differ in what is asked for.
+                    // One MODEL shows each reduction; the others differ in what is asked for.
                     let tried =
-                        if model.Name = "answers" && Tier.isLong then
-                            subsets (List.ofSeq Plan.allReductions)
-                        elif model.Name = "answers" then
+                        if model.Name = "answers" then
                             Plan.allReductions :: Set.empty :: List.map (snd >> without) Plan.reductionNames
                         else
                             [ Plan.allReductions; Set.empty ]
@@ -136,13 +136,37 @@ let tests =
                         Expect.equal (word r) "violated" $"{model.Name} with {reductions}"
             }
 
-            test "random programs have the same verdict with all reductions and with none" {
-                let count, first = Tier.pick 30 500, 1000
+            oracleTest Campaigns.Engine Tier.long "and with any subset of the reductions" {
+                let program =
+                    typed (
+                        File.ReadAllText(
+                            Path.Combine(TlaEmission.root, "tests", "cases", "semantics", "Restored.mommie")
+                        )
+                    )
+
+                let model = program.Models |> List.find (fun each -> each.Name = "answers")
+
+                for reductions in Seeds.Sample(subsets (List.ofSeq Plan.allReductions), 16) do
+                    let result =
+                        Checker.check
+                            { defaults with
+                                Reductions = reductions
+                            }
+                            program
+                            model
+
+                    Expect.equal (word result) "violated" $"%A{reductions}"
+                    Seeds.Judged()
+            }
+
+            oracleTest
+                Campaigns.Engine
+                Tier.quick
+                "random programs have the same verdict with all reductions and with none" {
+                let count, first = 30, 1000
 
                 let found =
-                    [ first .. first + count - 1 ]
-                    |> List.choose (fun seed ->
-                        let text = generate seed
+                    Draw.texts count first generate (fun seed text ->
 
                         match verdict Plan.allReductions text, verdict Set.empty text with
                         | reduced, whole when reduced.StartsWith "undecided" || whole.StartsWith "undecided" -> None
@@ -155,7 +179,8 @@ let tests =
                 let number w =
                     Map.tryFind w found |> Option.defaultValue 0
 
-                Expect.isGreaterThan (number "holds") (count / 10) "some hold"
-                Expect.isGreaterThan (number "violated") (count / 10) "some are violated"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan (number "holds") (count / 10) "some hold"
+                    Expect.isGreaterThan (number "violated") (count / 10) "some are violated"
             }
         ]

@@ -4,6 +4,7 @@ module Mommie.Checking.Tests.ChainsAndStake
 open Expecto
 open Mommie.Core.Semantics
 open Mommie.Checking.Tests.Programs
+open Mommie.Testing
 
 let private verdict (name: string) (expected: string) (text: string) : Test = test name { expect expected text }
 
@@ -331,7 +332,7 @@ let tests: Test =
         "chains and stake"
         [
             testList "expressions" expressions
-            testList "lies about digests" lies
+            listIn Tier.integration "lies about digests" lies
             testList "weights" weights
             testList "several types" unions
             testList "relays" relays

@@ -10,6 +10,7 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let private deep most =
     { defaults with
@@ -84,16 +85,17 @@ let private agree what reductions most (program: Program) (model: Model) : bool 
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "depth-first search"
         [
             for directory in [ "tests/cases/semantics"; "specs" ] do
                 for path, program in TlaEmission.programsIn directory do
                     let name = string (Path.GetFileNameWithoutExtension path)
 
-                    test $"agrees with breadth-first search on {name}" {
-                        Tier.longUnless (TlaEmission.isSampled path)
-
+                    testIn
+                        (Sampled.caseIf (TlaEmission.isSampled path) Tier.quick)
+                        $"agrees with breadth-first search on {name}" {
                         let compared =
                             [
                                 for m in program.Models do
@@ -109,22 +111,19 @@ let tests =
                             Tier.notApplicable "every state space is too large, or no invariant is checked"
                     }
 
-            test "agrees with breadth-first search on random programs" {
-                let count = Tier.pick 20 60
-
+            oracleTest Campaigns.Engine Tier.quick "agrees with breadth-first search on random programs" {
                 let compared =
-                    [ 1..count ]
-                    |> List.sumBy (fun seed ->
-                        let program = typed (Random.generate (9500 + seed))
+                    Draw.texts 20 9_501 Random.generate (fun seed text ->
+                        let program = typed text
 
                         [ Plan.allReductions.Remove Plan.Lazy; Plan.stateReductions; Set.empty ]
-                        |> List.sumBy (fun reductions ->
-                            if agree $"seed {9500 + seed}" reductions 2_000L program program.Models.Head then
-                                1
-                            else
-                                0))
+                        |> List.filter (fun reductions ->
+                            agree $"seed {seed}" reductions 2_000L program program.Models.Head)
+                        |> Some
+                        |> Option.filter (List.isEmpty >> not))
 
-                Expect.isGreaterThan compared (3 * count / 2) "most state spaces are small enough"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan (List.concat compared).Length 30 "most state spaces are small enough"
             }
 
             test "a run that is cut leaves the MODEL undecided" {
@@ -172,3 +171,4 @@ let tests =
                 Expect.equal (word r, r.Violation.Value.Kind) ("violated", ViolationKind.Temporal) "never 9"
             }
         ]
+    |> Sampled.corpus Campaigns.Engine 4

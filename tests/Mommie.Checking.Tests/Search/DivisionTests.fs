@@ -8,6 +8,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// The result from units, and their names. Each is computed before any is read, as shards do.
 let private divided (shards: int) (options: Options) (text: string) : (ModelResult * string list) option =
@@ -75,28 +76,28 @@ let private manners: Options[] =
         }
     |]
 
-/// Whether the program was compared, and had several units.
-let private compareOne (generate: int -> string) (seed: int) : bool =
-    let text = Regex.Replace(generate seed, @"FAULTY = \{[^}]*\};", "")
+/// Whether the program had several units, if it was compared.
+let private compareOne (seed: int) (generated: string) : bool option =
+    let text = Regex.Replace(generated, @"FAULTY = \{[^}]*\};", "")
     let options = manners[seed % manners.Length]
 
     let probe =
         checkWith
             { options with
-                MaxStates = Some(Tier.pick 3_000L 20_000L)
+                MaxStates = Some(Tier.size 3_000L 20_000L)
                 Manner = Manner.BreadthFirst
                 ContinueAfterViolation = true
             }
             text
 
     let isSmall =
-        max probe.DistinctStates (defaultArg probe.LivenessStates 0L) < Tier.pick 3_000L 20_000L
+        max probe.DistinctStates (defaultArg probe.LivenessStates 0L) < Tier.size 3_000L 20_000L
 
     match (if isSmall then divided 3 options text else None) with
     | Some(merged, names) ->
         Expect.equal (comparable options merged) (comparable options (checkWith options text)) $"seed {seed}:\n{text}"
-        names.Length > 1
-    | None -> false
+        Some(names.Length > 1)
+    | None -> None
 
 /// Only a run without a Byzantine node brings the number 6 to `c`, unless lies include it.
 let private relayed (numbers: string) : string =
@@ -206,11 +207,12 @@ let tests: Test =
                     "deferred firings", LazyPrograms.generate
                     "properties", Liveness.generate
                 ] do
-                test $"agree with whole ones on random programs with {name}" {
-                    let count = Tier.pick 25 1_000
-                    let several = List.filter (compareOne generate) [ 1..count ]
+                oracleTest Campaigns.Engine Tier.integration $"agree with whole ones on random programs with {name}" {
+                    let count = 25
+                    let several = Draw.texts count 1 generate compareOne |> List.filter id
 
-                    printfn $"{name}: {several.Length} of {count} programs had several units"
-                    Expect.isGreaterThan several.Length (count / 5) "programs with several units"
+
+                    if Seeds.AreFixed then
+                        Expect.isGreaterThan several.Length (count / 5) "programs with several units"
                 }
         ]

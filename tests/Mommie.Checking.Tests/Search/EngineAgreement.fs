@@ -13,6 +13,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Search
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// What is reported, the verdict's words and the run included.
 let private report (r: ModelResult) =
@@ -120,7 +121,7 @@ let private sameVerdict what (effort: int64) (program: Program) (model: Model) :
         Checker.check
             { defaults with
                 Reductions = reductions
-                MaxStates = Some(Tier.pick 10_000L 30_000L)
+                MaxStates = Some(Tier.size 10_000L 30_000L)
                 MaxEffort = effort
             }
             program
@@ -157,10 +158,10 @@ let private sameVerdict what (effort: int64) (program: Program) (model: Model) :
         true
 
 /// How many random programs.
-let randomPrograms = Tier.pick 14 500
+let randomPrograms = 14
 
 /// How many states the reference semantics is let explore: there are many programs in specs/, and it takes its time.
-let private most: int = Tier.pick 2_000 4_000
+let private most: int = Tier.size 2_000 4_000
 
 /// The MODEL without its temporal properties.
 let invariantsOnly (program: Program) (model: Model) : Model =
@@ -215,28 +216,26 @@ let tests =
         [
             for directory in [ "tests/cases/semantics"; "specs" ] do
                 for path, program in TlaEmission.programsIn directory do
-                    test $"on {Path.GetFileNameWithoutExtension path}" {
-                        Tier.longUnless (TlaEmission.isSampled path)
-
+                    testIn
+                        (Sampled.caseIf (TlaEmission.isSampled path) Tier.integration)
+                        $"on {Path.GetFileNameWithoutExtension path}" {
                         let compared =
                             modelsOf program |> List.filter (agreeInAllVariants program) |> List.length
 
                         if directory = "specs" && compared = 0 then
-                            Tier.longOnly ()
                             Tier.notApplicable "every state space is too large"
 
                         Expect.isGreaterThan compared 0 "some state space is small enough"
                     }
 
-                    test $"reduced further, on {Path.GetFileNameWithoutExtension path}" {
-                        Tier.longUnless (TlaEmission.isSampled path)
-
-                        // The others in the long tier.
+                    testIn
+                        (Sampled.caseIf (TlaEmission.isSampled path) Tier.quick)
+                        $"reduced further, on {Path.GetFileNameWithoutExtension path}" {
                         let asked =
-                            if Tier.isLong then
-                                modelsOf program
-                            else
+                            if Seeds.AreFixed && TlaEmission.isSampled path then
                                 List.truncate 2 program.Models
+                            else
+                                modelsOf program
 
                         for m in asked do
                             sameVerdict (Path.GetFileNameWithoutExtension path) Int64.MaxValue program m
@@ -320,7 +319,7 @@ let tests =
                 Expect.equal back [ for i in 0 .. states - 1 -> [| i; i + 1; 2 * i |] ] "all, in order"
             }
 
-            test "goes on from a checkpoint to the same result" {
+            testIn Tier.integration "goes on from a checkpoint to the same result" {
                 let directory = Directory.CreateTempSubdirectory("mommie-test-").FullName
                 let path = Path.Combine(directory, "c")
                 // Counting up can be put off, and then there is hardly anything to interrupt.
@@ -404,30 +403,29 @@ let tests =
                     "of the whole language", Generator.generate, 1, randomPrograms / 2
                     "with much to put off", LazyPrograms.generate, 1, 2 * randomPrograms
                 ] do
-                test $"reduced further, on random programs, {name}" {
+                oracleTest
+                    Campaigns.Engine
+                    (Tier.onlyIf (name = "with much to put off") Tier.integration)
+                    $"reduced further, on random programs, {name}" {
                     let decided =
-                        [ first .. first + count ]
-                        |> List.sumBy (fun seed ->
-                            let program = typed (generate seed)
+                        Draw.texts (count + 1) first generate (fun seed text ->
+                            let program = typed text
 
                             program.Models
-                            |> List.sumBy (fun m ->
-                                if
-                                    (try
-                                        sameVerdict $"{name}, seed {seed}" randomEffort program m
-                                     with World.TooLarge _ ->
-                                         false)
-                                then
-                                    1
-                                else
-                                    0))
+                            |> List.filter (fun m ->
+                                try
+                                    sameVerdict $"{name}, seed {seed}" randomEffort program m
+                                with World.TooLarge _ ->
+                                    false)
+                            |> Some
+                            |> Option.filter (List.isEmpty >> not))
+                        |> List.sumBy List.length
 
-                    Expect.isGreaterThan decided (count / 4) "many are decided"
+                    if Seeds.AreFixed then
+                        Expect.isGreaterThan decided (count / 4) "many are decided"
                 }
 
-            test "puts off what PBFT's replicas and clients do in the end" {
-                Tier.longOnly ()
-
+            testIn Tier.long "puts off what PBFT's replicas and clients do in the end" {
                 let _, program =
                     TlaEmission.programsIn "specs"
                     |> List.find (fun (path, _) -> Path.GetFileNameWithoutExtension path = "Pbft")
@@ -450,27 +448,20 @@ let tests =
                 Expect.isLessThan (8L * all) (states (Plan.allReductions.Remove Plan.Lazy)) "fewer by far"
             }
 
-            test "on random programs" {
+            oracleTest Campaigns.Engine Tier.integration "on random programs" {
                 let compared =
-                    [ 1..randomPrograms ]
-                    |> List.sumBy (fun seed ->
-                        let text = Random.generate (5000 + seed)
+                    Draw.texts randomPrograms 5_001 Random.generate (fun seed text ->
                         let program = typed text
 
                         variants
-                        |> List.sumBy (fun (what, reductions) ->
-                            if
-                                agree
-                                    $"seed {5000 + seed}, {what}:\n{text}"
-                                    reductions
-                                    1_500
-                                    program
-                                    program.Models.Head
-                            then
-                                1
-                            else
-                                0))
+                        |> List.filter (fun (what, reductions) ->
+                            agree $"seed {seed}, {what}:\n{text}" reductions 1_500 program program.Models.Head)
+                        |> Some
+                        |> Option.filter (List.isEmpty >> not))
+                    |> List.sumBy List.length
 
-                Expect.isGreaterThan compared (3 * randomPrograms) "most state spaces are small enough"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan compared (3 * randomPrograms) "most state spaces are small enough"
             }
         ]
+    |> Sampled.corpus Campaigns.Engine 8

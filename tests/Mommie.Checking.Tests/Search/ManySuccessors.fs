@@ -44,7 +44,9 @@ let tests =
         "states with many successors"
         [
             for what, reductions in [ "all reductions", Plan.allReductions; "without lazy", without "lazy" ] do
-                test $"a violation one step away is found before the others are made: {what}" {
+                testIn
+                    (Tier.onlyIf (what = "all reductions") Tier.integration)
+                    $"a violation one step away is found before the others are made: {what}" {
                     // 2^22 successors would take half a minute; these are many by default.
                     let text = telling 22 0 "FORALL r IN HONEST(R) : r.heard == NIL" "R = { a, z };"
 
@@ -122,7 +124,7 @@ let tests =
                     "where every state counts"
             }
 
-            test "is interrupted within a second, and gone on with" {
+            testIn Tier.integration "is interrupted within a second, and gone on with" {
                 let directory = Directory.CreateTempSubdirectory("mommie-test-").FullName
                 let path = Path.Combine(directory, "c")
 

@@ -53,13 +53,9 @@ let tests: Test =
     testList
         "PBFT with state transfer"
         [
-            test "one run has a stable checkpoint, state transfer, a view change and lies" {
-                Tier.longOnly ()
-                occurs ()
-            }
+            testIn Tier.long "one run has a stable checkpoint, state transfer, a view change and lies" { occurs () }
 
-            test "an unchecked snapshot gives a client two results" {
-                Tier.longOnly ()
+            testIn Tier.long "an unchecked snapshot gives a client two results" {
                 Expect.equal ((bug []).Violation |> Option.map _.Property) (Some "OneResult") "violated"
             }
 
@@ -71,8 +67,7 @@ let tests: Test =
                     "state transfer at the new primary", ("IF (lastExec < lo)", "IF (FALSE)")
                     "the bug", ("Checkpoint {{ n == w.stable; d == *; }}", "Checkpoint(w.stable, w.d)")
                 ] do
-                test $"PbftUncheckedSnapshot holds without {missing}" {
-                    Tier.longOnly ()
+                testIn Tier.long $"PbftUncheckedSnapshot holds without {missing}" {
                     Expect.equal (Programs.word (bug [ change ])) "holds" "verdict"
                 }
         ]

@@ -47,7 +47,7 @@ let tests =
     testList
         "primary-backup"
         [
-            test "holds where replicas may crash" {
+            testIn Tier.integration "holds where replicas may crash" {
                 for r in check "PrimaryBackup" do
                     Expect.equal (word r) "holds" r.Name
             }
@@ -71,8 +71,7 @@ let tests =
             }
 
             for name, finishing in [ "PrimaryBackup", 9; "PrimaryBackupByzantine", 6; "PrimaryBackupRepaired", 5 ] do
-                test $"{name} has the same verdicts with each reduction off" {
-                    Tier.longUnless (name = "PrimaryBackupByzantine")
+                testIn Tier.long $"{name} has the same verdicts with each reduction off" {
 
                     let finished =
                         Plan.reductionNames

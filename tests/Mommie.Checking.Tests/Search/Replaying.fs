@@ -11,6 +11,7 @@ open Mommie.Checking
 open Mommie.Checking.Runs
 open Mommie.Checking.Result
 open Mommie.Testing
+open Mommie.Seeding
 
 let private recordingOf options (program: Program) (model: Model) =
     let result = Checker.check options program model
@@ -74,10 +75,13 @@ let tests =
                 accepted program recording "PrimaryBackupByzantine"
             }
 
-            test "accepts what the checker finds in random programs, with and without reductions" {
+            oracleTest
+                Campaigns.Engine
+                Tier.quick
+                "accepts what the checker finds in random programs, with and without reductions" {
                 let mutable found = 0
 
-                for seed in Tier.seeds 40 (fun () -> found > 10) do
+                for seed in Draw.untilCovered 40 (fun () -> found > 10) do
                     let program = Programs.typed (Random.generate seed)
 
                     for reductions in [ Plan.allReductions; Programs.without "deliver"; Programs.without "lies" ] do
@@ -85,7 +89,7 @@ let tests =
                             recordingOf
                                 { defaults with
                                     Reductions = reductions
-                                    MaxStates = Some(Tier.pick 4_000L 20_000L)
+                                    MaxStates = Some(Tier.size 4_000L 20_000L)
                                 }
                                 program
                                 program.Models.Head
@@ -93,9 +97,11 @@ let tests =
                         | Some recording ->
                             found <- found + 1
                             accepted program recording $"seed {seed}"
+                            Seeds.Judged()
                         | None -> ()
 
-                Expect.isGreaterThan found 10 "violations among them"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan found 10 "violations among them"
             }
 
             test "a call that only arrives is told without the answers and outputs of other steps" {

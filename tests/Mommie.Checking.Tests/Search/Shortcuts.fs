@@ -13,6 +13,7 @@ open Mommie.Checking.Memoisation.Outcome
 open Mommie.Checking.Memoisation.Successors
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 /// Compares both machines in every state of some walks, and returns the numbers of successors and of errors.
 let private compareAlong (what: string) (walks: int, steps: int) (program: Program) (model: Model) : int * int =
@@ -161,17 +162,15 @@ let tests: Test =
     testList
         "shortcuts change no step and no error"
         [
-            test "of random joins" {
+            oracleTest Campaigns.Engine Tier.integration "of random joins" {
                 let counts =
-                    [
-                        for seed in 1 .. Tier.pick 80 3_000 do
-                            let text = joining seed
-                            let program = typed text
-                            compareAlong $"seed {seed}:\n{text}" (6, 7) program program.Models.Head
-                    ]
+                    Draw.texts 80 1 joining (fun seed text ->
+                        let program = typed text
+                        Some(compareAlong $"seed {seed}:\n{text}" (6, 7) program program.Models.Head))
 
-                Expect.isGreaterThan (List.sumBy fst counts) 10_000 "steps are compared"
-                Expect.isGreaterThan (List.sumBy snd counts) 500 "errors are compared"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan (List.sumBy fst counts) 10_000 "steps are compared"
+                    Expect.isGreaterThan (List.sumBy snd counts) 500 "errors are compared"
             }
 
             test "of a KNOWN that a local state first reads after its steps were cached" {
@@ -194,8 +193,7 @@ let tests: Test =
             }
 
             for file, model in [ "Pbft", "requests"; "Pbft", "stable"; "PbftUncheckedCertificates", "one" ] do
-                test $"of {file} {model}" {
-                    Tier.longUnless (model = "requests")
+                testIn (Sampled.caseIf (model = "requests") Tier.quick) $"of {file} {model}" {
 
                     let _, program =
                         TlaEmission.programsIn "specs"
@@ -204,7 +202,7 @@ let tests: Test =
                     let steps, _ =
                         program.Models
                         |> List.find (fun m -> m.Name = model)
-                        |> compareAlong file (Tier.pick 6 300, 20) program
+                        |> compareAlong file (Tier.size 6 100, 20) program
 
                     Expect.isGreaterThan steps 100 "steps are compared"
                 }
@@ -235,3 +233,4 @@ let tests: Test =
                 Expect.equal (Set.ofSeq answers) (set [ true ]) "in every placement"
             }
         ]
+    |> Sampled.corpus Campaigns.Engine 2

@@ -8,6 +8,7 @@ open System.Text.Json
 open Expecto
 open Mommie.Checking.Tlc
 open Mommie.Testing
+open Mommie.Seeding
 
 let private folder =
     let rec up (folder: DirectoryInfo | null) =
@@ -171,7 +172,7 @@ let private tlc (configuration: Configuration) (tools: Tools.Tools) : (int * str
     finally
         states.Delete true
 
-// Of the refutations for want of one obligation the first is run each time, the others in the long tier.
+// Of the refutations for want of one obligation the first is run each time, the others by sample.
 let private isRepeated (configuration: Configuration) =
     configuration.Drops.IsSome
     && (configurations
@@ -180,8 +181,7 @@ let private isRepeated (configuration: Configuration) =
        <> configuration.Name
 
 let private check (configuration: Configuration) =
-    if configuration.Soak || isRepeated configuration then
-        Tier.longOnly ()
+
 
     // The modules of the pool extend one another. Each of the others stands alone.
     let pattern =
@@ -289,6 +289,7 @@ let tests =
                 "TLC"
                 [
                     for each in configurations do
-                        test each.Name { check each }
+                        testIn (Sampled.caseIf (not (each.Soak || isRepeated each)) Tier.quick) each.Name { check each }
                 ]
         ]
+    |> Sampled.corpus Campaigns.Tlc 4

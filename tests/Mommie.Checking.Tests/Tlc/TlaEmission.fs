@@ -106,7 +106,7 @@ let tests =
     testList
         "emission of TLA+"
         [
-            test "every construct of the language is in an emitted program" {
+            testIn Tier.long "every construct of the language is in an emitted program" {
                 let unions =
                     [
                         typeof<ExprNode>
@@ -267,7 +267,7 @@ let tests =
                     Expect.equal ds.Head.Mend (Some "It has m.") "says which there are"
             }
 
-            test "the module of a program does not depend on the MODELs asked for" {
+            testIn Tier.long "the module of a program does not depend on the MODELs asked for" {
                 for path, program in programsIn "specs" do
                     let all = emittedFile path
 
@@ -303,7 +303,7 @@ let tests =
                 Expect.isFalse (text.Contains '\r') "line ends"
             }
 
-            test "the plan that a module is made of is that of docs/internals/semantics.md" {
+            testIn Tier.integration "the plan that a module is made of is that of docs/internals/semantics.md" {
                 for path, program in programsIn "specs" do
                     for m in (emittedFile path).Models |> List.filter _.Plan.Live.IsNone do
                         let plan =

@@ -10,6 +10,7 @@ open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Testing
+open Mommie.Seeding
 
 /// TLC, or the test is skipped.
 let tools () =
@@ -24,8 +25,8 @@ let private everything =
         ContinueAfterViolation = true
     }
 
-/// More distinct states than this take TLC too long for every run of the tests: ./test.sh --long asks for more.
-let private most = Tier.pick 2_500L 20_000L
+/// More distinct states than this take TLC too long for every run of the tests: a campaign asks for more.
+let private most = Tier.size 2_500L 20_000L
 
 /// Compares the searches for the invariants of a MODEL.
 let agree (path: string) (program: Program) (model: string) =
@@ -42,7 +43,6 @@ let agree (path: string) (program: Program) (model: string) =
                     m.Plan.Model
 
             if int64 ours.DistinctStates > most then
-                Tier.longOnly ()
                 Tier.notApplicable $"the MODEL has more than {most} states"
 
             let theirs, _ =
@@ -83,7 +83,7 @@ let private isAffordable (path: string) (model: Model) : bool =
     match string (Path.GetFileNameWithoutExtension path) with
     | "Pbft" -> model.Name = "normal"
     | "PbftSmallQuorum"
-    | "PbftUnboundPrimary" -> Tier.isLong
+    | "PbftUnboundPrimary" -> not Seeds.AreFixed
     | name -> not (name.Contains "Pbft")
 
 let private cases directory =
@@ -91,7 +91,10 @@ let private cases directory =
     |> List.collect (fun (path, program) ->
         program.Models
         |> List.filter (isAffordable path)
-        |> List.map (fun m -> test $"{Path.GetFileNameWithoutExtension path} {m.Name}" { agree path program m.Name }))
+        |> List.map (fun m ->
+            let name = $"{Path.GetFileNameWithoutExtension path} {m.Name}"
+            let tier = Tier.onlyIf (program.Name = "RaftService2") Tier.integration
+            testIn (Sampled.caseIf true tier) name { agree path program m.Name }))
 
 /// Whether `agree` applies to a regression of MeaningTests. Exit codes 2 and 3 mark a MODEL that is refused or undecided.
 /// OrderOfForall has two evaluation errors in one state, and a checker may name either.
@@ -99,16 +102,19 @@ let private isComparable (path: string) : bool =
     Path.GetFileName path <> "OrderOfForall.mommie"
     && not (Text.RegularExpressions.Regex.IsMatch(File.ReadAllText path, "(?m)^// (verify only|exit [23])"))
 
-/// Outside the long tier, the command line's tests run TLC on only a few of these. Its recorded answers cover them all.
+/// In CI, the command line's tests run TLC on only a few of these. Its recorded answers cover them all.
 let private meanings: Test list =
     [
         for path, program in
             TlaEmission.programsIn "tests/cases/meaning"
             |> List.filter (fst >> isComparable) do
             for model in program.Models do
-                test $"meaning {Path.GetFileNameWithoutExtension path} {model.Name}" { agree path program model.Name }
+                testIn (Sampled.caseIf true Tier.quick) $"meaning {Path.GetFileNameWithoutExtension path} {model.Name}" {
+                    agree path program model.Name
+                }
     ]
 
 [<Tests>]
 let tests =
     testList "TLC agrees" (cases "tests/cases/semantics" @ meanings @ cases "specs")
+    |> Sampled.corpus Campaigns.Tlc 0

@@ -1,5 +1,5 @@
 /// What TLC said, kept in tests/cases/tlc: its answer is a fact about a text, and starting it takes a second. TLC runs for a text that it was not asked
-/// about (or not this version of it); then ./test.sh --update keeps the answer. The long tier uses the whole output instead, from TlcCache.
+/// about (or not this version of it); then ./test.sh --update keeps the answer. A campaign uses the whole output instead, from TlcCache.
 module Mommie.Checking.Tests.TlcAnswers
 
 open System
@@ -12,6 +12,7 @@ open Mommie.Core.Tla
 open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Testing
+open Mommie.Seeding
 
 /// An answer: the version of TLC, the hash of what it was asked, its exit code and lines.
 type private Answer =
@@ -96,7 +97,7 @@ let said suite name (texts: string list) (ask: Tools.Tools -> (int * string list
             | _ -> None)
 
     match kept, Tools.find None with
-    | Some answer, _ when not Tier.isLong -> Some answer
+    | Some answer, _ when Seeds.AreFixed -> Some answer
     | Some _, Error ds -> skiptest ("TLC is not here: " + ds.Head.Message)
     | None, Error ds ->
         failtest
@@ -115,7 +116,7 @@ let said suite name (texts: string list) (ask: Tools.Tools -> (int * string list
                         Exit = exit
                         Lines = lines
                     }
-            elif kept.IsNone && not Tier.isLong then
+            elif kept.IsNone && Seeds.AreFixed then
                 eprintfn "TLC was asked about %s: ./test.sh --update keeps its answer" name
 
             Some(exit, lines)
@@ -284,6 +285,6 @@ let checkIn
     jvm.Run(limit, emitted.Files, arguments)
     |> Option.map (fun (exit, lines) -> concluded emitted (Some exit) lines)
 
-/// TLC's result from a JVM that the long tier's corpora share; None if it needs over five seconds, which merits its own.
+/// TLC's result from a JVM that a campaign's cases share; None if it needs over five seconds, which merits its own.
 let checkSmall (options: Invocation.TlcOptions) (emitted: Emit.ModelEmission) : ModelResult option =
     lock sharedJvm (fun () -> checkIn sharedJvm.Value (TimeSpan.FromSeconds 5.0) options emitted)

@@ -96,7 +96,8 @@ let private run (directory: string) (jar: string) =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "calling TLC"
         [
             test "a search" {
@@ -330,10 +331,8 @@ let tests =
                     Expect.equal (again.Diagnostics |> List.map _.Code) [ "MOM5207" ] "refused")
             }
 
-            test "goes on from a checkpoint to the same result" {
+            testIn Tier.long "goes on from a checkpoint to the same result" {
                 // TLC keeps nothing in the first minute.
-                Tier.longOnly ()
-
                 let tools = TlcAgreement.tools ()
                 let counters = Programs.typed (EngineAgreement.Counters.text 3 150)
 
@@ -532,7 +531,7 @@ let tests =
                     "an evaluation error"
             }
 
-            test "the exported script: 0 where TLC says the same, 1 where a count or a verdict differs" {
+            testIn Tier.long "the exported script: 0 where TLC says the same, 1 where a count or a verdict differs" {
                 let tools = TlcAgreement.tools ()
 
                 scratch (fun directory ->

@@ -10,6 +10,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Checking.Tests.Liveness
 open Mommie.Testing
+open Mommie.Seeding
 
 let private emissions text =
     let program = Programs.typed text
@@ -24,10 +25,10 @@ let private runTlc name (m: Emit.ModelEmission) =
             Workers = Some 1
         }
 
-    (if Tier.isLong then
-         TlcAnswers.checkSmall options m
+    (if Seeds.AreFixed then
+         None
      else
-         None)
+         TlcAnswers.checkSmall options m)
     |> Option.defaultWith (fun () ->
         fst (TlcAnswers.check "liveness" $"{name}, {m.Plan.Live.Value.Property.Name}" None options m))
 
@@ -160,22 +161,30 @@ let private programs =
 /// Reliable broadcast has machines of tens of thousands of states.
 let private large =
     [
-        if Tier.isLong then
-            known
-                "two-phase commit where it does not"
-                (written
-                    "TwoPhase"
-                    [
-                        "FAULTS { TM CRASH AT MOST 1; }", ""
-                        "PROPERTY Terminates :", "PROPERTY Terminates FAIR voteTimeout :"
-                    ])
-                [ "holds" ]
-
-            known "reliable broadcast" (written "Bracha" []) [ "holds"; "holds" ]
+        known
+            "two-phase commit where it does not"
+            (written
+                "TwoPhase"
+                [
+                    "FAULTS { TM CRASH AT MOST 1; }", ""
+                    "PROPERTY Terminates :", "PROPERTY Terminates FAIR voteTimeout :"
+                ])
+            [ "holds" ]
+        known "reliable broadcast" (written "Bracha" []) [ "holds"; "holds" ]
     ]
+    |> List.map (Tier.apply Tier.long)
 
-/// How many random programs.
-let private randomPrograms = Tier.pick 6 500
+/// An oracle on a generator's programs. TLC's answers for the test's own seeds are recorded under these names.
+let private onRandom (name: string) (count: int) (generate: int -> string) : Test =
+    oracleTest Campaigns.Tlc Tier.quick name {
+        let compared =
+            Draw.texts count 1 generate (fun seed text ->
+                agree 2_000L $"{name} {seed}" text
+                |> List.tryFind (fun word -> not (word.StartsWith "undecided")))
+
+        if Seeds.AreFixed then
+            Expect.isNonEmpty compared "programs that the embedded checker decides"
+    }
 
 /// On a cycle TLC may starve one instance of a transition: that leaves the property undecided, and never decides it wrongly.
 let private periodic: Test list =
@@ -188,59 +197,49 @@ let private periodic: Test list =
         test "a cycle that starves an instance violates nothing" {
             Expect.equal (codes (verdict "a starved instance" Periodic.competing)) [ "MOM5205" ] "not fair"
         }
-        for seed in 1 .. Tier.pick 4 200 do
-            test $"random program with EVERY {seed}" {
-                let text = Periodic.generate seed
-                let program, all = emissions text
-                let property = all.Head.Plan.Live.Value.Property
+        oracleTest Campaigns.Tlc Tier.quick "random program with EVERY" {
+            let compared =
+                Draw.texts 4 1 Periodic.generate (fun seed text ->
+                    let program, all = emissions text
 
-                let ours =
-                    Liveness.Stages.check
-                        { defaults with
-                            MaxStates = Some 2_000L
-                        }
-                        (Mommie.Core.Semantics.ResolvedModel.ResolvedModel(program, program.Models.Head))
-                        property
+                    let ours =
+                        Liveness.Stages.check
+                            { defaults with
+                                MaxStates = Some 2_000L
+                            }
+                            (Mommie.Core.Semantics.ResolvedModel.ResolvedModel(program, program.Models.Head))
+                            all.Head.Plan.Live.Value.Property
 
-                if ours.Verdict.IsUndecided then
-                    Tier.notApplicable "the embedded checker does not decide it"
+                    if ours.Verdict.IsUndecided then
+                        None
+                    else
+                        let theirs = verdict $"random program with EVERY {seed}" text
 
-                let theirs = verdict $"random program with EVERY {seed}" text
+                        if codes theirs <> [ "MOM5205" ] then
+                            Expect.equal theirs.Verdict ours.Verdict text
 
-                if codes theirs <> [ "MOM5205" ] then
-                    Expect.equal theirs.Verdict ours.Verdict text
+                        if theirs.Verdict.IsHolds then
+                            Expect.equal theirs.DistinctStates (exactStates all.Head) text
 
-                if theirs.Verdict.IsHolds then
-                    Expect.equal theirs.DistinctStates (exactStates all.Head) text
-            }
+                        Some seed)
+
+            if Seeds.AreFixed then
+                Expect.isNonEmpty compared "programs that the embedded checker decides"
+        }
     ]
 
 let private retiring: Test list =
     [
         for name, text, expected in RetireLiveness.cases do
             known name text [ expected ]
-        for seed in 1 .. Tier.pick 4 200 do
-            test $"random program with RETIRE {seed}" {
-                let words =
-                    agree 2_000L $"random program with RETIRE {seed}" (RetireLiveness.generate seed)
-
-                if words |> List.forall (fun w -> w.StartsWith "undecided") then
-                    Tier.notApplicable "the embedded checker does not decide it"
-            }
+        onRandom "random program with RETIRE" 4 RetireLiveness.generate
     ]
 
 let private citing: Test list =
     [
         for name, text, expected in CiteCases.all do
             known name text [ expected ]
-        for seed in 1 .. Tier.pick 4 200 do
-            test $"random program with CITING {seed}" {
-                let words =
-                    agree 2_000L $"random program with CITING {seed}" (CiteGenerator.generate seed)
-
-                if words |> List.forall (fun w -> w.StartsWith "undecided") then
-                    Tier.notApplicable "the embedded checker does not decide it"
-            }
+        onRandom "random program with CITING" 4 CiteGenerator.generate
     ]
 
 let private timeouts: Test list =
@@ -315,6 +314,7 @@ let tests =
                      $"specs {name}"
                      (ProgramFile.text (IO.Path.Combine(TlaEmission.root, "specs", "PrimaryBackup", name + ".mommie")))
                      words
+                 |> Tier.apply Tier.integration
          ]
          @ [
              test "a run that is not fair violates nothing" {
@@ -357,11 +357,5 @@ let tests =
                  Expect.equal (codes r) [ "MOM5205" ] (sprintf "%A" r)
                  Expect.stringContains (Programs.word r) "does not reach" "why"
              }
-             for seed in 1..randomPrograms do
-                 test $"random program {seed}" {
-                     let words = agree 2_000L $"random program {seed}" (generate seed)
-
-                     if words |> List.forall (fun w -> w.StartsWith "undecided") then
-                         Tier.notApplicable "the embedded checker does not decide it"
-                 }
+             onRandom "random program" 6 generate
          ])

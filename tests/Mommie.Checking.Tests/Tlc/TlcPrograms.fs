@@ -12,6 +12,7 @@ open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Checking.Tests
 open Mommie.Testing
+open Mommie.Seeding
 
 /// More states than this take TLC longer than it takes to start.
 let private most = 1_200
@@ -206,7 +207,7 @@ let differences (tlc: Emit.ModelEmission -> ModelResult * bool) (drawn: Drawn) :
 
     if stopped && found.IsEmpty then None else Some found
 
-/// TLC's result for the program at a place, and whether it was stopped. It runs for every program in the long tier, and otherwise where no answer is kept.
+/// TLC's result for the program at a place, and whether it was stopped. It runs for every program of a campaign, and otherwise where no answer is kept.
 let private ask (name: string) (place: int) (emitted: Emit.ModelEmission) =
     let options =
         { Invocation.defaults with
@@ -215,9 +216,9 @@ let private ask (name: string) (place: int) (emitted: Emit.ModelEmission) =
         }
 
     // TLC may need longer than it is given where a guard has many subsets to try; where there are many programs, one is not waited for.
-    let limit = Some(Tier.pick 200. 20.)
+    let limit = Some(Tier.size 200. 20.)
 
-    if Tier.isLong then
+    if not Seeds.AreFixed then
         match TlcAnswers.checkSmall options emitted with
         | Some result -> result, false
         | None -> TlcAnswers.checkUnrecorded limit options (TlcAgreement.tools ()) emitted
@@ -226,7 +227,7 @@ let private ask (name: string) (place: int) (emitted: Emit.ModelEmission) =
 
 /// Compares the first `size` programs; how many there are, and how many are violated.
 let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
-    let places = [ 1..size ]
+    let places = ResizeArray<int>()
     let mutable late = 0
     let mutable violated = 0
     let mutable failed = 0
@@ -241,7 +242,8 @@ let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
                | true, n -> n
                | _ -> 0)
 
-    for place in places do
+    for place in Seeds.Draw size do
+        places.Add place
         let drawn = draw corpus place
         states <- states + drawn.Space.Distinct
         violated <- violated + (if drawn.Space.Fault.IsSome then 1 else 0)
@@ -252,7 +254,7 @@ let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
             count $"at the end of a shortest run: {kind}"
 
         match differences (ask name place) drawn with
-        | Some [] -> ()
+        | Some [] -> Seeds.Judged()
         | None ->
             late <- late + 1
             eprintfn "place %d, seed %d: TLC is not ready in time" place drawn.Seed
@@ -265,7 +267,7 @@ let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
 
     eprintfn
         "%d programs, %d states, %d violated, %d where something has no value, %d that TLC does not finish in time"
-        places.Length
+        places.Count
         states
         violated
         failed
@@ -277,13 +279,12 @@ let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
     if wrong.Count > 0 then
         failtestf "%d programs differ:\n%s" wrong.Count (String.concat "\n" (Seq.truncate 3 wrong))
 
-    Expect.isLessThan (50 * late) (50 + places.Length) "TLC finishes nearly all"
-    places.Length, violated
+    Expect.isLessThan (50 * late) (Tier.size 50 150 + places.Count) "TLC finishes nearly all"
+    places.Count, violated
 
 /// No more programs are drawn than it takes to find all that they must contain.
 let private contains (corpus: Corpus) (places: int list) =
-    // Only the long tier compares enough of a corpus to depend on this.
-    Tier.longOnly ()
+
 
     let rec missing names places =
         match places with
@@ -299,28 +300,30 @@ let tests =
     testList
         "random programs and TLC"
         [
-            test "the corpus contains everything that decides the state space" { contains whole [ 1..200 ] }
+            testIn Tier.long "the corpus contains everything that decides the state space" { contains whole [ 1..200 ] }
 
-            test "the corpus of names contains what people write" { contains named [ 1..200 ] }
+            testIn Tier.long "the corpus of names contains what people write" { contains named [ 1..200 ] }
 
-            test "the corpus of services contains what they use" { contains services [ 1..200 ] }
+            testIn Tier.long "the corpus of services contains what they use" { contains services [ 1..200 ] }
 
-            test "they agree on timers, sequences and maps" { compare services "services" (Tier.pick 6 200) |> ignore }
-
-            test "they agree whatever strings, names and constants are called" {
-                compare named "named" (Tier.pick 6 200) |> ignore
+            oracleTest Campaigns.Tlc Tier.integration "they agree on timers, sequences and maps" {
+                compare services "services" 6 |> ignore
             }
 
-            test "the reference semantics, the checker and TLC agree" {
-                let programs, violated = compare whole "whole" (Tier.pick 8 400)
+            oracleTest Campaigns.Tlc Tier.quick "they agree whatever strings, names and constants are called" {
+                compare named "named" 6 |> ignore
+            }
+
+            oracleTest Campaigns.Tlc Tier.quick "the reference semantics, the checker and TLC agree" {
+                let programs, violated = compare whole "whole" 8
 
                 // A few may all hold, or all be violated.
-                if programs >= 16 then
+                if programs >= 100 then
                     Expect.isGreaterThan violated 0 "some are violated"
                     Expect.isLessThan violated programs "some hold"
             }
 
-            test "they agree on lies that are built field by field" {
-                compare lying "lying" (Tier.pick 12 200) |> ignore
+            oracleTest Campaigns.Tlc Tier.quick "they agree on lies that are built field by field" {
+                compare lying "lying" 12 |> ignore
             }
         ]

@@ -2,12 +2,12 @@
 module Mommie.Checking.Tests.TlcSimulation
 
 open System
-open System.IO
 open Expecto
 open Mommie.Core.Tla
 open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Testing
+open Mommie.Seeding
 
 let private options: Invocation.TlcOptions =
     { Invocation.defaults with
@@ -35,31 +35,14 @@ let private fault (jvm: ResidentTlc.Jvm) (emitted: Emit.ModelEmission) : string 
 
 [<Tests>]
 let tests: Test =
-    testList
-        "TLC walks through specs"
-        [
-            for directory in Array.sort (Directory.GetDirectories(Path.Combine(TlaEmission.root, "specs"))) do
-                let name = string (Path.GetFileName directory)
+    oracleTest Campaigns.Tlc Tier.long "TLC walks through specs" {
+        use jvm = new ResidentTlc.Jvm(TlcAgreement.tools ())
 
-                test name {
-                    Tier.longOnly ()
-                    use jvm = new ResidentTlc.Jvm(TlcAgreement.tools ())
-
-                    let faults =
-                        [
-                            for path, program in TlaEmission.programsIn ("specs/" + name) do
-                                match
-                                    Mommie.Checking.Scenarios.Resolving.emit
-                                        System.Threading.CancellationToken.None
-                                        program
-                                        []
-                                        path
-                                with
-                                | Ok emitted ->
-                                    yield! emitted.Models |> List.filter _.Plan.Live.IsNone |> List.choose (fault jvm)
-                                | Error diagnostics -> $"{path}: %A{diagnostics}"
-                        ]
-
-                    Expect.isEmpty faults (String.concat "\n" faults)
-                }
-        ]
+        for path, program in Seeds.Sample(TlaEmission.programsIn "specs", 6) do
+            match Mommie.Checking.Scenarios.Resolving.emit Threading.CancellationToken.None program [] path with
+            | Ok emitted ->
+                for model in emitted.Models |> List.filter _.Plan.Live.IsNone do
+                    Option.iter failtest (fault jvm model)
+                    Seeds.Judged()
+            | Error diagnostics -> failtest $"{path}: %A{diagnostics}"
+    }

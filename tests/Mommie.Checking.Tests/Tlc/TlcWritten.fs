@@ -10,6 +10,7 @@ open Mommie.Core.Tla
 open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tlc
+open Mommie.Testing
 
 let private quick =
     { Invocation.defaults with
@@ -154,7 +155,7 @@ MODEL m { L = {l}; }
                 "violated"
                 "PROGRAM Still\nROLE Lamp L;\nINVARIANT Two : COUNT(L) == 2\nMODEL m { L = {l}; }\n"
 
-            test "in a directory with a name beyond ASCII" {
+            testIn Tier.integration "in a directory with a name beyond ASCII" {
                 let made = Directory.CreateTempSubdirectory "mommie-Größe-"
 
                 try

@@ -6,6 +6,7 @@ open Expecto
 open Mommie.Core.CSharp
 open Mommie.Core.Tests.CSharpCompiling
 open Mommie.Testing
+open Mommie.Seeding
 
 let private programs =
     let inSpecs =
@@ -53,8 +54,12 @@ let compiling =
         "emitted C#"
         [
             for name, text in programs do
-                test ("compiles without a warning: " + name) {
-                    Tier.longUnless (not (name.StartsWith "specs/") || name.Contains "PrimaryBackup")
+                let isSpec = name.StartsWith "specs/"
+
+                let tier =
+                    Sampled.caseIf (not isSpec || name.Contains "PrimaryBackup") (Tier.onlyIf isSpec Tier.integration)
+
+                testIn tier ("compiles without a warning: " + name) {
 
                     let files = load name text |> emit name
 
@@ -82,3 +87,4 @@ let compiling =
                     (File.ReadAllText(Path.Combine(Cases.root, folder, file)))
             }
         ]
+    |> Sampled.corpus Campaigns.Nodes 10

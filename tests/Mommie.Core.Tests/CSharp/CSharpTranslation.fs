@@ -16,6 +16,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.Tests.CSharpCompiling
+open Mommie.Testing
 
 let private ledgerFile =
     Path.Combine(Cases.root, "tests", "Mommie.Runtime.Tests", "Ledger", "Ledger.mommie")
@@ -340,7 +341,7 @@ let tests =
 
                 Expect.equal (scope.Local "x'") "xPrime" "the same again"
             }
-            test "programs whose names are C#'s and the runtime's compile" {
+            testIn Tier.integration "programs whose names are C#'s and the runtime's compile" {
                 let text =
                     """
 PROGRAM Show

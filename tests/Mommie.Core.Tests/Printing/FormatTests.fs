@@ -118,11 +118,11 @@ let private overrides =
 let private generated =
     let config =
         { Seeded.config with
-            maxTest = Mommie.Testing.Tier.pick 10 200
+            maxTest = 10
             arbitrary = [ typeof<Generators.Arbitraries> ]
         }
 
-    testPropertyWithConfig config "generated programs" (fun (p: Tree.Program) ->
+    Seeded.property config "generated programs" (fun (p: Tree.Program) ->
         let text = Printer.printProgram p
         Expect.equal (checkedFormat "a.mommie" text) text "the canonical text stays")
 

@@ -6,11 +6,11 @@ open Mommie.Core.Text
 open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Syntax.DeploymentTree
-open Mommie.Testing
+
 
 let private config =
     { Seeded.config with
-        maxTest = Tier.pick 50 300
+        maxTest = 50
         arbitrary = [ typeof<Generators.Arbitraries> ]
     }
 
@@ -80,12 +80,10 @@ let tests =
         [
             testList "corpus" corpus
             testList "fewest parentheses" canonical
-            testPropertyWithConfig config "expressions" (fun (e: Expr) ->
+            Seeded.property config "expressions" (fun (e: Expr) ->
                 same Printer.printExpression Parser.parseExpression e)
-            testPropertyWithConfig config "patterns" (fun (p: Pattern) ->
-                same Printer.printPattern Parser.parsePattern p)
-            testPropertyWithConfig config "programs" (fun (p: Program) ->
-                same Printer.printProgram Parser.parseProgram p)
-            testPropertyWithConfig config "deployments" (fun (d: Deployment) ->
+            Seeded.property config "patterns" (fun (p: Pattern) -> same Printer.printPattern Parser.parsePattern p)
+            Seeded.property config "programs" (fun (p: Program) -> same Printer.printProgram Parser.parseProgram p)
+            Seeded.property config "deployments" (fun (d: Deployment) ->
                 same Printer.printDeployment Parser.parseDeployment d)
         ]

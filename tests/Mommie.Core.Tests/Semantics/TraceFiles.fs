@@ -266,10 +266,7 @@ let private recording =
             }
     }
 
-let private config =
-    { Seeded.config with
-        maxTest = Tier.pick 50 200
-    }
+let private config = { Seeded.config with maxTest = 50 }
 
 let private refused (text: string) =
     match TraceFile.read "t.jsonl" text with
@@ -285,10 +282,10 @@ let tests =
     testList
         "trace files"
         [
-            testPropertyWithConfig config "a value is read back as it was written"
+            Seeded.property config "a value is read back as it was written"
             <| Prop.forAll (Arb.fromGen value) (fun v -> TraceFile.readValue (TraceFile.value v) = Ok v)
 
-            testPropertyWithConfig config "a trace is read back as it was written"
+            Seeded.property config "a trace is read back as it was written"
             <| Prop.forAll (Arb.fromGen recording) (fun r ->
                 let text = TraceFile.write r
 

@@ -8,6 +8,7 @@ open Expecto
 open FsCheck
 open FsCheck.FSharp
 open Mommie.Core.Syntax
+open Mommie.Testing
 
 let private isOfTree (t: Type) : bool =
     match t.DeclaringType with
@@ -104,7 +105,8 @@ let private neverGenerated (generator: Gen<'tree>) (wanted: Set<string>) : strin
 let tests: Test =
     let ofPrograms = casesIn typeof<Tree.Program>
 
-    testList
+    listIn
+        Tier.integration
         "syntax generators"
         [
             test "produce every case of a program" {

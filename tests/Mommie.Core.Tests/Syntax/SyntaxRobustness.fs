@@ -8,6 +8,7 @@ open Mommie.Core.Text
 open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Parsing
 open Mommie.Testing
+open Mommie.Seeding
 
 let private isDeployment (file: string) = file.EndsWith ".deploy"
 
@@ -44,18 +45,20 @@ let private survive (file: string) (text: string) : Diagnostic list =
     diagnostics
 
 let private broken =
+    let case = Sampled.caseIf true Tier.quick
+
     [
         for file, text in corpus do
-            test $"{file} cut anywhere" {
-                for length in 0 .. Tier.pick 197 47 .. text.Length do
+            testIn case $"{file} cut anywhere" {
+                for length in 0 .. Tier.size 197 47 .. text.Length do
                     survive file (text.Substring(0, length)) |> ignore
                     survive file (text.Substring length) |> ignore
             }
 
-            test $"{file} with characters changed" {
-                let random = Random 7
+            testIn case $"{file} with characters changed" {
+                let random = Random(Draw.salt + 7)
 
-                for _ in 1 .. Tier.pick 15 60 do
+                for _ in 1 .. Tier.size 15 60 do
                     let chars = text.ToCharArray()
 
                     for _ in 0 .. random.Next 4 do
@@ -65,8 +68,8 @@ let private broken =
                     survive file (String chars) |> ignore
             }
 
-            test $"{file} with tokens left out, doubled or moved" {
-                let random = Random 11
+            testIn case $"{file} with tokens left out, doubled or moved" {
+                let random = Random(Draw.salt + 11)
 
                 let language =
                     if isDeployment file then
@@ -76,7 +79,7 @@ let private broken =
 
                 let tokens, _ = Lexer.scan language file text ignore
 
-                for _ in 1 .. Tier.pick 15 60 do
+                for _ in 1 .. Tier.size 15 60 do
                     let mutable words =
                         tokens |> Array.map (fun t -> text.Substring(t.Start, t.End - t.Start))
 
@@ -166,17 +169,14 @@ let private large =
     let tenfold (part: string) = many (10_000_000 / part.Length) part
 
     let withErrors name file (text: string) =
-        test name {
-            Tier.longUnless (text.Length < 10_000_000)
+        testIn (Tier.onlyIf (text.Length >= 10_000_000) Tier.long) name {
             let diagnostics = Work.within 60.0 (fun () -> survive file text)
             Expect.isNonEmpty diagnostics "errors"
             Expect.isLessThan diagnostics.Length 1000 "not too many"
         }
 
     [
-        test "a program of 10 MB" {
-            Tier.longOnly ()
-
+        testIn Tier.long "a program of 10 MB" {
             let part =
                 "RECORD Order { Request m; Int seqNo; }\nASSUME COUNT(R) == 3 * f + 1 && f >= 1;\n"
 
@@ -233,5 +233,12 @@ let private large =
 [<Tests>]
 let tests =
     testSequenced (
-        testList "syntax robustness" [ testList "broken" broken; testList "deep" deep; testList "large" large ]
+        testList
+            "syntax robustness"
+            [
+                testList "broken" broken
+                testList "deep" deep
+                listIn Tier.integration "large" large
+            ]
     )
+    |> Sampled.corpus Campaigns.Fuzz 0

@@ -9,6 +9,7 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Typing
 open Mommie.Testing
+open Mommie.Seeding
 
 /// Words of a program and what is between them.
 let private words (text: string) =
@@ -69,13 +70,16 @@ let tests =
         "typing fuzz"
         [
             for name, text in Cases.files "typing/ok" [ ".mommie" ] do
-                test name {
+                testIn (Sampled.caseIf true Tier.quick) name {
                     let words = words text
-                    let random = Random 20110509
+                    let random = Random(Draw.salt + 20110509)
                     let mutable typed = 0
                     let mutable refused = 0
 
-                    for _ in Tier.seeds 120 (fun () -> refused > 10 && typed > 0) do
+                    let isCovered (round: int) : bool =
+                        Seeds.AreFixed && round > 10 && refused > 10 && typed > 0
+
+                    for _ in seq { 1..120 } |> Seq.takeWhile (isCovered >> not) do
                         match Parser.parseProgram name (mutate random words) |> fst with
                         | None -> ()
                         | Some syntax ->
@@ -92,7 +96,9 @@ let tests =
                                     Expect.isGreaterThan d.Span.StartLine 0 $"{d.Code} has a place"
                                     Expect.isSome d.Mend $"{d.Code} says how to mend it"
 
-                    Expect.isGreaterThan refused 10 "mistakes that are found"
-                    Expect.isGreaterThan typed 0 "changes that do no harm"
+                    if Seeds.AreFixed then
+                        Expect.isGreaterThan refused 10 "mistakes that are found"
+                        Expect.isGreaterThan typed 0 "changes that do no harm"
                 }
         ]
+    |> Sampled.corpus Campaigns.Fuzz 0

@@ -11,6 +11,7 @@ open Mommie.Proof.Results
 open Mommie.Proof.Proof
 open Mommie.Proof.Tests.Support
 open Mommie.Testing
+open Mommie.Seeding
 
 let private catalogue =
     lazy
@@ -166,21 +167,22 @@ let tests =
     testList
         "bad deployments"
         [
-            test "a file cut anywhere resolves, or says what is wrong and where" {
-                for text in shipped.Value do
-                    for n in 0 .. Tier.pick 131 1 .. text.Length do
+            oracleTest Campaigns.Fuzz Tier.integration "a file cut anywhere resolves, or says what is wrong and where" {
+                for text in Seeds.Sample(shipped.Value, 20) do
+                    for n in 0 .. Tier.size 131 1 .. text.Length do
                         resolve (text.Substring(0, n)) |> ignore
+                        Seeds.Judged()
             }
 
-            test "a mangled file resolves, or says what is wrong and where" {
-                let r = Random 7
+            oracleTest Campaigns.Fuzz Tier.integration "a mangled file resolves, or says what is wrong and where" {
+                let generate (seed: int) : string =
+                    let r = Random seed
+                    mangled r shipped.Value[r.Next shipped.Value.Length]
 
-                for _ in 1 .. Tier.pick 300 4_000 do
-                    let text = shipped.Value[r.Next shipped.Value.Length]
-                    resolve (mangled r text) |> ignore
+                Draw.texts 300 1 generate (fun _ -> resolve >> ignore >> Some) |> ignore
             }
 
-            test "a mangled file is proved only where it has no error" {
+            oracleTest Campaigns.Fuzz Tier.quick "a mangled file is proved only where it has no error" {
                 let r = Random 11
 
                 for _ in 1..40 do
@@ -200,7 +202,7 @@ let tests =
             }
 
             for name, text, codes in large do
-                test name {
+                testIn (Tier.onlyIf (name.StartsWith "a hundred thousand") Tier.integration) name {
                     // Far more than it takes; what grows with the square of the lines takes minutes.
                     let _, errors = Mommie.Testing.Work.within 60.0 (fun () -> resolve text)
                     let found = errors |> List.map _.Code |> List.distinct

@@ -5,6 +5,7 @@ open Expecto
 open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
 open Mommie.Proof.Tests.TrustTests
+open Mommie.Testing
 
 /// A bank verifies invoices, and brokers and underwriters audit them. The role `citer` cites them to the underwriters.
 let private invoicing (faults: string) (citer: string) : string =
@@ -234,7 +235,8 @@ let private subsets: Test list =
 
 [<Tests>]
 let tests: Test =
-    testList
+    listIn
+        Tier.integration
         "evidence"
         [
             testList "holders" holders

@@ -4,6 +4,7 @@ module Mommie.Proof.Tests.FalseProofs
 open Expecto
 open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
+open Mommie.Testing
 
 let private matrix set threshold =
     $"[Authentication]\nC <-> R : HMAC-SHA256;\nR <-> R : HMAC-SHA256;\n[Non-repudiation]\nC -> * : MATRIX({set}, {threshold});\n"
@@ -185,7 +186,8 @@ let private evidenceForOne: string =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "never a false proof"
         [
             for name, program, deployment in rows do

@@ -7,6 +7,7 @@ open Mommie.Core.Syntax
 open Mommie.Proof
 open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
+open Mommie.Testing
 
 let private table (text: string) =
     let own =
@@ -93,7 +94,8 @@ let private ownRows: Lazy<Derived.Row list> =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "mechanisms"
         [
             test "the catalogue, in its order" {

@@ -8,6 +8,7 @@ open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
 open Mommie.Proof.Tests.TableTests
 open Mommie.Testing
+open Mommie.Seeding
 
 let private trusted = "[Principals]\ny : TRUSTED; z : TRUSTED;\n"
 
@@ -283,13 +284,13 @@ let private weaker (line: string) =
 
 [<Tests>]
 let weakened =
-    testList
+    listIn
+        Tier.integration
         "one line of a chain of parties weakened is refuted"
         [
             for name, lines in chains do
                 for k, line in List.indexed lines do
-                    test $"{name}: {line}" {
-                        Tier.longUnless (name = fst chains.Head && k < 3)
+                    testIn (Sampled.caseIf (name = fst chains.Head && k < 3) Tier.quick) $"{name}: {line}" {
 
                         for weak in weaker line do
                             let parties =
@@ -310,10 +311,12 @@ let weakened =
                             Expect.equal r.Verdict DeploymentVerdict.Refuted (weak + "\n" + describe r)
                     }
         ]
+    |> Sampled.corpus Campaigns.Deployments 6
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "nested parties"
         [
             yield! rows |> List.map check

@@ -7,6 +7,7 @@ open Mommie.Core.Text
 open Mommie.Proof
 open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
+open Mommie.Testing
 
 let private publishing (declarations: string) (where: string) (publishes: string) =
     $"""PROGRAM Principals
@@ -96,7 +97,8 @@ let private contradictions =
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "principals"
         [
             for slots, witness, more, codes in slots do

@@ -13,6 +13,7 @@ open Mommie.Proof.Edits
 open Mommie.Proof.Remedies
 open Mommie.Proof.Tests.Support
 open Mommie.Testing
+open Mommie.Seeding
 
 let private countOf (r: DeploymentResult) (o: ObligationResult) =
     r.Obligations
@@ -99,23 +100,24 @@ let private constants = "[Constants]\nf = 1; PRIMARY = r1;\n"
 
 [<Tests>]
 let tests =
-    testList
+    listIn
+        Tier.integration
         "remedies"
         [
             for path in SpecsTests.files (Path.Combine(SpecsTests.specs, "refuted")) do
                 let name = nonNull (Path.GetFileName path)
 
-                test ("every hole of " + name + " has a change that closes it") {
-                    Tier.longUnless (
-                        List.contains
-                            name
-                            [
-                                "batch-without-delay.deploy"
-                                "digest.deploy"
-                                "plain-relay.deploy"
-                                "replay.deploy"
-                            ]
-                    )
+                let isPicked =
+                    List.contains
+                        name
+                        [
+                            "batch-without-delay.deploy"
+                            "digest.deploy"
+                            "plain-relay.deploy"
+                            "replay.deploy"
+                        ]
+
+                testIn (Sampled.caseIf isPicked Tier.quick) ("every hole of " + name + " has a change that closes it") {
 
                     let _, program, text = refusedSpecs.Value |> List.find (fun (n, _, _) -> n = name)
                     let r, found = holds program name text
@@ -178,20 +180,15 @@ let tests =
                         Expect.isFalse (Map.containsKey o.Id found) "the program has to change"
             }
 
-            // A quarter as many as the oracle compares.
-            for block in 0..3 do
-                test $"random deployments: every remedy does what is said of it, block {block}" {
-                    Tier.longOnly ()
-
-                    let mutable mended = 0
-
-                    for seed in block..4 .. OracleTests.count / 4 - 1 do
+            oracleTest Campaigns.Deployments Tier.long "random deployments: every remedy does what is said of it" {
+                let remedies =
+                    Draw.map 4 0 (fun seed ->
                         let text = OracleTests.randomDeployment (Random(7000 + seed)) OracleTests.names
-                        let _, found = holds (program auditedProgram) $"seed {seed}" text
-                        mended <- mended + found.Count
+                        (snd (holds (program auditedProgram) $"seed {seed}" text)).Count)
 
-                    Expect.isGreaterThan mended 0 "there was something to mend"
-                }
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan (List.sum remedies) 0 "there was something to mend"
+            }
 
             test "a remedy is the same whatever was verified before" {
                 let text =
@@ -242,3 +239,4 @@ let tests =
                     "all of it is needed"
             }
         ]
+    |> Sampled.corpus Campaigns.Deployments 4

@@ -5,6 +5,7 @@ open Expecto
 open Mommie.Proof
 open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
+open Mommie.Testing
 
 /// A row: `Codes` is exactly the set of refuted codes; each guilty text is where some obligation of that code is blamed; each
 /// word stands in the attack of an obligation of that code.
@@ -534,7 +535,8 @@ let private weakenings =
 
 [<Tests>]
 let weakened =
-    testList
+    listIn
+        Tier.integration
         "weakening one line refutes"
         [
             for name, program, text, changes in weakenings do

@@ -5,6 +5,7 @@ open Expecto
 open Mommie.Proof
 open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
+open Mommie.Testing
 
 /// Meters report to gateways, which never answer. Archives audit the reports. Nothing is published to an inspector.
 let private metering (faults: string) (auditors: string) : string =
@@ -258,7 +259,8 @@ let private table: Test =
 
 [<Tests>]
 let tests: Test =
-    testList
+    listIn
+        Tier.integration
         "trusted lines"
         [
             table

@@ -54,8 +54,7 @@ let private proofs: Test list =
     [
         for assumed in [ ""; exact; "ASSUME WEIGHT(V, stake) > 3 * f && DOMAIN(stake) == V;" ] do
             for constants in [ ""; "[Constants] f = 33; "; given 2L [ 3L; 2L; 1L; 1L ] ] do
-                test $"signatures are proved: {assumed} {constants}" {
-                    Tier.longUnless (assumed = exact)
+                testIn (Tier.onlyIf (assumed <> exact) Tier.long) $"signatures are proved: {assumed} {constants}" {
                     let r = verify (staking assumed) (constants + signed)
                     Expect.equal r.Verdict DeploymentVerdict.Proved (describe r)
                 }
@@ -104,9 +103,7 @@ let private thresholds: Test list =
                 Expect.equal (trust (staking assumed) text) [ verdict ] "TRUST"
             }
 
-        test "a weight does not justify an echo" {
-            Tier.longOnly ()
-
+        testIn Tier.long "a weight does not justify an echo" {
             let lines =
                 "[Principals] m : Client; [Authentication] C -> m : MATRIX(V, f); * -> * : HMAC-SHA256; [Non-repudiation] C -> * : TTP(v1);"
 

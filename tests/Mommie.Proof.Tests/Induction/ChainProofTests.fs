@@ -6,6 +6,7 @@ open Expecto
 open Mommie.Induction.Outcome
 open Mommie.Proof.Tests
 open Mommie.Testing
+open Mommie.Seeding
 
 /// An edit of a program, and the lemma that it leaves open.
 type private Bug =
@@ -54,8 +55,7 @@ let private read (name: string) : string =
     ProgramFile.text (Path.Combine(SpecsTests.specs, "..", name))
 
 let private seedTest (protocol: string) (claim: string) : Test =
-    test $"{protocol} is proved under other seeds, without hints" {
-        Tier.longOnly ()
+    testIn Sampled.case $"{protocol} is proved under other seeds, without hints" {
 
         let program =
             Attempts.combined (read $"{protocol}.mommie") (read $"{protocol}.proof")
@@ -66,8 +66,7 @@ let private seedTest (protocol: string) (claim: string) : Test =
     }
 
 let private bugTest (protocol: string) (edit: Bug) : Test =
-    test $"{protocol} without `{edit.Right}`" {
-        Tier.longOnly ()
+    testIn Sampled.case $"{protocol} without `{edit.Right}`" {
         let text = read $"{protocol}.mommie"
         Expect.equal (text.Split edit.Right).Length 2 "the edit applies once"
 
@@ -94,3 +93,4 @@ let tests: Test =
                 yield seedTest protocol claim
                 yield! List.map (bugTest protocol) bugs
         ]
+    |> Sampled.corpus Campaigns.Invariants 2

@@ -10,6 +10,7 @@ open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Proof
 open Mommie.Proof.Tests
+open Mommie.Testing
 
 let private text: string =
     """PROGRAM Timed
@@ -69,7 +70,7 @@ let tests: Test =
     testList
         "proofs about deadlines"
         [
-            test "inferred lemmas prove the claim again, stored or as a proof file" {
+            testIn Tier.integration "inferred lemmas prove the claim again, stored or as a proof file" {
                 let samples =
                     snd (Refutation.quickScaled 5 CancellationToken.None (Support.program text) [])
 

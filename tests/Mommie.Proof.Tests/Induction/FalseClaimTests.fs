@@ -12,18 +12,19 @@ open Mommie.Checking
 open Mommie.Checking.Refutation
 open Mommie.Proof.Tests
 open Mommie.Testing
+open Mommie.Seeding
 
 let private repository =
     Path.GetFullPath(Path.Combine(SpecsTests.specs, "..", ".."))
 
 /// For a claim that the prover can only give up on.
-let private falseBudget = TimeSpan.FromSeconds(Tier.pick 0.3 2.0)
+let private falseBudget = TimeSpan.FromSeconds(Tier.size 0.3 2.0)
 
 /// For a claim that must be proved.
 let private trueBudget = TimeSpan.FromSeconds 30.0
 
 let private samples (program: Program) : Sample.Sample list =
-    snd (quickScaled (Tier.pick 5 25) CancellationToken.None program [])
+    snd (quickScaled (Tier.size 5 25) CancellationToken.None program [])
 
 let private expectUnproved (samples: Sample.Sample list) (program: Program) (goals: Goal list) : unit =
     Expect.isNonEmpty goals "false claims"
@@ -72,8 +73,9 @@ let private cases (directory: string) (quick: string list) (falseGoals: string -
                 |> Array.sort do
                 let name = string (Path.GetFileNameWithoutExtension path)
 
-                test name {
-                    Tier.longUnless (List.contains name quick)
+                let tier = Tier.onlyIf (name = "DeadlineVolatile") Tier.integration
+
+                testIn (Sampled.caseIf (List.contains name quick) tier) name {
                     let text = File.ReadAllText path
                     let program = Support.program text
                     let samples = samples program
@@ -112,8 +114,7 @@ let private violatedSpecs () : (string * string list) list =
 let private specTest (path: string, violated: string list) : Test =
     let name = string (Path.GetFileNameWithoutExtension path)
 
-    test name {
-        Tier.longUnless (name = "TwoPhaseImpatient")
+    testIn (Sampled.caseIf (name = "TwoPhaseImpatient") Tier.quick) name {
         let program = Support.program (ProgramFile.text path)
 
         let goal (name: string) =
@@ -185,6 +186,7 @@ let tests: Test =
 
             cases "mutants" [] (fun text -> named ((=) (Regex.Match(text, @"which makes (\w+) false").Groups[1].Value)))
 
-            testList "specs" (List.map specTest (violatedSpecs ()))
+            listIn Tier.integration "specs" (List.map specTest (violatedSpecs ()))
         ]
     |> testSequenced
+    |> Sampled.corpus Campaigns.Invariants 30

@@ -8,6 +8,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Proof
 open Mommie.Induction
 open Mommie.Proof.Tests
+open Mommie.Testing
 
 let private program (body: string) : string =
     $$"""PROGRAM T ROLE Peer P;
@@ -65,7 +66,7 @@ let tests: Test =
                     Expect.equal (Attempts.provedIn result) [ "Natural" ] "what is proved"
                 }
 
-            test "so does naming a value inside a loop" {
+            testIn Tier.long "so does naming a value inside a loop" {
                 let text = program ("FOREACH (j IN log) { " + branches "high <- high + k;" 7 + " }")
 
                 for bound, expected in [ ">= 0", true; "<= 0", false ] do

@@ -10,6 +10,7 @@ open Mommie.Proof.Tests
 open Mommie.Induction
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
+open Mommie.Testing
 
 /// Unique holds by quorum intersection, and needs lemmas. Nobody is false.
 let private election: string =
@@ -139,7 +140,7 @@ let private solverTests: Test list =
             }
 
         for program in [ "z3"; "cvc5" ] do
-            test $"{program} as a process proves what the library proves" {
+            testIn Tier.integration $"{program} as a process proves what the library proves" {
                 let solver = solverOf (Program program)
                 Expect.isTrue (fst (attempt solver (Lemmas.Stored stored.Value) "Unique")).IsProved "Unique"
 

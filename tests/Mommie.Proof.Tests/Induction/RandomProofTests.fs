@@ -1,18 +1,15 @@
-/// Written proofs against the model checker, on random programs. MOMMIE_SEEDS=FIRST:COUNT chooses the seeds.
+/// Written proofs against the model checker, on random programs.
 module Mommie.Proof.Tests.Induction.RandomProofTests
 
-open System
 open Expecto
 open Mommie.Core.Model.Tree
 open Mommie.Checking
 open Mommie.Checking.Refutation
 open Mommie.Induction
 open Mommie.Testing
+open Mommie.Seeding
 
-let private seedsOr (quick: int list) : int list =
-    match (string (Environment.GetEnvironmentVariable "MOMMIE_SEEDS")).Split ':' with
-    | [| first; count |] -> List.init (int count) ((+) (int first))
-    | _ -> Tier.pick quick [ 1..2000 ]
+
 
 /// The lemmas and loop invariants that an unreduced search refutes first, in each MODEL.
 let private violated (program: Program) : string list =
@@ -82,8 +79,8 @@ let private trial (seed: int) : Score =
     }
 
 let private soundness: Test =
-    test "no random proof file proves what the checker violates" {
-        let scores = List.map trial (seedsOr [ 101..112 ])
+    oracleTest Campaigns.Invariants Tier.quick "no random proof file proves what the checker violates" {
+        let scores = Draw.map 12 101 trial
         let lemmas, loops = List.sumBy _.Proved scores, List.sumBy _.ProvedLoops scores
         let refuted = (scores |> List.filter _.HasFalseLemma).Length
 
@@ -91,9 +88,11 @@ let private soundness: Test =
             $"{scores.Length} programs: {lemmas} lemmas and {loops} loop invariants proved; {refuted} of those sampled have a false one"
 
         Expect.isEmpty (scores |> List.choose _.FalseProof |> List.truncate 3 |> String.concat "\n") "false proofs"
-        Expect.isGreaterThan (2 * lemmas) scores.Length "proved lemmas"
-        Expect.isGreaterThan (4 * loops) scores.Length "proved loop invariants"
-        Expect.isTrue (scores |> List.exists _.HasFalseLemma) "false lemmas are among those tried"
+
+        if Seeds.AreFixed then
+            Expect.isGreaterThan (2 * lemmas) scores.Length "proved lemmas"
+            Expect.isGreaterThan (4 * loops) scores.Length "proved loop invariants"
+            Expect.isTrue (scores |> List.exists _.HasFalseLemma) "false lemmas are among those tried"
     }
 
 /// What an edit between two runs showed.
@@ -135,29 +134,18 @@ let private editTrial (seed: int) : EditScore =
         Lost = (Set(Attempts.provedIn before) - fresh).Count
     }
 
-let private checkEdits (seeds: int list) : unit =
-    let scores = List.map editTrial seeds
+let private checkEdits () : unit =
+    let scores = Draw.map 8 20 editTrial
     let reused, lost = List.sumBy _.Reused scores, List.sumBy _.Lost scores
     printfn $"{scores.Length} edits: {reused} obligations reused, {lost} proofs lost to the edit"
     Expect.isEmpty (scores |> List.choose _.Fault |> List.truncate 3 |> String.concat "\n") "faults"
-    Expect.isGreaterThan reused scores.Length "reused obligations"
-    Expect.isGreaterThan lost 0 "lost proofs"
 
-// The long tier's seeds need two shards.
-let private editsPerShard: int = 1000
-let private editSeeds: int list = seedsOr [ 20..27 ]
+    if Seeds.AreFixed then
+        Expect.isGreaterThan reused scores.Length "reused obligations"
+        Expect.isGreaterThan lost 0 "lost proofs"
 
 let private edits: Test =
-    test "after a random edit, the cache changes no verdict" { checkEdits (List.truncate editsPerShard editSeeds) }
-
-let private furtherEdits: Test =
-    test "nor does the cache after an edit of a further seed" {
-        Tier.longUnless (editSeeds.Length > editsPerShard)
-
-        match editSeeds[editsPerShard..] with
-        | [] -> Tier.notApplicable "MOMMIE_SEEDS leaves no further seed"
-        | seeds -> checkEdits seeds
-    }
+    oracleTest Campaigns.Invariants Tier.quick "after a random edit, the cache changes no verdict" { checkEdits () }
 
 [<Tests>]
-let tests: Test = testList "random proofs" [ soundness; edits; furtherEdits ]
+let tests: Test = listIn Tier.integration "random proofs" [ soundness; edits ]

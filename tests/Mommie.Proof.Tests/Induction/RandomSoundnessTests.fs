@@ -7,6 +7,7 @@ open Mommie.Checking
 open Mommie.Checking.Refutation
 open Mommie.Proof.Tests
 open Mommie.Testing
+open Mommie.Seeding
 
 /// What one mode of the prover did with one program.
 type Score =
@@ -55,15 +56,15 @@ let private expectSound (mode: string) (scores: Score list) : unit =
         (scores |> List.collect _.FalseProofs |> List.truncate 3 |> String.concat "\n")
         $"false proofs {mode}"
 
-    Expect.isGreaterThan (2 * total _.Violated) scores.Length "violated claims"
-    Expect.isGreaterThan (total _.Holding) scores.Length "invariants that hold"
-    Expect.isGreaterThanOrEqual (5 * total _.Proved) (total _.Holding) $"a fifth of them proved {mode}"
+    if Seeds.AreFixed then
+        Expect.isGreaterThan (2 * total _.Violated) scores.Length "violated claims"
+        Expect.isGreaterThan (total _.Holding) scores.Length "invariants that hold"
+        Expect.isGreaterThanOrEqual (5 * total _.Proved) (total _.Holding) $"a fifth of them proved {mode}"
 
 let private lateFailures (name: string) (generate: int -> string) : Test =
-    test $"the generated programs that fail only {name} do so" {
-        Tier.longOnly ()
+    oracleTest Campaigns.Invariants Tier.long $"the generated programs that fail only {name} do so" {
 
-        for text in List.init 60 generate |> List.distinct do
+        for text in Seeds.Sample(List.init 60 generate |> List.distinct, 3) do
             let program = Support.program text
 
             let verdicts =
@@ -82,6 +83,7 @@ let private lateFailures (name: string) (generate: int -> string) : Test =
                 ]
 
             Expect.equal verdicts [ "hides", None; "shows", Some(Goal.Invariant "Late") ] text
+            Seeds.Judged()
     }
 
 [<Tests>]
@@ -89,8 +91,13 @@ let tests: Test =
     testList
         "induction on random programs"
         [
-            test "nothing violated is proved, and a fifth of what holds is" {
-                let scores = List.map trial (Tier.pick [ 14; 15; 12 ] [ 1..200 ])
+            oracleTest Campaigns.Invariants Tier.quick "nothing violated is proved, and a fifth of what holds is" {
+                let scores =
+                    if Seeds.AreFixed then
+                        List.map trial [ 14; 15; 12 ]
+                    else
+                        Draw.map 3 1 trial
+
                 expectSound "with samples" (List.map fst scores)
                 expectSound "without samples" (List.map snd scores)
             }

@@ -1,4 +1,4 @@
-/// The prover alone must prove nothing that the model checker has refuted. MOMMIE_SEEDS=FIRST:COUNT chooses the seeds.
+/// The prover alone must prove nothing that the model checker has refuted.
 module Mommie.Proof.Tests.Induction.RefutedInvariantTests
 
 open System
@@ -9,6 +9,7 @@ open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Proof.Tests.Induction.RefutedInvariants
 open Mommie.Testing
+open Mommie.Seeding
 
 /// How the prover ended on a false claim.
 [<RequireQualifiedAccess>]
@@ -58,7 +59,7 @@ let private endingOf (verdict: Verdict) : Ending =
 
 /// CPU time for one attempt. Most take 30 ms, but a few written obligations need most of a minute to spend their budget of work.
 /// A small sample gets more, since its attempts also pay for the JIT compiler.
-let private budget: TimeSpan = TimeSpan.FromSeconds(Tier.pick 10.0 1.0)
+let private budget: TimeSpan = TimeSpan.FromSeconds(Tier.size 10.0 1.0)
 
 /// An exception is reported with its seed, and does not end the campaign.
 let private ask (lemmas: Lemmas) (program: Program) (goal: Goal) : Ending =
@@ -122,9 +123,14 @@ let private report (cases: Case list) (results: Attempt list) : unit =
     for title, group in List.groupBy heading results do
         printfn $"  {title}: {tally [ for attempt in group -> string attempt.Ending ]}"
 
-let private expectUnproved (cases: Case list) : unit =
-    let results: Attempt list = List.collect attempts cases
-    report cases results
+let private trial (seed: int) : (Case * Attempt list) option =
+    ofSeed seed
+    |> Option.map (fun case -> case, attempts case)
+    |> Option.filter (snd >> List.isEmpty >> not)
+
+let private expectUnproved (trials: (Case * Attempt list) list) : unit =
+    let results: Attempt list = List.collect snd trials
+    report (List.map fst trials) results
 
     let isFault (attempt: Attempt) : bool =
         attempt.Ending.IsProved
@@ -141,10 +147,11 @@ let private expectUnproved (cases: Case list) : unit =
         |> String.concat "\n"
         |> failtest
 
-    Expect.isGreaterThan
-        (4 * (List.filter _.Ending.IsOpen results).Length)
-        (3 * results.Length)
-        "three in four run to their end"
+    if Seeds.AreFixed then
+        Expect.isGreaterThan
+            (4 * (List.filter _.Ending.IsOpen results).Length)
+            (3 * results.Length)
+            "three in four run to their end"
 
 /// Each generator and theme, then the seeds on which induction over a CLOSURE has proved false invariants.
 let private sample: int list =
@@ -155,12 +162,13 @@ let tests: Test =
     testList
         "refuted invariants"
         [
-            test "none of a generated corpus is proved" {
-                match (string (Environment.GetEnvironmentVariable "MOMMIE_SEEDS")).Split ':' with
-                | [| seed; count |] -> List.init (int count) ((+) (int seed)) |> List.choose ofSeed
-                | _ when Tier.isLong -> List.ofSeq (first 3_000)
-                | _ -> List.choose ofSeed sample
-                |> expectUnproved
+            oracleTest Campaigns.Invariants Tier.integration "none of a generated corpus is proved" {
+                expectUnproved (
+                    if Seeds.AreFixed then
+                        List.choose trial sample
+                    else
+                        Draw.choose 1 1 trial
+                )
             }
         ]
     |> testSequenced

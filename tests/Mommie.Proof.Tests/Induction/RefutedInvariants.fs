@@ -107,14 +107,3 @@ let ofSeed (seed: int) : Case option =
         | text, None -> Some(examine seed "tiny" 10 text (Support.program text))
         | text, Some proof -> Some(examine seed "tiny" 10 (text + proof) (Attempts.combined text proof))
     |> Option.filter (fun (case: Case) -> case.HasError || not case.Invariants.IsEmpty)
-
-/// The cases from seed 1 on, until they have at least `count` invariants.
-let first (count: int) : Case seq =
-    let next (seed: int, found: int) : (Case option * (int * int)) option =
-        if found >= count then
-            None
-        else
-            let case: Case option = ofSeed seed
-            Some(case, (seed + 1, found + List.sumBy _.Invariants.Length (Option.toList case)))
-
-    Seq.unfold next (1, 0) |> Seq.choose id

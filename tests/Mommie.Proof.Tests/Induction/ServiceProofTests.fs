@@ -7,6 +7,7 @@ open Expecto
 open Mommie.Induction.Outcome
 open Mommie.Proof.Tests
 open Mommie.Testing
+open Mommie.Seeding
 
 let private read (name: string) : string =
     File.ReadAllText(Path.Combine(SpecsTests.specs, "..", "Services", name))
@@ -167,8 +168,7 @@ let private holds (service: string) (lemma: string, step: string) (program: stri
     result.Obligations |> List.forall _.Status.IsHolds
 
 let private volatileTest (service: string) (index: int) (role: string, variable: string, lemma: string) : Test =
-    test $"{service} with a volatile {role}.{variable}" {
-        Tier.longUnless (variable = "voted")
+    testIn (Sampled.caseIf (variable = "voted") Tier.long) $"{service} with a volatile {role}.{variable}" {
         let text = read $"{service}.mommie"
         let declarations = Regex.Matches(text, @"STABLE VAR \S+ (\w+)")
         Expect.equal declarations.Count (Map.ofList stableVariables).[service].Length "every variable is listed"
@@ -182,8 +182,7 @@ let private bugTest
     (service: string)
     (bug: string, (right: string, wrong: string), (lemma: string, step: string))
     : Test =
-    test $"{service} with {bug}" {
-        Tier.longUnless (bug = "ignored locks")
+    testIn (Sampled.caseIf (bug = "ignored locks") Tier.long) $"{service} with {bug}" {
         let text = (read $"{service}.mommie").ReplaceLineEndings "\n"
         Expect.equal (text.Split right).Length 2 "the edit applies once"
 
@@ -195,8 +194,7 @@ let private bugTest
     }
 
 let private seedTest (service: string, names: string list) (seed: uint32) : Test =
-    test $"{service} under solver seed {seed}" {
-        Tier.longOnly ()
+    testIn Sampled.case $"{service} under solver seed {seed}" {
         let program = Attempts.combined (read $"{service}.mommie") (read $"{service}.proof")
         let result = Attempts.check { aidsOf service with Seed = seed } program names
         Expect.isEmpty (result.Obligations |> List.filter (fun o -> not o.Status.IsHolds)) "open obligations"
@@ -225,3 +223,4 @@ let tests: Test =
                         for seed in 1u .. 5u -> seedTest service seed
                 ]
         ]
+    |> Sampled.corpus Campaigns.Invariants 6

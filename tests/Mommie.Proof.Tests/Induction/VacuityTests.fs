@@ -4,6 +4,7 @@ module Mommie.Proof.Tests.Induction.VacuityTests
 open Expecto
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
+open Mommie.Testing
 
 /// The claim needs `step >= 0`. Assumptions that do not mention `step` get that as a clause of its own.
 let private program (assumptions: string) : string =
@@ -122,9 +123,9 @@ let tests: Test =
         "vacuous proofs"
         [
             for what, assumptions, expected in cases do
-                test what { Expect.equal (obstacleOf (program assumptions)) expected "obstacle" }
+                testIn Tier.integration what { Expect.equal (obstacleOf (program assumptions)) expected "obstacle" }
 
-            test "a clause without an instance is reported although no proof uses it" {
+            testIn Tier.integration "a clause without an instance is reported although no proof uses it" {
                 let doubtful (assumptions: string) : int =
                     (Attempts.check
                         Attempts.plain

@@ -11,6 +11,7 @@ open Mommie.Proof.Tests
 open Mommie.Induction
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
+open Mommie.Testing
 
 /// Unique holds if the quorum is by stake.
 let private election (assumptions: string) (quorum: string) : string =
@@ -154,7 +155,7 @@ let tests: Test =
                     "by heads"
             }
 
-            test "nothing is proved from a total that no weights have" {
+            testIn Tier.integration "nothing is proved from a total that no weights have" {
                 let even = "ASSUME FORALL p IN DOMAIN(stake) : stake[p] == 3;"
                 let obstacle = obstacleOf (written Attempts.plain (usual + even) byStake)
                 Expect.equal obstacle (Some Obstacle.NoInstanceFound) "obstacle"

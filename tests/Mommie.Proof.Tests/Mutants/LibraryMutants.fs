@@ -13,6 +13,7 @@ open Mommie.Proof.Results
 open Mommie.Proof.Tests.Support
 open Mommie.Proof.Tests.MutationTests
 open Mommie.Testing
+open Mommie.Seeding
 
 let private root = nonNull (Path.GetDirectoryName SpecsTests.specs)
 
@@ -195,8 +196,9 @@ let tests =
             for protocol, path in deployments do
                 let file = nonNull (Path.GetFileName path)
 
-                test $"{protocol} {file}" {
-                    Tier.longUnless (protocol = "TwoPhase" && file = "channels.deploy")
+                testIn
+                    (Sampled.caseIf (protocol = "TwoPhase" && file = "channels.deploy") Tier.integration)
+                    $"{protocol} {file}" {
 
                     let program, text = read path
                     let original = prover.Judge(program, file, deployment text)
@@ -242,3 +244,4 @@ let tests =
                     "weakenings that change the meaning"
             }
         ]
+    |> Sampled.corpus Campaigns.Deployments 2

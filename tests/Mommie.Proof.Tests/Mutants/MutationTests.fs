@@ -11,6 +11,7 @@ open Mommie.Proof.Results
 open Mommie.Proof.Proof
 open Mommie.Proof.Tests.Support
 open Mommie.Testing
+open Mommie.Seeding
 
 /// A deployment with one line changed. `Change` says how, as `before => after`.
 type Mutant =
@@ -291,8 +292,7 @@ let tests =
                 (SpecsTests.files SpecsTests.specs
                  |> List.map (fun p -> nonNull (Path.GetFileName p)))
                 @ [ "clients lie" ] do
-                test name {
-                    Tier.longUnless (name = "clients lie")
+                testIn (Sampled.caseIf (name = "clients lie") Tier.integration) name {
 
                     let _, program, text, mutants =
                         originals.Value |> List.find (fun (n, _, _, _) -> n = name)
@@ -324,3 +324,4 @@ let tests =
                 Expect.isGreaterThan (List.length all - List.length same) 150 "weakenings that change the meaning"
             }
         ]
+    |> Sampled.corpus Campaigns.Deployments 2

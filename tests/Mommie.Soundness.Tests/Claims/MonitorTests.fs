@@ -13,6 +13,7 @@ open Mommie.Testing
 open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Oracles
 open Mommie.Soundness.Tests.Claims.Permutations
+open Mommie.Seeding
 
 /// A node that calls and answers whatever it is told to. The object is a register with compare-and-set.
 let private player: string =
@@ -262,30 +263,29 @@ let private check (reductions: Set<Plan.Reduction>) (program: Program) : Result.
 
 /// Compares each program's verdicts with the expected one. Both verdicts must be common.
 let private agree (count: int) (compare: Program -> bool -> Subject.Outcome) : unit =
-    let first, size = defaultArg CampaignTests.chosen (1, count)
-
     let verdicts =
-        [
-            for seed in first .. first + size - 1 do
-                let text = Random.Registers.generate seed
-
-                for holds in Option.toList (byPermutations (typed text)) do
-                    match compare (typed text) holds with
-                    | Subject.Outcome.Differs difference -> failtest $"seed {seed}: {difference}\n{text}"
-                    | Subject.Outcome.Agrees -> holds
-                    | _ -> ()
-        ]
+        Draw.texts count 1 Random.Registers.generate (fun seed text ->
+            byPermutations (typed text)
+            |> Option.filter (fun holds ->
+                match compare (typed text) holds with
+                | Subject.Outcome.Differs difference -> failtest $"seed {seed}: {difference}\n{text}"
+                | outcome -> outcome.IsAgrees))
 
     let linearizable = (List.filter id verdicts).Length
-    eprintfn $"{verdicts.Length} of {size} programs compared, {linearizable} linearizable"
-    Expect.isGreaterThanOrEqual (min linearizable (verdicts.Length - linearizable)) (size / 6) "of the rarer verdict"
+    eprintfn $"{verdicts.Length} programs compared, {linearizable} linearizable"
+
+    if Seeds.AreFixed then
+        Expect.isGreaterThanOrEqual
+            (min linearizable (verdicts.Length - linearizable))
+            (count / 6)
+            "of the rarer verdict"
 
 [<Tests>]
 let tests: Test =
     testList
         "generated claims"
         [
-            test "the monitor agrees with a search over permutations" {
+            oracleTest Campaigns.Soundness Tier.quick "the monitor agrees with a search over permutations" {
                 let started = (Subject.startOf Plan.stateReductions (typed player)).Value
                 let first = ref [||]
 
@@ -295,27 +295,31 @@ let tests: Test =
                 let claim =
                     StateConditions.condition started (Start.context started) started.World.Plan.Invariants.Head.Formula
 
-                let machine, count = Step.Machine(started, Tracing = true), Tier.pick 500 10_000
+                let machine, count = Step.Machine(started, Tracing = true), 150
 
                 let linearizable =
-                    [ 1..count ]
-                    |> List.filter (play started (machine, first.Value) (View.Plain >> claim >> _.IsTrue))
+                    Draw.map count 1 (play started (machine, first.Value) (View.Plain >> claim >> _.IsTrue))
+                    |> List.filter id
 
-                Expect.isGreaterThan
-                    (min linearizable.Length (count - linearizable.Length))
-                    (count / 4)
-                    "of the rarer verdict"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan
+                        (min linearizable.Length (count - linearizable.Length))
+                        (count / 4)
+                        "of the rarer verdict"
             }
-            test "LINEARIZABLE has the verdict of all histories, with every reduction and with none" {
-                agree (Tier.pick 18 2_000) (fun program holds ->
+            oracleTest
+                Campaigns.Soundness
+                Tier.quick
+                "LINEARIZABLE has the verdict of all histories, with every reduction and with none" {
+                agree 18 (fun program holds ->
                     [ Plan.allReductions; Set.empty ]
                     |> List.map (fun reductions ->
                         (check reductions program).Verdict |> Subject.expect $"%A{reductions}" holds)
                     |> Subject.combine)
             }
-            test "TLC agrees on LINEARIZABLE" {
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees on LINEARIZABLE" {
                 CampaignTests.withTlc (fun jvm ->
-                    agree (Tier.pick 3 330) (fun program holds ->
+                    agree 3 (fun program holds ->
                         Tlc.ask jvm false program (fun result ->
                             match check Plan.stateReductions program with
                             | own when holds && own.DistinctStates <> result.DistinctStates ->

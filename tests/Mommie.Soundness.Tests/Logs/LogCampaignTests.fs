@@ -1,4 +1,4 @@
-/// Random runs of generated programs, written as plain logs and validated. MOMMIE_SEEDS=FIRST:COUNT chooses other programs.
+/// Random runs of generated programs, written as plain logs and validated.
 module Mommie.Soundness.Tests.Logs.LogCampaignTests
 
 open System
@@ -14,6 +14,7 @@ open Mommie.Checking.Logs
 open Mommie.Testing
 open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Logs.LogWriter
+open Mommie.Seeding
 
 let private named: Style =
     {
@@ -303,7 +304,7 @@ let private campaign (first: int) (count: int) : unit =
         let fail (why: string) (lines: string list) : unit =
             findings.Enqueue(
                 $"seed {seed}, {why}"
-                + (if count = 1 then
+                + (if findings.IsEmpty then
                        $"""{"\n"}{text}{"\n"}{String.concat "\n" lines}"""
                    else
                        "")
@@ -313,10 +314,11 @@ let private campaign (first: int) (count: int) : unit =
             for run in Option.toList (RandomRuns.ofProgram random 60 program) do
                 try
                     examine tally fail random program run
+                    Seeds.Judged()
                 with error ->
                     fail $"internal error: {error}" []
 
-    Threading.Tasks.Parallel.For(first, first + count, check) |> ignore
+    Seq.iter check (Seeds.Draw(count, first))
     printfn "%s" (String.concat "\n" [ for (name, verdict), n in List.sort tally.All -> $"{name}: {n} {verdict}" ])
 
     if not findings.IsEmpty then
@@ -327,7 +329,7 @@ let private campaign (first: int) (count: int) : unit =
                  :: List.truncate 40 (List.sort (List.ofSeq findings)))
         )
 
-    if count >= 20 then
+    if Seeds.AreFixed then
         for name, _, share in styles do
             let valid = float tally[name, "valid"]
             Expect.isGreaterThan valid (float count / 4.0) $"{name}: most programs have runs"
@@ -342,21 +344,15 @@ let private campaign (first: int) (count: int) : unit =
 
 [<Tests>]
 let tests: Test =
-    let kinds =
-        [
-            "plain", 1
-            "with features", Random.Programs.firstFeatured
-            "with time", Random.Programs.firstTimed
-        ]
 
-    testList
+
+    listIn
+        Tier.integration
         "logs of generated programs"
         [
-            for name, from in kinds do
-                test $"are valid in every style, {name}" {
-                    match CampaignTests.chosen with
-                    | None -> campaign from (Tier.pick 30 1_000)
-                    | Some(first, count) when CampaignTests.kindOf first = from -> campaign first count
-                    | Some _ -> Tier.notApplicable "MOMMIE_SEEDS names the seeds of another campaign"
+            for name, from in CampaignTests.kinds do
+                oracleTest Campaigns.Soundness Tier.quick $"are valid in every style, {name}" {
+                    CampaignTests.requireKind from
+                    campaign from 30
                 }
         ]

@@ -92,12 +92,12 @@ let tests: Test =
             "a refusal at the end", ("", "WHERE r.n > last", ""), [ "{'node':'s','state':{'last':0}}" ]
         ]
 
-    testList
+    listIn
+        Tier.integration
         "long logs"
         [
-            for name, server, ending in cases do
-                test $"take linear work with {name}" {
-                    let rounds = Tier.pick 250 2_500
+            for (name, server, ending), (tier, rounds) in List.allPairs cases [ Tier.quick, 250; Tier.long, 1_500 ] do
+                testIn tier $"take linear work with {name}, from {rounds} rounds" {
                     let work = allocated (program server) ending
                     work 10 |> ignore
                     Expect.isLessThan (work (10 * rounds) / work rounds) 15.0 "ten times the events"

@@ -1,6 +1,5 @@
 /// The prover's transition system must allow whatever the reference semantics does. No solver takes part.
-///
-/// MOMMIE_SEEDS=FIRST:COUNT selects the generated programs. With a COUNT of 1, a program that fails is shrunk and printed.
+
 module Mommie.Soundness.Tests.Translation.TranslationTests
 
 open System
@@ -14,6 +13,7 @@ open Mommie.Testing.Random
 open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Translation.Satisfaction
 open Mommie.Soundness.Tests.Translation.Comparison
+open Mommie.Seeding
 
 /// A program, with its name and the seed of its walks.
 type private Case = string * int * Program
@@ -71,58 +71,80 @@ let private examine (effort: Effort) (counts: Counts) ((name, seed, program): Ca
     with error ->
         false, Some $"{name}: {error}"
 
+/// The complaint about a smaller program that fails too.
+let private shrunk (effort: Effort) ((name, seed, program): Case) (complaint: string) : string =
+    let complaintOf (variant: Program) : string option =
+        snd (examine effort (Counts()) (name, seed, variant))
+
+    use deadline = new CancellationTokenSource(TimeSpan.FromSeconds 30.0)
+    let small = Shrink.shrink deadline.Token (complaintOf >> Option.isSome) program
+    $"{defaultArg (complaintOf small) complaint}\n{Source.print small}"
+
 /// Nothing fails. So that this means something, most programs are walked, and most checks of each required kind hold exactly.
 let private agree (effort: Effort) (required: Check list) (cases: Case seq) : unit =
     let counts = Counts()
 
     let results =
-        [ for (name, _, _) as case in cases -> name, examine effort counts case ]
+        [
+            for (name, _, _) as case in cases do
+                let isWalked, complaint = examine effort counts case
+                Option.iter (shrunk effort case >> failtest) complaint
+                Seeds.Judged(if isWalked then 1 else 0)
+                name, isWalked
+        ]
 
-    let skipped = results |> List.filter (snd >> fst >> not) |> List.map fst
+    let skipped = results |> List.filter (snd >> not) |> List.map fst
     let exceptions = String.concat "" [ for name in skipped -> $", but not {name}" ]
     print $"The translation of {results.Length} programs{exceptions}:" counts
 
-    match List.choose (snd >> snd) results with
-    | [] -> Expect.isLessThan (10 * skipped.Length) results.Length "fewer than one program in ten cannot be walked"
-    | complaints -> failtest (String.concat "\n" complaints)
+    if Seeds.AreFixed then
+        Expect.isLessThan (10 * skipped.Length) results.Length "fewer than one program in ten cannot be walked"
 
-    for check in required do
-        let count: (Verdict -> bool) -> int = countOf counts check
-        let all = count (fun _ -> true)
-        Expect.isGreaterThan (4 * count _.IsHolds) (3 * all) $"{check}: three in four checks hold exactly"
-        Expect.isLessThan (10 * count _.IsUndecided) all $"{check}: fewer than one in ten is undecided"
+        for check in required do
+            let count: (Verdict -> bool) -> int = countOf counts check
+            let all = count (fun _ -> true)
+            Expect.isGreaterThan (4 * count _.IsHolds) (3 * all) $"{check}: three in four checks hold exactly"
+            Expect.isLessThan (10 * count _.IsUndecided) all $"{check}: fewer than one in ten is undecided"
 
 /// The same in every tier, so that a seed repeats its failure.
 let private onGenerated: Effort = { Models = 1; Walks = 3; Length = 8 }
 
-let private generated (seeds: int list) : Case seq =
+let private generated (seeds: int seq) : Case seq =
     seq {
         for seed in seeds do
             for program in Result.toList (Programs.typed (Programs.generate seed)) -> $"seed {seed}", seed, program
     }
 
 /// Seeds of each range. Their programs seldom fail, so further ones aim at each kind of evaluation error.
-let private seedsOfTier () : int list =
+let private seedsFrom (from: int) (count: int) : int list =
     [
-        for first in [ 1; Programs.firstFeatured; Programs.firstTimed ] do
-            yield! List.init (Tier.pick 12 500) ((+) first)
+        for first in [ 0; Programs.firstFeatured - 1; Programs.firstTimed - 1 ] do
+            yield! List.init count ((+) (first + from))
+
         for kind in Constructs.every<ErrorKind>() do
             if Constructs.isGenerated kind && isObliged kind then
                 yield!
-                    Seq.init 1_000_000 ((+) (if kind.IsEqualSortKeys then Programs.firstFeatured else 1))
+                    Seq.init
+                        1_000_000
+                        ((+) (
+                            from
+                            + (if kind.IsEqualSortKeys then
+                                   Programs.firstFeatured - 1
+                               else
+                                   0)
+                        ))
                     |> Seq.filter (Programs.mayFailWith kind)
-                    |> Seq.truncate (Tier.pick 1 40)
+                    |> Seq.truncate 1
     ]
     |> List.distinct
 
-let private explain ((name, seed, program): Case) : unit =
-    let complaintOf (variant: Program) : string option =
-        snd (examine onGenerated (Counts()) (name, seed, variant))
-
-    for complaint in Option.toList (complaintOf program) do
-        use deadline = new CancellationTokenSource(TimeSpan.FromSeconds 30.0)
-        let small = Shrink.shrink deadline.Token (complaintOf >> Option.isSome) program
-        failtest $"{defaultArg (complaintOf small) complaint}\n{Source.print small}"
+/// Each seed of a campaign stands for a round of such programs, far from the next.
+let private seeds () : int seq =
+    if Seeds.Chosen.HasValue then
+        Seeds.Draw 1
+    else
+        Seeds.Draw 1
+        |> Seq.collect (fun round -> seedsFrom (1 + int (int64 (round - 1) * 1_009L % 80_000_000L)) 12)
 
 let rec private specsAbove (directory: DirectoryInfo) : string =
     let path = Path.Combine(directory.FullName, "specs")
@@ -132,50 +154,39 @@ let rec private specsAbove (directory: DirectoryInfo) : string =
     else
         specsAbove (nonNull directory.Parent)
 
-let private specs (isWanted: string -> bool) : Case seq =
-    let directory = specsAbove (DirectoryInfo AppContext.BaseDirectory)
-
-    seq {
-        for path in Array.sort (Directory.GetFiles(directory, "*.mommie", SearchOption.AllDirectories)) do
-            let name = FileInfo(path).Name
-
-            if isWanted name then
-                name, 1, Expect.wantOk (Programs.typed (ProgramFile.text path)) name
-    }
-
 let private quickSpecs: Set<string> =
     Set [ "Bracha.mommie"; "Lease.mommie"; "PaxosSteps.mommie"; "Raft.mommie" ]
+
+let private specs () : Case seq =
+    let directory = specsAbove (DirectoryInfo AppContext.BaseDirectory)
+
+    let all =
+        Array.sort (Directory.GetFiles(directory, "*.mommie", SearchOption.AllDirectories))
+
+    (if Seeds.AreFixed then
+         all |> Seq.filter (fun path -> quickSpecs.Contains(FileInfo(path).Name))
+     else
+         Seeds.Sample(all, 1))
+    |> Seq.map (fun path -> FileInfo(path).Name, 1, Expect.wantOk (Programs.typed (ProgramFile.text path)) path)
 
 [<Tests>]
 let tests: Test =
     testList
         "the prover's translation"
         [
-            test "allows the steps of random programs" {
-                match
-                    (string (Environment.GetEnvironmentVariable "MOMMIE_SEEDS")).Split ':'
-                    |> Array.map Int32.TryParse
-                with
-                | [| true, seed; true, 1 |] -> Seq.iter explain (generated [ seed ])
-                | [| true, first; true, count |] -> agree onGenerated [] (generated [ first .. first + count - 1 ])
-                | _ -> agree onGenerated (List.except [ Check.FalseStepClaim ] checks) (generated (seedsOfTier ()))
+            oracleTest Campaigns.Invariants Tier.quick "allows the steps of random programs" {
+                agree onGenerated (List.except [ Check.FalseStepClaim ] checks) (generated (seeds ()))
             }
             test "allows the steps of each operator at its boundaries" {
                 [
                     ("Boundaries", 1, Expect.wantOk (Programs.typed Boundaries.text) "the program")
                 ]
-                |> agree
-                    {
-                        Models = 1
-                        Walks = Tier.pick 4 40
-                        Length = 50
-                    }
-                    (List.except [ Check.FalseInvariant ] checks)
+                |> agree { Models = 1; Walks = 4; Length = 50 } (List.except [ Check.FalseInvariant ] checks)
             }
-            test "allows the steps of specs/" {
-                specs (fun name -> Tier.isLong || quickSpecs.Contains name)
+            oracleTest Campaigns.Invariants Tier.quick "allows the steps of specs/" {
+                specs ()
                 |> agree
-                    (Tier.pick { Models = 1; Walks = 1; Length = 30 } { Models = 3; Walks = 3; Length = 60 })
+                    (Tier.size { Models = 1; Walks = 1; Length = 30 } { Models = 3; Walks = 3; Length = 60 })
                     (List.except [ Check.FailingStep ] checks)
             }
         ]

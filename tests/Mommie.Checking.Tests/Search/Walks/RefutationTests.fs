@@ -42,8 +42,7 @@ let tests: Test =
     testList
         "refutation"
         [
-            test "a violation that needs seven nodes is found, shortened and replayed" {
-                Tier.longOnly ()
+            testIn Tier.long "a violation that needs seven nodes is found, shortened and replayed" {
                 let text = (broadcast "f + 2").Replace("> 3 * f", "== 3 * f + 1")
 
                 let refuted =
@@ -55,7 +54,7 @@ let tests: Test =
                 expectReplays text refuted.Head
             }
 
-            test "only false invariants are refuted" {
+            testIn Tier.integration "only false invariants are refuted" {
                 let goals = [ agreement; Goal.Invariant "Echoed"; Goal.NoErrors ]
                 Expect.isEmpty (refute goals (broadcast "COUNT(N) - f")) "a correct threshold"
                 let refuted = refute goals (broadcast "f + 1")

@@ -7,6 +7,7 @@ open Mommie.Core.Semantics
 open Mommie.Checking
 open Mommie.Checking.Sample
 open Mommie.Checking.Tests.Programs
+open Mommie.Testing
 
 /// An echo broadcast with a threshold of choice, and no MODEL.
 let broadcast (threshold: string) : string =
@@ -56,7 +57,7 @@ let tests: Test =
     testList
         "sampling"
         [
-            test "instances satisfy ASSUME and FAULTS, with and without slack" {
+            testIn Tier.integration "instances satisfy ASSUME and FAULTS, with and without slack" {
                 for sample in samples.Value do
                     let n, f = size sample
                     Expect.isGreaterThan n (3 * f) "ASSUME"
@@ -66,7 +67,7 @@ let tests: Test =
                 Expect.containsAll (samples.Value |> List.map size |> List.distinct) [ 1, 0; 4, 1; 5, 1; 7, 2 ] "sizes"
             }
 
-            test "the first samples already falsify plausible lemmas" {
+            testIn Tier.integration "the first samples already falsify plausible lemmas" {
                 let first = List.truncate 300 samples.Value
 
                 let echoes (sample: Sample) =

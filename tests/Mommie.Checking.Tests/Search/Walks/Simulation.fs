@@ -10,6 +10,7 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let private walks count seed depth =
     Manner.Simulation
@@ -102,7 +103,7 @@ let tests =
                 replays "counter" (typed text) r
             }
 
-            test "says of nothing that it holds" {
+            testIn Tier.long "says of nothing that it holds" {
                 let mutable walked = 0
 
                 for name, program in specs.Value do
@@ -122,26 +123,20 @@ let tests =
                 Expect.stringStarts (word r) "undecided: it was simulated" "and still"
             }
 
-            test "is the same for the same seed, whatever the number of threads and the memory" {
-                for name, model in
-                    [
-                        if Tier.isLong then
-                            "Pbft", "requests"
-                        "PrimaryBackupByzantine", "two"
-                        "PrimaryBackupRepaired", "two"
-                    ] do
+            for tier, name, model in
+                [
+                    Tier.long, "Pbft", "requests"
+                    Tier.quick, "PrimaryBackupByzantine", "two"
+                    Tier.quick, "PrimaryBackupRepaired", "two"
+                ] do
+                testIn tier $"is the same for the same seed, whatever the number of threads: {name}" {
                     let program, model = spec name model
                     let check options = Checker.check options program model
                     let once = check (simulating 200L 7L)
-                    Expect.equal (report (check (simulating 200L 7L))) (report once) $"{name}: again"
-
-                    Expect.equal
-                        (report (check { simulating 200L 7L with Workers = 4 }))
-                        (report once)
-                        $"{name}: four threads"
-
-                    Expect.notEqual (report (check (simulating 200L 8L))) (report once) $"{name}: another seed"
-            }
+                    Expect.equal (report (check (simulating 200L 7L))) (report once) "again"
+                    Expect.equal (report (check { simulating 200L 7L with Workers = 4 })) (report once) "four threads"
+                    Expect.notEqual (report (check (simulating 200L 8L))) (report once) "another seed"
+                }
 
             test "goes on from a violation where it is asked to, and tells a shortest of what it found" {
                 let program, model = spec "PrimaryBackupByzantine" "one"
@@ -258,11 +253,11 @@ let tests =
                 Expect.equal r.GeneratedStates 0L "nothing was walked"
             }
 
-            test "agrees with the search on random programs" {
+            oracleTest Campaigns.Engine Tier.integration "agrees with the search on random programs" {
                 let mutable found = 0
                 let mutable clean = 0
 
-                for seed in Tier.seeds 60 (fun () -> found > 5 && clean > 5) do
+                for seed in Draw.untilCovered 60 (fun () -> found > 5 && clean > 5) do
                     let text = Random.generate (9000 + seed)
                     let program = typed text
                     let model = program.Models.Head
@@ -272,7 +267,7 @@ let tests =
                             Checker.check
                                 { defaults with
                                     Reductions = reductions
-                                    MaxStates = Some(Tier.pick 4_000L 20_000L)
+                                    MaxStates = Some(Tier.size 4_000L 20_000L)
                                     ContinueAfterViolation = true
                                 }
                                 program
@@ -293,6 +288,7 @@ let tests =
                         | Verdict.Undecided _, _ -> ()
                         | _, Verdict.Violated ->
                             found <- found + 1
+                            Seeds.Judged()
                             replays $"seed {seed}" program r
 
                             Expect.isGreaterThanOrEqual
@@ -301,11 +297,13 @@ let tests =
                                 "no run is shorter than a shortest one"
                         | _, Verdict.Undecided _ ->
                             clean <- clean + 1
+                            Seeds.Judged()
 
                             if searched.Verdict = Verdict.Holds then
                                 Expect.isLessThanOrEqual r.DistinctStates searched.DistinctStates $"seed {seed}: states"
 
-                Expect.isGreaterThan found 5 "violations"
-                Expect.isGreaterThan clean 5 "and none"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan found 5 "violations"
+                    Expect.isGreaterThan clean 5 "and none"
             }
         ]

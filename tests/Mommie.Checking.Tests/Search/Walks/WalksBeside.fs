@@ -11,6 +11,7 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 open Mommie.Testing
+open Mommie.Seeding
 
 let private walking workers =
     { defaults with
@@ -83,7 +84,7 @@ let tests =
                 Expect.equal (report (checkWith (walking 3) text)) (report r) "three threads"
             }
 
-            test "grow deeper with each turn" {
+            testIn Tier.integration "grow deeper with each turn" {
                 // Four counters take at least 150 steps to get there, and the search would pass 20 million states first.
                 let text =
                     "PROGRAM Far ROLE Counter R;
@@ -103,7 +104,7 @@ MODEL m { R = { w, x, y, z }; }"
                 Expect.isGreaterThanOrEqual r.DistinctStates 400L "not of the first turn"
             }
 
-            test "go on with the search that they are beside" {
+            testIn Tier.long "go on with the search that they are beside" {
                 let directory = Directory.CreateTempSubdirectory("mommie-test-").FullName
                 let path = Path.Combine(directory, "c")
 
@@ -188,7 +189,7 @@ MODEL m { R = { w, x, y, z }; }"
                 Expect.equal (word searched, searched.ByWalk) ("violated", false) "by the search"
             }
 
-            test "say nothing where a temporal property holds" {
+            testIn Tier.integration "say nothing where a temporal property holds" {
                 let text =
                     (stopping 4).Replace("  TRANSITION Stop WHERE up @@{ up <- FALSE; @@}", "")
 
@@ -210,10 +211,10 @@ MODEL m { R = { w, x, y, z }; }"
                 Expect.stringStarts (word (checkWith simulating sound)) "undecided" "nothing is claimed"
             }
 
-            test "agree with the search on random temporal properties" {
+            oracleTest Campaigns.Engine Tier.integration "agree with the search on random temporal properties" {
                 let mutable found = 0
 
-                for seed in Tier.seeds 120 (fun () -> found > 10) do
+                for seed in Draw.untilCovered 120 (fun () -> found > 10) do
                     let text = Liveness.generate seed
                     let program = typed text
                     let model = program.Models.Head
@@ -243,10 +244,12 @@ MODEL m { R = { w, x, y, z }; }"
                             | None -> ()
                             | Some _ ->
                                 found <- found + 1
+                                Seeds.Judged()
 
                                 if searched.Value <> "violated" && not (searched.Value.StartsWith "undecided") then
                                     failtestf "seed %d is violated by a walk alone:\n%s" seed text
 
-                Expect.isGreaterThan found 10 "violations"
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan found 10 "violations"
             }
         ]

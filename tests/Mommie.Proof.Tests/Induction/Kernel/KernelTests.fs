@@ -13,6 +13,7 @@ open Mommie.Induction.Formulas
 open Mommie.Induction.Obligations
 open Mommie.Induction.Facts
 open Mommie.Testing
+open Mommie.Seeding
 
 /// `Natural` holds, and the others do not. `Never` is preserved by every step, and `Small` by none.
 let private source: string =
@@ -99,7 +100,7 @@ let private mutated (random: Random) (terms: Term[]) : Term =
 
 let private proposals: Test list =
     [
-        test "mutated terms never refute a duty that a run satisfies" {
+        oracleTest Campaigns.Invariants Tier.quick "mutated terms never refute a duty that a run satisfies" {
             let theory = plain ()
             let duty = List.last (dutiesOf theory "Rich")
 
@@ -116,14 +117,15 @@ let private proposals: Test list =
                     [])
                 |> submit (Theorems.Ledger(theory, [], ""))
 
-            let seeds = [ 1 .. Tier.pick 12 300 ]
+
 
             Expect.exists
-                seeds
+                [ 1..12 ]
                 (isRefuted (Subject.Formula duty.Formula))
                 "they refute a query that takes terms on trust"
 
-            Expect.isEmpty (List.filter (isRefuted (Subject.Duty(duty, []))) seeds) "seeds"
+            Draw.map 12 1 (fun seed -> Expect.isFalse (isRefuted (Subject.Duty(duty, [])) seed) "refuted")
+            |> ignore
         }
 
         test "no proposal names a future Skolem constant, or weighs by any map" {

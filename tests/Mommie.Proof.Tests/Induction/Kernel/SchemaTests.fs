@@ -9,6 +9,7 @@ open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.Values
 open Mommie.Testing
+open Mommie.Seeding
 
 let private program: Lazy<Mommie.Core.Model.Tree.Program> =
     lazy Mommie.Proof.Tests.Support.program "PROGRAM T ROLE Peer P;"
@@ -54,18 +55,20 @@ type private Proposer(random: Random) =
         atLeast measure p (conj (this.UpTo(2, fun () -> this.Literal [ variable p ]))) (number (random.Next 6))
 
 let private isValid (name: string) (count: int) (propose: Proposer -> Schemas.Valid) : Test =
-    test name {
+    oracleTest Campaigns.Invariants Tier.quick name {
         let mutable accepted = 0
 
-        for seed in 1 .. Tier.pick count (20 * count) do
+        for seed in Seeds.Draw count do
             let random = Random seed
             let formula = (propose (Proposer random)).Formula
 
             if formula <> yes then
                 accepted <- accepted + 1
+                Seeds.Judged()
                 Expect.all [ 1..4 ] (fun _ -> FiniteModels.holds random formula) $"seed {seed}"
 
-        Expect.isGreaterThan accepted (count / 10) "proposals that gave a formula"
+        if Seeds.AreFixed then
+            Expect.isGreaterThan accepted (count / 10) "proposals that gave a formula"
     }
 
 [<Tests>]
