@@ -4,35 +4,37 @@ cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" || exit 70
 . scripts/environment.sh
 . scripts/fingerprint.sh
 . scripts/native.sh
-. scripts/shards.sh
-. scripts/test-units.sh
-. scripts/test-records.sh
 . scripts/test-log.sh
+. scripts/test-runs.sh
+
+# The generators choose a kind of program by the range of its seed, and each range has twice as many.
+largest_seed=50000000
+minutes_in_long=2
 
 usage() {
     cat <<EOF
 Usage: ./test.sh [--integration | --long | --update] [NAME [RUNNER_OPTION...]]
-       ./test.sh --shard SHARD [RUNNER_OPTION...]
-       ./test.sh --stale [--list] [NAME]
+       ./test.sh --campaign CAMPAIGN --minutes N [--seed S] [--part I/N] [NAME [RUNNER_OPTION...]]
 
 Builds the solution and runs the quick tier: unit tests, samples of the oracles, and each main use from end to end.
 
-  NAME           Only build and run the test projects whose names contain NAME
-  RUNNER_OPTION  For example --filter-method '*quorum*' or --list-tests; it applies to the integration tier's tests too
-  --integration  Run the integration tier: larger samples, processes and clusters
-  --long         Run every test, with corpora and soak tests at full size (hours)
-  --shard SHARD  Run one part of the long tier; it fails after 25 minutes
-  --stale        Run the tiers and shards that have not passed on the present inputs; run it again to continue
-  --list         With --stale, only list them
-  --update       Rewrite the expected files of the quick and integration tiers instead of comparing with them
-  --list-shards  Print the shards' names
-  -h, --help     Show this help
+  NAME              Only build and run the test projects whose names contain NAME
+  RUNNER_OPTION     For example --filter-method '*quorum*' or --list-tests; it selects among the integration tests too,
+                    and with --long among all tests
+  --integration     Run the integration tier: larger samples, processes and clusters
+  --long            The release check: run every test, and each campaign for $minutes_in_long minutes
+  --update          Rewrite the expected files of the quick and integration tiers instead of comparing with them
+  --campaign        Run a campaign's oracles on further seeds, for --minutes N
+  --seed S          The campaign's first seed, from 1 to $largest_seed; by default a fresh one, and with --long, 1
+  --part I/N        Take only share I of N of the seeds, so that N machines can divide them
+  --list-campaigns  Print the campaigns' names
+  -h, --help        Show this help
 
 Test projects:
-$(test_projects '' | sed 's/^/  /')
+$(test_projects '' | sort | sed 's/^/  /')
 
-Shards:
-$(shard_names | xargs | fold -s -w 100 | sed 's/^/  /; s/ $//')
+Campaigns:
+$(campaigns | sed 's/^/  /')
 
 The last line is 'N passed, N failed', plus ', N skipped' if a tool or platform feature is missing.
 See docs/internals/testing.md.
@@ -44,26 +46,26 @@ refuse() {
     exit 2
 }
 
-tier=quick only='' shard='' lists=false runner_options=()
+mode=quick only='' campaign='' minutes='' seed='' part='' runner_options=()
 
-choose_tier() {
-    [ "$tier" = quick ] || refuse "--$tier and --$1 exclude each other"
-    tier=$1
+choose_mode() {
+    [ "$mode" = quick ] || refuse "--$mode and --$1 exclude each other"
+    mode=$1
 }
 
 parse_arguments() {
     while [ $# -gt 0 ]; do
         case $1 in
-        --integration | --long | --stale) choose_tier "${1#--}" ;;
-        --shard)
-            choose_tier shard
-            shard=${2:-} only=$(shard_project "${2:-}")
-            [ -n "$only" ] || refuse "no shard is named '$shard'"
+        --integration | --long) choose_mode "${1#--}" ;;
+        --campaign | --minutes | --seed | --part)
+            [ -n "${2:-}" ] || refuse "$1 needs a value"
+            [ "$1" != --campaign ] || choose_mode campaign
+            printf -v "${1#--}" %s "$2"
             shift
             ;;
-        --list) lists=true ;;
         --update) export MOMMIE_UPDATE=1 ;;
-        --list-shards) shard_names; exit 0 ;;
+        --list-campaigns) campaign_names; exit 0 ;;
+        --shard | --stale | --list-shards) refuse "$1 is gone: use --long, or --campaign NAME --minutes N" ;;
         -h | --help) usage; exit 0 ;;
         *)
             if [ -n "$only" ]; then
@@ -77,208 +79,171 @@ parse_arguments() {
         esac
         shift
     done
+}
 
-    [ "$tier" = stale ] || ! $lists || refuse "--list needs --stale"
-    [ "$tier" != stale ] || is_plain_run || refuse "--stale takes neither --update nor runner options"
+# is_within TEXT MOST: whether it is a number from 1 to MOST.
+is_within() { [[ $1 =~ ^[1-9][0-9]{0,8}$ ]] && [ "$1" -le "$2" ]; }
+
+check_arguments() {
     [ -n "$(test_projects "$only")" ] || refuse "no test project is named '$only'"
-    # Whoever filters by name or rewrites expected files should not have to know the tier.
-    [[ $tier != quick && $tier != integration ]] || is_plain_run || tier=whole
+    [[ -z $minutes$part || $mode == campaign ]] || refuse "--minutes and --part need --campaign"
+    [[ -z $seed || $mode == campaign || $mode == long ]] || refuse "--seed needs --campaign or --long"
+    [ -z "$seed" ] || is_within "$seed" $largest_seed || refuse "--seed expects a number from 1 to $largest_seed, found '$seed'"
+    [[ -z ${MOMMIE_UPDATE:-} || $mode == quick || $mode == integration ]] || refuse "--update and --$mode exclude each other"
+    [ "$mode" = campaign ] || return 0
+
+    campaign_names | grep -xF -- "$campaign" >/dev/null || refuse "no campaign is named '$campaign'"
+    is_within "$minutes" 10000 || refuse "--campaign needs --minutes N, with N from 1 to 10000"
+    part=${part:-1/1} seed=${seed:-$(((RANDOM * 32768 + RANDOM) % largest_seed + 1))}
+    [[ $part == */* ]] && is_within "${part#*/}" 1000 && is_within "${part%%/*}" "${part#*/}" ||
+        refuse "--part expects I/N with 1 <= I <= N <= 1000, such as 3/8, found '$part'"
 }
 
-is_plain_run() { [ ${#runner_options[@]} = 0 ] && [ -z "${MOMMIE_UPDATE:-}" ]; }
-
-passed=0 failed=0 skipped=0 ticker=''
-
-fail() {
-    echo "FAILED: $1" | tee -a "$failures"
-    failed=$((failed + 1))
-    return 1
-}
-
-# section TITLE FILE: prints the file unless it is empty.
-section() { [ ! -s "$2" ] || { echo "== $1"; cat "$2"; }; }
-
-finish() {
-    [ ! -s "$scratch/durations" ] || { echo "== Slowest tests"; sort -rn "$scratch/durations" | head -n 5 | cut -c 1-160; }
-    section 'Not applicable' "$scratch/inapplicable"
-    section Skipped "$scratch/skips"
-    section Failed "$failures"
-    echo "== Total: $SECONDS s"
-    if [ "$skipped" -gt 0 ]; then
-        echo "$passed passed, $failed failed, $skipped skipped"
-    else
-        echo "$passed passed, $failed failed"
-    fi
-    [ "$failed" = 0 ]
-}
-
-# step TITLE COMMAND...: runs COMMAND, printing the elapsed time every 30 seconds and at the end.
+# step TITLE COMMAND...: runs COMMAND, and prints how long it took.
 step() {
-    local title=$1 start=$SECONDS status
-    shift
-    echo "== $title"
-    while sleep 30 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
-        echo "   still running after $((SECONDS - start)) s"
-    done &
-    ticker=$!
-    disown "$ticker"
-    "$@"
+    local start=$SECONDS status
+    echo "== $1"
+    "${@:2}"
     status=$?
-    # KILL, because a shell that has only just forked would run the EXIT trap on TERM.
-    kill -KILL "$ticker"
-    ticker=''
-    echo "   took $((SECONDS - start)) s"
+    echo "   $1 took $((SECONDS - start)) s"
     return "$status"
-}
-
-restore() {
-    # Tests that need a missing solver are skipped.
-    has_libz3 || install_debian libz3-4
-    { command -v z3 && command -v cvc5; } >/dev/null || install_debian z3 cvc5
-    scripts/with-packages.sh true || fail "the packages could not be restored"
 }
 
 # build NAME COMMAND...: runs COMMAND with the options of a test build.
 build() {
-    local name=$1
-    shift
+    local log=$logs/build
     # The C# analyzers are linters, and .ci/run turns them on.
     # The compilers ask for the server GC, whose threads spin when other work shares their cores.
     DOTNET_gcServer=0 short_lived scripts/with-packages.sh \
-        "$@" -c Release -m:2 -warnaserror -p:RunAnalyzers="${RunAnalyzers:-false}" --nologo -tl:off >"$log" 2>&1 && return 0
+        "${@:2}" -c Release -m:2 -warnaserror -p:RunAnalyzers="${RunAnalyzers:-false}" --nologo -tl:off >"$log" 2>&1 && return 0
     grep -E ': (error|warning) |^(Paket|mommie)|[Uu]nhandled' "$log" | sort -u || tail -n 20 "$log"
-    fail "$name does not build"
+    fault "$1 does not build"
+    return 1
 }
+
+# Tests that need a missing solver are skipped.
+install_solvers() { { has_libz3 && command -v z3 && command -v cvc5; } >/dev/null || install_debian libz3-4 z3 cvc5; }
 
 build_projects() {
-    local project
-    if [ -z "$only" ]; then
-        step Restore restore && step Build build Mommie.sln scripts/build-all.sh
+    local project projects
+    if [ "$mode" = campaign ]; then
+        projects=$(campaign_projects "$campaign" "$only")
+    elif [ -n "$only" ]; then
+        projects=$(test_projects "$only")
     else
+        step Build build Mommie.sln scripts/build-all.sh
+        return
+    fi
+    for project in $projects; do
+        step "Build $project" build "$project" dotnet build "tests/$project" || return
+    done
+}
+
+# Prints the tiers to run. Whoever filters by name or rewrites expected files should not have to know the tier.
+selected_tiers() {
+    if [[ ${#runner_options[@]} != 0 || -n ${MOMMIE_UPDATE:-} ]]; then
+        if [ "$mode" = long ]; then echo all; else echo everyday; fi
+    elif [ "$mode" = long ]; then
+        echo long integration quick
+    else
+        echo "$mode"
+    fi
+}
+
+# start TITLE COMMAND...: runs the step in the background, as one of two. Most runners wait for part of their time.
+start() {
+    while [ "$(jobs -rp | wc -l)" -ge 2 ]; do wait -n; done
+    step "$@" &
+}
+
+# A plain `wait` would also wait for the ticker.
+finish_jobs() { while [ -n "$(jobs -rp)" ]; do wait -n; done; }
+
+run_tests() {
+    local tier project name
+    for tier in $(selected_tiers); do
         for project in $(test_projects "$only"); do
-            step "Build $project" build "$project" dotnet build "tests/$project" || return
+            start "$tier/$project" run_tier "$tier" "$project" "${runner_options[@]}"
         done
-    fi
+    done
+    [[ $mode == long && ${#runner_options[@]} == 0 ]] || return 0
+    for name in $(campaign_names); do
+        [ -z "$(campaign_projects "$name" "$only")" ] ||
+            campaign_output=failures start "campaign/$name" run_campaign "$name" $minutes_in_long "${seed:-1}" 1/1 "$only"
+    done
 }
 
-# unit_command UNIT OPTION...: sets `command` to the runner's command line for the unit's tests.
-unit_command() {
-    local variables filter
-    mapfile -t variables < <(unit_environment "$1")
-    mapfile -t filter < <(unit_filter "$1")
-    command=(env "${variables[@]}" "$(unit_runner "$1")" --progress off --no-ansi "${filter[@]}" "${@:2}")
+# each_log FUNCTION: applies it to every runner's output, with the project's name.
+each_log() {
+    local log name
+    for log in "$logs"/*.log; do
+        name=${log##*/} name=${name#*.}
+        [ ! -f "$log" ] || "$1" "${name%.log}" <"$log"
+    done
 }
 
-# execute UNIT: runs it, leaves the output in $log and returns the runner's status.
-execute() {
-    local command limits options=(--output detailed) level=failures
-    [[ $1 != shard/* && $1 != long/* ]] || level=reports
-    [ ${#runner_options[@]} = 0 ] || options=("${runner_options[@]}") level=all
-    mapfile -t limits < <(unit_limits "$1")
-    unit_command "$1" "${limits[@]}" "${options[@]}"
-    "${command[@]}" </dev/null 2>&1 | tee "$log" | shown_output "$level"
-    return "${PIPESTATUS[0]}"
-}
+# section TITLE TEXT: prints it unless it is empty.
+section() { [ -z "$2" ] || printf '== %s\n%s\n' "$1" "$2"; }
 
-# tally UNIT STATUS: adds the results in $log to the summary.
-tally() {
-    local project
-    project=$(unit_project "$1")
-    failed_tests <"$log" >>"$failures"
-    test_durations "$project" <"$log" >>"$scratch/durations"
-    skipped_tests "$project" <"$log" >>"$scratch/skips"
-    inapplicable_tests "$project" <"$log" >>"$scratch/inapplicable"
-    passed=$((passed + $(summary_count succeeded <"$log")))
-    failed=$((failed + $(summary_count failed <"$log")))
-    skipped=$((skipped + $(summary_count skipped <"$log") - $(left_out <"$log")))
-    if [[ $2 != 0 && $(summary_count failed <"$log") == 0 ]]; then
-        tail -n 20 "$log"
-        fail "$1 exited with code $2"
-    fi
-}
+# total KIND: sums a number of the runners' summaries.
+total() { cat "$logs"/*.log 2>/dev/null | awk -v kind="$1:" 'NF == 2 && $1 == kind { n += $2 } END { print n + 0 }'; }
 
-list_tests() {
-    local command
-    unit_command "$1" --list-tests
-    "${command[@]}" </dev/null
-}
-
-# A test that silently does not run is worse than one that fails. Listing them takes seconds, so the quick tier
-# leaves that to CI.
-check_coverage() {
-    local project ran listed fault
-    [[ $1 != quick/* || -n ${CI:-} ]] || return 0
-    project=$(unit_project "$1") ran=$(summary_count total <"$log")
-    listed=$(list_tests "$1" | listed_count)
-    [[ $ran != 0 && $ran == "$listed" ]] || fail "$1 ran $ran of its ${listed:-0} tests"
-
-    # Once for each project, in the slower of its everyday tiers.
-    [[ $1 == integration/* || ($1 == quick/* && -z $(integration_parts "$project")) ]] || return 0
-    list_tests "whole/$project" >"$log"
-    while read -r fault; do fail "tests/shards.txt: $fault"; done < <(shard_faults "$project" "$log")
-    while read -r fault; do fail "tests/integration.txt: $fault"; done < <(integration_faults "$project" "$log")
-}
-
-run_unit() {
-    local before=$failed inputs=''
-    ! is_plain_run || [[ $1 == long/* ]] || inputs=$(unit_inputs "$1")
-    execute "$1"
-    tally "$1" $?
-    [ ${#runner_options[@]} != 0 ] || check_coverage "$1"
-    if [ "$failed" = "$before" ]; then record_pass "$1" "$inputs"; else record_failure "$1" "$inputs"; fi
-}
-
-# Prints the units to run, in order.
-selected_units() {
-    local unit
-    case $tier in
-    shard) echo "shard/$shard" ;;
-    stale)
-        for unit in $(tier_units quick "$only") $(tier_units integration "$only") $(tier_units shard "$only"); do
-            ! is_stale "$unit" || echo "$unit"
-        done
-        ;;
-    *) tier_units "$tier" "$only" ;;
-    esac
-}
-
-announce_duration() {
-    case $tier in
-    quick) echo "The quick tier takes 4 to 10 minutes on two cores, and a first build 3 to 5 more." ;;
-    integration | whole) echo "The integration tier takes about 15 minutes on two cores, and a first build 3 more." ;;
-    long) echo "The long tier takes hours; --stale runs it in parts that can be interrupted." ;;
-    shard) echo "A shard takes up to 25 minutes after its build." ;;
-    esac
+finish() {
+    local failed skipped
+    failed=$(($(total failed) + $(wc -l <"$logs/faults")))
+    skipped=$(each_log skipped_tests | awk '{ n += $2 } END { print n + 0 }')
+    section 'Slowest tests' "$(each_log test_durations | sort -rn | awk 'NR <= 5' | cut -c 1-160)"
+    section 'Not applicable' "$(each_log inapplicable_tests)"
+    section Skipped "$(each_log skipped_tests)"
+    section Failed "$(each_log failed_tests; cat "$logs/faults")"
+    echo "== Total: $SECONDS s; the runners' output is in $logs"
+    echo "$(total succeeded) passed, $failed failed$([ "$skipped" = 0 ] || echo ", $skipped skipped")"
+    [ "$failed" = 0 ]
 }
 
 main() {
-    local units unit index=0 native
-    [[ -n $only && $tier != shard ]] || announce_duration
+    local native
+    [ -n "$only" ] || case $mode in
+    quick | integration) echo "The $mode tier takes about 5 minutes on two cores, and a first build 3 to 5 more." ;;
+    long) echo "The release check takes about 90 minutes on two cores." ;;
+    esac
+    install_solvers &
     build_projects || return
+    finish_jobs
 
     # Child processes start in half the time from native code, which ./mommie builds in the background.
     native=$PWD/artifacts/mommie/$(fingerprint .)/mommie.dll
     [ ! -f "$native" ] || export MOMMIE_NATIVE_TOOL=$native
 
-    survey_machine
-    mapfile -t units < <(selected_units)
-    if [ "$tier" = stale ]; then
-        echo "== Stale: ${#units[@]}"
-        [ ${#units[@]} = 0 ] || printf '%s\n' "${units[@]}"
-        ! $lists || exit 0
+    if [ "$mode" = campaign ]; then
+        start "campaign/$campaign" run_campaign "$campaign" "$minutes" "$seed" "$part" "$only" "${runner_options[@]}"
+    else
+        run_tests
     fi
+    finish_jobs
+}
 
-    for unit in "${units[@]}"; do
-        index=$((index + 1))
-        step "$unit ($index of ${#units[@]})" run_unit "$unit"
+# A runner that is interrupted exits by itself, but its job would go on to the next one.
+stop() {
+    local file
+    jobs -rp | xargs -r kill
+    for file in "$logs"/*.pid; do
+        ! grep -qs /bin/Release/ "/proc/$(cat "$file" 2>/dev/null)/cmdline" || kill "$(cat "$file")"
     done
+    echo "test.sh: interrupted" >&2
+    exit 130
 }
 
 parse_arguments "$@"
-scratch=$(mktemp -d) || exit 70
-log=$scratch/log failures=$scratch/failures
-trap 'kill $ticker 2>/dev/null; rm -rf "$scratch"' EXIT
-# A runner that is interrupted exits by itself, after which the shell would go on to the next unit.
-trap 'echo "test.sh: interrupted; ./test.sh --stale runs what has not passed" >&2; exit 130' INT TERM
+check_arguments
+# Runs in one clone may overlap, so each has a directory. Those of earlier days are deleted.
+mkdir -p "$logs" && find "$logs" -mindepth 1 -maxdepth 1 -mtime +0 -exec rm -rf {} + || exit 70
+logs=$(mktemp -d "$logs/XXXXXX") && : >"$logs/faults" || exit 70
+while sleep 30 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do echo "   still running after $SECONDS s"; done &
+ticker=$!
+disown "$ticker"
+# KILL, because a shell that has only just forked would run the EXIT trap on TERM.
+trap 'kill -KILL "$ticker"; rm -f "$logs"/*.pid' EXIT
+trap stop INT TERM
 main
 finish

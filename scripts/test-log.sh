@@ -1,9 +1,7 @@
 # shellcheck shell=bash
 # Reads the output of a test runner. Each function takes it on standard input.
 
-# A test that belongs to the long tier, or to which its corpus's case does not apply, ends itself with one of these
-# reasons (Tier.fs, TestTier.cs). The runners know that only as a skip.
-long_tier='long tier: '
+# A case of a corpus to which its test does not apply ends with this reason (Tier.fs). The runners know that only as a skip.
 not_applicable='not applicable: '
 
 # shown_output LEVEL: passes on only `failures`, also the tests' own `reports`, or `all` but skips and the summary.
@@ -18,6 +16,7 @@ shown_output() {
         '') continue ;;
         'skipped '* | 'Test run summary: '*) shown=false ;;
         'passed '*) shown=$passes ;;
+        'judged '*) shown=true ;;
         *) shown=$reports ;;
         esac
         ! $shown || printf '%s\n' "$line"
@@ -41,12 +40,10 @@ test_durations() {
 # Prints the reason of each skip, one per line.
 skip_reasons() { awk 'follows && sub(/^ +/, ""); { follows = /^skipped / }'; }
 
-left_out() { skip_reasons | grep -cE "^($long_tier|$not_applicable)"; }
-
 # tally_reasons PROJECT: counts equal lines.
 tally_reasons() { LC_ALL=C sort | uniq -c | sed -E "s/^ *([0-9]+) /$1: \1 x /"; }
 
-skipped_tests() { skip_reasons | grep -vE "^($long_tier|$not_applicable)" | tally_reasons "$1"; }
+skipped_tests() { skip_reasons | grep -v "^$not_applicable" | tally_reasons "$1"; }
 
 inapplicable_tests() { skip_reasons | sed -n "s/^$not_applicable//p" | tally_reasons "$1"; }
 
@@ -55,4 +52,16 @@ failed_tests() { awk '/^[^ ]/ { wanted = /^failed / } wanted'; }
 # summary_count KIND: a number from the runner's summary, or 0.
 summary_count() { awk -v kind="$1:" 'NF == 2 && $1 == kind { n = $2 } END { print n + 0 }'; }
 
-listed_count() { sed -n 's/.* found \([0-9]*\) test.*/\1/p'; }
+listed_count() { awk 'match($0, / found [0-9]+ test/) { n = substr($0, RSTART + 7) } END { print n + 0 }'; }
+
+# Sums the lines 'judged N (SEEDS): ORACLE' of a campaign.
+judged_count() { awk '/^judged [0-9]+ / { n += $2 } END { print n + 0 }'; }
+
+# Prints the oracles that passed without judging a case. One that lacks its tool is skipped instead.
+idle_oracles() {
+    awk '
+        /^judged [1-9]/ { busy[substr($0, index($0, "): ") + 3)] }
+        /^passed /      { sub(/ \([0-9hms ]+\)$/, ""); passed[substr($0, 8)] }
+        END             { for (name in passed) if (!(name in busy)) print name }
+    '
+}

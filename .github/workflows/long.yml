@@ -1,4 +1,4 @@
-# The long tier: a job for each shard of tests/shards.txt, and one for the MODELs that are marked long.
+# Each week: the release check, each campaign on fresh seeds, and the MODELs that are marked long.
 name: Long tier
 
 on:
@@ -14,33 +14,44 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 5
     outputs:
-      shards: ${{ steps.list.outputs.shards }}
+      campaigns: ${{ steps.list.outputs.campaigns }}
     steps:
       - uses: actions/checkout@v6
       - id: list
         # Naming the shell turns on pipefail.
         shell: bash
         run: |
-          shards=$(./test.sh --list-shards | jq --raw-input --null-input --compact-output '[inputs]')
-          echo "shards=$shards" >>"$GITHUB_OUTPUT"
+          campaigns=$(./test.sh --list-campaigns | jq --raw-input --null-input --compact-output '[inputs]')
+          echo "campaigns=$campaigns" >>"$GITHUB_OUTPUT"
 
-  shard:
+  campaign:
     needs: list
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    timeout-minutes: 120
     strategy:
       fail-fast: false
       matrix:
-        shard: ${{ fromJSON(needs.list.outputs.shards) }}
+        campaign: ${{ fromJSON(needs.list.outputs.campaigns) }}
     steps:
       - uses: actions/checkout@v6
         with:
           # The upgrade tests build earlier releases from the history.
           fetch-depth: 0
       - uses: ./.github/actions/setup
-      - run: ./test.sh --shard "$SHARD"
+      # Without --seed it takes a fresh one, and prints it.
+      - run: ./test.sh --campaign "$CAMPAIGN" --minutes 60
         env:
-          SHARD: ${{ matrix.shard }}
+          CAMPAIGN: ${{ matrix.campaign }}
+
+  long:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          fetch-depth: 0
+      - uses: ./.github/actions/setup
+      - run: ./test.sh --long
 
   gate:
     runs-on: ubuntu-24.04
