@@ -3,52 +3,73 @@
 # build-tool.sh plain: without native code, into FINGERPRINT-plain.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.."
-
-if [ "${1:-}" != --locked ]; then
-    echo "mommie: building (first use, or changed sources); this takes about 3 minutes on two cores" >&2
-    exec scripts/with-packages.sh scripts/build-tool.sh --locked "$@"
-fi
-
+. scripts/environment.sh
 . scripts/fingerprint.sh
 . scripts/native.sh
 
-suffix= native=true
-[ "${2:-}" != plain ] || suffix=-plain native=false
+builds=$PWD/artifacts/mommie
 
-# Analyzers are for ./test.sh.
-publish() {
-    dotnet publish src/Mommie.Cli -c Release -m:2 -p:ForThisMachine=$native -p:RunAnalyzers=false -o "$fresh" "$@" >"$fresh.log" 2>&1
+# publish DIRECTORY OPTION...: analyzers are for ./test.sh.
+publish() { dotnet publish src/Mommie.Cli -c Release -m:2 -p:RunAnalyzers=false -o "$@" >"$1.log" 2>&1; }
+
+# The compilers say everything twice; anything but a compiler's error is shown whole.
+show_errors() {
+    grep -E '(: |^)error ' "$1.log" | sort -u >&2 || cat "$1.log" >&2
+    exit 1
 }
 
-for _ in 1 2 3; do
-    name=$(fingerprint .)$suffix
-    # Whoever held the lock before may have built just this.
-    [ -f "artifacts/mommie/$name/mommie.dll" ] && break
+# Runs under the build lock. It also archives the built projects, from which native code is made without that lock.
+build_plain() {
+    local name fresh=$builds/.fresh
+    for _ in 1 2 3; do
+        name=$(fingerprint .)
+        # Whoever held the lock before may have built just this.
+        [ ! -f "$builds/$name-plain/mommie.dll" ] || return 0
+        rm -rf "$fresh"
+        mkdir -p "$fresh"
+        publish "$fresh" || show_errors "$fresh"
+        tar -cf "$fresh/projects.tar" --exclude src/Mommie.Cli/bin --exclude .config/lint/node_modules fsharp src \
+            specs/Services docs/glossary.md LICENSE global.json Directory.Build.props .config .paket paket-files paket.*
 
-    fresh=artifacts/mommie/.fresh
-    rm -rf "$fresh" "$fresh.log"
-    mkdir -p "$fresh"
-    # The compiler to native code is a package of its own, which a feed without a network may lack: slower starts, then.
-    publish || { grep -q 'NU110' "$fresh.log" && publish -p:PublishReadyToRun=false; } || {
-        # The compilers say everything twice; anything but a compiler's error is shown whole.
-        grep -E '(: |^)error ' "$fresh.log" | sort -u >&2 || cat "$fresh.log" >&2
-        exit 1
-    }
-
-    # Sources that changed meanwhile must not be found under the old name.
-    [ "$name" = "$(fingerprint .)$suffix" ] || continue
-    mv "$fresh" "artifacts/mommie/$name"
-    rm -f "$fresh.log"
-    break
-done
-if ! [ -f "artifacts/mommie/$name/mommie.dll" ]; then
+        # Sources that changed meanwhile must not be found under the old name.
+        [ "$name" = "$(fingerprint .)" ] || continue
+        mv "$fresh" "$builds/$name-plain"
+        # A run of an old build may still be going on, so only those of other days go.
+        find "$builds" -mindepth 1 -maxdepth 1 -type d ! -name "$name*" -mtime +2 -exec rm -rf {} +
+        return 0
+    done
     echo "mommie: the sources keep changing while they are built; try again" >&2
     exit 1
+}
+
+# build_native NAME
+build_native() {
+    local options=(-p:ForThisMachine=true -p:BuildProjectReferences=false) fresh=$builds/.native-$$
+    copy=$(mktemp -d)
+    trap 'rm -rf "$copy" "$builds/.native-$$"*' EXIT
+    tar -xf "$builds/$1-plain/projects.tar" -C "$copy"
+    cd "$copy"
+    nuget_source
+    export PaketDisableGlobalRestore=true DOTNET_TieredPGO=0
+    # The compiler to native code is a package of its own, which a feed without a network may lack: slower starts, then.
+    publish "$fresh" "${options[@]}" ||
+        { grep -q NU110 "$fresh.log" && publish "$fresh" "${options[@]}" -p:PublishReadyToRun=false; } || show_errors "$fresh"
+    mv -T "$fresh" "$builds/$1" 2>/dev/null || [ -f "$builds/$1/mommie.dll" ]
+    rm -f "$builds/$1-plain/projects.tar"
+}
+
+if [ "${1:-}" = --locked ]; then
+    build_plain
+    exit
 fi
 
-# Old builds: a run of theirs may still be going on, so only those of other days.
-find artifacts/mommie -mindepth 1 -maxdepth 1 -type d ! -name "${name%-plain}*" -mtime +2 -exec rm -rf {} +
-
-# Nothing is installed in the background.
-$native || has_libz3 || install_debian libz3-4 ||
-    echo "mommie: deployments cannot be proved in-process without Z3's library; this installs it: apt-get install -y libz3-4" >&2
+name=$(fingerprint .)
+[ ! -f "$builds/$name/mommie.dll" ] || exit 0
+if ! [ -f "$builds/$name-plain/mommie.dll" ]; then
+    echo "mommie: building (first use, or changed sources); this takes about 3 minutes on two cores" >&2
+    has_libz3 || install_debian libz3-4 ||
+        echo "mommie: deployments cannot be proved in-process without Z3's library; this installs it: apt-get install -y libz3-4" >&2 &
+    scripts/with-packages.sh scripts/build-tool.sh --locked
+    wait
+fi
+[ "${1:-}" = plain ] || build_native "$(fingerprint .)"

@@ -26,16 +26,26 @@ nuget_source() {
     export NUGET_SOURCE
 }
 
-# Restores the tools and the packages. Quiet unless it fails.
+# Restores Paket and the packages, unless that was done for the same inputs. Quiet unless it fails.
 restore_packages() {
     nuget_source || return 1
-    local log
-    log=$(dotnet tool restore 2>&1) || { printf '%s\n' "$log" >&2; return 1; }
-    log=$(dotnet paket restore 2>&1 && dotnet paket restore --target-framework net10.0 2>&1) ||
-        { printf '%s\n' "$log" >&2; return 1; }
+    local log inputs
+    inputs=$({ echo "$HOME ${NUGET_PACKAGES:-}" && cksum .config/dotnet-tools.json paket.lock ./*/*/paket.references; } | cksum)
+    if [ "$inputs" != "$(cat paket-files/restored 2>/dev/null)" ] || ! dotnet paket --version >/dev/null 2>&1; then
+        log=$(restore_paket 2>&1 && dotnet paket restore 2>&1 && dotnet paket restore --target-framework net10.0 2>&1) ||
+            { printf '%s\n' "$log" >&2; return 1; }
+        echo "$inputs" >paket-files/restored
+    fi
     note_restored
     # Else Paket's targets restore everything again for each project.
     export PaketDisableGlobalRestore=true
+}
+
+# Paket is the manifest's first tool. The others are formatters and linters of ten times its size, which no build needs.
+restore_paket() {
+    mkdir -p artifacts
+    { sed -n '1,/^    }/p' .config/dotnet-tools.json | sed '$s/,$//' && echo '}}'; } >artifacts/paket-tool.json
+    dotnet tool restore --tool-manifest artifacts/paket-tool.json
 }
 
 # A project is restored again by its own build unless there is a note of the lock file that it was restored with.

@@ -10,6 +10,7 @@ has_libz3() {
 install_debian() {
     [ "$(id -u)" = 0 ] && command -v apt-get >/dev/null || return 1
     echo "mommie: installing $*" >&2
-    DEBIAN_FRONTEND=noninteractive timeout 300 sh -c \
+    # apt-get fails rather than waits if another script is running it.
+    DEBIAN_FRONTEND=noninteractive flock /var/lib/apt timeout 300 sh -c \
         'apt-get update -q && apt-get install -y -q --no-install-recommends "$@"' sh "$@" </dev/null >/dev/null 2>&1
 }
