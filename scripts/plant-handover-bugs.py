@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Plants each seeded bug of Handover.mommie in a copy of Mommie.Replication, and has the simulator find it (docs/internals/testing.md).
+"""Plants each seeded bug of Handover.mommie in a copy of Mommie.Replication, and has the simulator find it.
 
 Needs a Release build of tests/Mommie.Replication.Tests. The working tree is not changed.
 """
