@@ -8,6 +8,7 @@ namespace Mommie.Nodes.Tests;
 /// <summary>What Byzantine nodes can do to generated nodes with statements of their own.</summary>
 [Collection(nameof(BadInputTests))]
 [CollectionDefinition(nameof(BadInputTests), DisableParallelization = true)]
+[Integration]
 public sealed class BadInputTests(ITestOutputHelper output)
 {
     private const long Room = 256L << 20;
@@ -20,35 +21,51 @@ public sealed class BadInputTests(ITestOutputHelper output)
         "requestTimeout newViewTimeout orderTimeout voteTimeout forwardTimeout checkpointTimeout backlogTimeout";
 
     // A program that tolerates no liars need not answer: it only must not fail.
+    private static readonly Target[] Targets =
+    [
+        new("Bracha/Bracha", Bracha, "f=1;SENDER=n1", "n4", "n1 broadcast", 1, true),
+        new("Bracha/BrachaAuthenticated", Bracha, "f=1;SENDER=n1", "n4", "n1 broadcast", 1, true),
+        new("Paxos/Paxos", Paxos, "f=1;owner=MAP{0: p1, 1: p2}", "p2 a3", "p1 propose", 10, false),
+        new("Pbft/Pbft", Replicas, "f=1;period=4;window=8", "c2 r4", "c1 submit", 10, true),
+        new("PrimaryBackup/PrimaryBackup", Replicas, "f=1;PRIMARY=r1", "c2 r4", "c1 submit", 10, false),
+        new("PrimaryBackup/PrimaryBackupRepaired", Replicas, "f=1;PRIMARY=r1", "c2 r4", "c1 submit", 10, true),
+        new("Register/RegisterCertified", Register, "f=1;WRITER=w1;BLANK=o", "s4", "w1 write;d1 read", 10, true),
+        new("Register/RegisterMasking", Register, "f=1;WRITER=w1;BLANK=o", "s5", "w1 write;d1 read", 10, true),
+        new("Services/PbftService", Replicas, Service, "c2 r4", "c1 submit", 10, true),
+        new("TwoPhase/TwoPhase", "TM=t1;RM=m1 m2 m3", "", "m3", "t1 begin", 1, false),
+    ];
+
     [Theory]
-    [InlineData("Bracha/Bracha", Bracha, "f=1;SENDER=n1", "n4", "n1 broadcast", 1, true)]
-    [InlineData("Bracha/BrachaAuthenticated", Bracha, "f=1;SENDER=n1", "n4", "n1 broadcast", 1, true)]
-    [InlineData("Paxos/Paxos", Paxos, "f=1;owner=MAP{0: p1, 1: p2}", "p2 a3", "p1 propose", 10, false)]
-    [InlineData("Pbft/Pbft", Replicas, "f=1;period=4;window=8", "c2 r4", "c1 submit", 10, true)]
-    [InlineData("PrimaryBackup/PrimaryBackup", Replicas, "f=1;PRIMARY=r1", "c2 r4", "c1 submit", 10, false)]
-    [InlineData("PrimaryBackup/PrimaryBackupRepaired", Replicas, "f=1;PRIMARY=r1", "c2 r4", "c1 submit", 10, true)]
-    [InlineData("Register/RegisterCertified", Register, "f=1;WRITER=w1;BLANK=o", "s4", "w1 write;d1 read", 10, true)]
-    [InlineData("Register/RegisterMasking", Register, "f=1;WRITER=w1;BLANK=o", "s5", "w1 write;d1 read", 10, true)]
-    [InlineData("Services/PbftService", Replicas, Service, "c2 r4", "c1 submit", 10, true)]
-    [InlineData("TwoPhase/TwoPhase", "TM=t1;RM=m1 m2 m3", "", "m3", "t1 begin", 1, false)]
-    public void Liars_neither_stop_nor_fill_a_node(
-        string path,
-        string members,
-        string constants,
-        string liars,
-        string call,
-        int calls,
-        bool answers
-    )
+    [InlineData("Pbft/Pbft")]
+    [InlineData("Register/RegisterCertified")]
+    public void Liars_neither_stop_nor_fill_a_node(string path) =>
+        Attack(Targets.Single(target => target.Path == path), statements: 2_000, seed: 1);
+
+    // Only a million statements would exceed the memory limit, if nodes kept them all.
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Fuzz)]
+    public void Nor_do_they_in_any_protocol()
     {
-        TestTier.Sample(path, "Bracha/Bracha", "Pbft/Pbft", "Register/RegisterCertified");
-        var statements = TestTier.Size(2_000, 1_000_000);
+        foreach (var seed in Seeds.Draw(Targets.Length))
+        {
+            var isFullSize = !Seeds.AreFixed && seed % 3 == 0;
+            if (isFullSize && !Seeded.HasMinutes(2))
+                continue;
+            Seeded.Check(seed, () => Attack(Seeded.Pick(Targets, seed), isFullSize ? 1_000_000 : 20_000, seed));
+            Seeds.Judged();
+        }
+    }
+
+    private void Attack(Target target, int statements, int seed)
+    {
+        var (path, members, constants, liars, call, calls, answers) = target;
         var text = ProgramFile.text(Repository.PathOf("specs", path + ".mommie"));
         var program = Generated.Of(text, members, constants, Durations);
-        var liar = new Liar(program, liars, Heard(program), seed: 1);
+        var liar = new Liar(program, liars, Heard(program), seed);
         var cluster = new Cluster(program, liars);
         var honest = cluster.Nodes.Values.ToList();
-        var random = new Random(2);
+        var random = new Random(seed + 1);
         var before = ManagedHeap.LiveBytes();
         var most = 0L;
         var time = 0;
@@ -111,4 +128,14 @@ public sealed class BadInputTests(ITestOutputHelper output)
                 $"{n.Me}: {string.Join("; ", n.Variables().Select(v => $"{v.Name} = {v.Value[..Math.Min(99, v.Value.Length)]}"))}"
             )
         );
+
+    private sealed record Target(
+        string Path,
+        string Members,
+        string Constants,
+        string Liars,
+        string Call,
+        int Calls,
+        bool Answers
+    );
 }

@@ -8,9 +8,10 @@ using Xunit;
 namespace Mommie.Nodes.Tests;
 
 /// <summary>
-/// Emitted C# compiles without warnings whatever a program calls things. In the long tier, every identifier of emitted code and
-/// every member of its base classes is tried in every position.
+/// Emitted C# compiles without warnings whatever a program calls things. The campaign tries every identifier of emitted code and
+/// every member of its base classes in every position.
 /// </summary>
+[Integration]
 public sealed class NameCollisionTests
 {
     private const string Template = """
@@ -55,37 +56,53 @@ public sealed class NameCollisionTests
     );
 
     // In the declarations, $ stands for the name, ~ for the name in camel case, and # for a number.
+    public static TheoryData<string, string, string> Positions =>
+        new()
+        {
+            { "Hash Use", "TYPE $; EXTERN PURE $ ~(Int ii);", "" },
+            { "Exception ArgumentException StatementTable RecordName Equals var field", "RECORD $ { Int aa; }", "" },
+            { "Role Line State", "ENUM $ { A# } EXTERN $ x#();", "VAR $ v# <- A#;" },
+            { "Program Types Judge Formats PFormats Application", "ROLE $ S#; NODE $ IN S# { }", "" },
+            { "example saved hue option value witness assertions srvCore onGoCalls pFunctions", "", "VAR Int $ <- 0;" },
+            { "pConstants argumentNullException", "CONST Int $;", "" },
+            { "pFunctions", "FUNCTION Int $() = 1;", "" },
+            { "srvFunctions pFunctions", "", "FUNCTION Int $() = 1;" },
+            { "option pStandIn pExternRecorder", "EXTERN Int $();", "" },
+            { "sample Application Emit", "EXTERN Int x#(Int $);", "OUTPUT o#(Int $);" },
+            { "bbFormat", "RECORD R# { SET<Int> bb; Int $; }", "" },
+            {
+                "given1 quorum1 eachKk Body",
+                "",
+                "TRANSITION T# WHEN [qq S >= 1, ME, NOONE] Msg $ FOR Int kk IN 0 .. 1 WHERE $.aa / kk > next() @@{ cnt <- twice($.aa); @@}"
+            },
+            {
+                "said",
+                "RECORD R# { }",
+                "TRANSITION T# WHEN [_, ME, NOONE] R# WHERE EXISTS $ IN S : $ == ME @@{ PUBLISH [ME, S, S] R#(); @@}"
+            },
+        };
+
     [Theory]
-    [InlineData("Hash Use", "TYPE $; EXTERN PURE $ ~(Int ii);", "")]
-    [InlineData("Exception ArgumentException StatementTable RecordName Equals var field", "RECORD $ { Int aa; }", "")]
-    [InlineData("Role Line State", "ENUM $ { A# } EXTERN $ x#();", "VAR $ v# <- A#;")]
-    [InlineData("Program Types Judge Formats PFormats Application", "ROLE $ S#; NODE $ IN S# { }", "")]
-    [InlineData(
-        "example saved hue option value witness assertions srvCore onGoCalls pFunctions",
-        "",
-        "VAR Int $ <- 0;"
-    )]
-    [InlineData("pConstants argumentNullException", "CONST Int $;", "")]
-    [InlineData("pFunctions", "FUNCTION Int $() = 1;", "")]
-    [InlineData("srvFunctions pFunctions", "", "FUNCTION Int $() = 1;")]
-    [InlineData("option pStandIn pExternRecorder", "EXTERN Int $();", "")]
-    [InlineData("sample Application Emit", "EXTERN Int x#(Int $);", "OUTPUT o#(Int $);")]
-    [InlineData("bbFormat", "RECORD R# { SET<Int> bb; Int $; }", "")]
-    [InlineData(
-        "given1 quorum1 eachKk Body",
-        "",
-        "TRANSITION T# WHEN [qq S >= 1, ME, NOONE] Msg $ FOR Int kk IN 0 .. 1 WHERE $.aa / kk > next() @@{ cnt <- twice($.aa); @@}"
-    )]
-    [InlineData(
-        "said",
-        "RECORD R# { }",
-        "TRANSITION T# WHEN [_, ME, NOONE] R# WHERE EXISTS $ IN S : $ == ME @@{ PUBLISH [ME, S, S] R#(); @@}"
-    )]
-    public void Declarations_may_have_the_names_of_emitted_code(string names, string inProgram, string inNode)
+    [MemberData(nameof(Positions))]
+    public void Declarations_may_have_the_names_of_emitted_code(string names, string inProgram, string inNode) =>
+        Declare(names.Split(' '), inProgram, inNode);
+
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Fuzz)]
+    public void They_may_have_every_name_of_it() =>
+        Seeded.Sample(
+            Positions.Select(row => row.Data),
+            count: 13,
+            row => Declare(row.Item1.Split(' ').Union(EmittedNames()), row.Item2, row.Item3)
+        );
+
+    [Fact]
+    public void A_program_may_have_the_name_of_a_runtime_type() =>
+        AssertCompiles(Template.Replace("PROGRAM P", "PROGRAM Principal"));
+
+    private static void Declare(IEnumerable<string> all, string inProgram, string inNode)
     {
-        var all = names.Split(' ').AsEnumerable();
-        if (TestTier.IsLong)
-            all = all.Union(EmittedNames());
         if (inProgram.Contains('~'))
             all = all.Where(name => char.IsUpper(name[0]) && !Identifiers(Template).Contains(CamelCase(name)));
         string Each(string declaration) =>
@@ -98,10 +115,6 @@ public sealed class NameCollisionTests
 
         AssertCompiles(Template.Replace("/*program*/", Each(inProgram)).Replace("/*node*/", Each(inNode)));
     }
-
-    [Fact]
-    public void A_program_may_have_the_name_of_a_runtime_type() =>
-        AssertCompiles(Template.Replace("PROGRAM P", "PROGRAM Principal"));
 
     private static string CamelCase(string name) => char.ToLowerInvariant(name[0]) + name[1..];
 

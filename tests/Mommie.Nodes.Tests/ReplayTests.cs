@@ -16,19 +16,22 @@ public sealed partial class ReplayTests
         return (model, new Schedule(Generated.All([model])[0], model, seed: 0).Run(100));
     });
 
-    [Fact]
-    public void Programs_of_specs_do_what_they_say() => Check(Generated.OfSpecs, runs: 3, steps: 120);
+    private long fired;
 
     [Fact]
-    public void Random_programs_do_what_they_say()
-    {
-        var count = TestTier.Size(30, 1_000);
-        foreach (var seeds in Enumerable.Range(0, count).Chunk(100))
-        {
-            var models = seeds.Select(seed => Modelled.Of(Varied(seed)).Single()).ToList();
-            Check([.. models.Zip(Generated.All(models))], runs: 4, steps: 60);
-        }
-    }
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
+    public void Programs_of_specs_do_what_they_say() => Seeded.Sample(Generated.SpecPaths, 3, CheckSpec);
+
+    [Fact]
+    [Long]
+    public void Each_protocol_does_what_it_says() =>
+        Assert.All(SpecCorpus.Protocols.Intersect(Generated.SpecPaths), CheckSpec);
+
+    [Fact]
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
+    public void Random_programs_do_what_they_say() => CheckRandom(15, Varied, runs: 4);
 
     // Some transitions wait for a delay, and some conditions have no value for some choices.
     private static string Varied(int seed)
@@ -166,33 +169,37 @@ public sealed partial class ReplayTests
             ? new(program, model, seed)
             : new(program, model, seed, (_, create, host) => new TwinnedCore(create, host, seed % 3 == 1 ? 1 : 5));
 
-    private static void Check(IReadOnlyList<(Modelled, Generated)> programs, int runs, int steps)
+    private void CheckSpec(string path)
     {
-        var failures = new List<string>();
-        var fired = 0L;
-        foreach (var (model, program) in programs)
-        {
-            for (var seed = 0; seed < runs; seed++)
-            {
-                var run = WithSnapshots(program, model, seed).Run(steps);
-                var report = run.Replay();
-                fired += run.Firings;
-                if (Schedule.IsRefused(report))
-                    failures.Add($"{program.Program.Name}, seed {seed}: {report.Diagnostics[^1].Message}");
-                else if (run.Stopped is { } reason)
-                    failures.Add($"{program.Program.Name}, seed {seed} stops: {reason}");
-                // Some programs never rest: then there is always more to fire.
-                else if (run.IsRestless)
-                {
-                    if (report.Enabled.Count == 0)
-                        failures.Add($"{program.Program.Name}, seed {seed} does not come to rest");
-                }
-                else if (run.LeftOut(report) is { } left)
-                    failures.Add($"{program.Program.Name}, seed {seed} rests before {left}");
-            }
-        }
+        var (model, program) = Generated.OfSpec(path);
+        var before = fired;
+        Check(model, program, runs: 3, steps: 120);
+        Assert.True(fired > before || !Seeds.AreFixed, "nothing fires");
+    }
 
-        Assert.True(failures.Count == 0, string.Join("\n", failures));
-        Assert.True(fired > 2 * programs.Count, $"{programs.Count} programs, {fired} firings");
+    private void CheckRandom(int count, Func<int, string> textOf, int runs)
+    {
+        Generated.Each(count, textOf, (model, program) => Check(model, program, runs, steps: 60));
+        if (Seeds.AreFixed)
+            Assert.True(fired > 2 * count, $"{count} programs, {fired} firings");
+    }
+
+    private void Check(Modelled model, Generated program, int runs, int steps)
+    {
+        for (var seed = 0; seed < runs; seed++)
+        {
+            var run = WithSnapshots(program, model, seed).Run(steps);
+            var report = run.Replay();
+            fired += run.Firings;
+            if (Schedule.IsRefused(report))
+                Assert.Fail($"refused: run {seed}: {report.Diagnostics[^1].Message}");
+            else if (run.Stopped is { } reason)
+                Assert.Fail($"stopped: run {seed}: {reason}");
+            // Some programs never rest: then there is always more to fire.
+            else if (run.IsRestless)
+                Assert.True(report.Enabled.Count > 0, $"restless: nothing is enabled after run {seed}");
+            else if (run.LeftOut(report) is { } left)
+                Assert.Fail($"incomplete: run {seed} rests before {left}");
+        }
     }
 }

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Caching;
 
 /// <summary>The cache of compiled programs.</summary>
+[Integration]
 public sealed class ProgramCacheTests
 {
     [Fact]

@@ -4,9 +4,11 @@ using Xunit;
 namespace Mommie.Cli.Tests.Caching;
 
 /// <summary>What is kept to start sooner changes no verdict, whatever has become of it.</summary>
+[Integration]
 public sealed class StartProfileTests
 {
     [Fact]
+    [Long]
     public async Task Runs_at_one_time_leave_one_profile_and_a_damaged_one_is_replaced()
     {
         Assert.SkipWhen(Environment.ProcessorCount < 2, "one processor records no profile");

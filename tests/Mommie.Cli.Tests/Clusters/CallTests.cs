@@ -4,6 +4,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Clusters;
 
+[Integration]
 public sealed class CallTests
 {
     [Theory]

@@ -4,6 +4,7 @@ namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>The traces that the processes of a run write are merged, and held against the program.</summary>
 [Collection("runs")]
+[Integration]
 public sealed class ClusterTraceTests : IDisposable
 {
     private static readonly string Program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie");
@@ -51,6 +52,7 @@ public sealed class ClusterTraceTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void Who_has_no_trace_is_believed_and_the_report_says_so()
     {
         traces.Remove("r1");

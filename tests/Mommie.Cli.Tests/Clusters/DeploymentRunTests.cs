@@ -5,12 +5,13 @@ namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>
 /// Every proved deployment of specs/ runs, everybody is answered, and the reference semantics has every step.
-/// The quick tier runs one with relays and quorums; it simulates batches and notaries in AttackTests.
+/// The integration tier runs one with relays and quorums; it simulates batches and notaries in AttackTests.
 /// </summary>
 [Collection("runs")]
+[Integration]
 public sealed partial class DeploymentRunTests
 {
-    public static TheoryData<string> Proved =>
+    private static IReadOnlyList<string> Proved =>
         [
             .. Directory
                 .GetFiles(Repository.PathOf("specs"), "*.deploy", SearchOption.AllDirectories)
@@ -20,11 +21,22 @@ public sealed partial class DeploymentRunTests
                 .Order(StringComparer.Ordinal),
         ];
 
-    [Theory]
-    [MemberData(nameof(Proved))]
-    public void A_proved_deployment_runs(string deployment)
+    [Fact]
+    public void A_deployment_with_relays_and_quorums_runs() => Run("PrimaryBackup/disseminated");
+
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Commands)]
+    public void A_proved_deployment_runs() =>
+        Seeded.Sample(
+            Proved,
+            count: 3,
+            Run,
+            fits: deployment => !deployment.EndsWith("/large", StringComparison.Ordinal) || Seeded.HasMinutes(2)
+        );
+
+    private static void Run(string deployment)
     {
-        TestTier.Sample(deployment, "PrimaryBackup/disseminated");
         var file = Repository.PathOf(["specs", .. $"{deployment}.deploy".Split('/')]);
         var program = ProgramName().Match(File.ReadAllText(file)).Groups[1].Value;
         var source = Path.Combine(Path.GetDirectoryName(file)!, program + ".mommie");

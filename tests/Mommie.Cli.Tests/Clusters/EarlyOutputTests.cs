@@ -4,6 +4,7 @@ namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>OUTPUTs that nodes emit while <c>run</c> is still starting the cluster.</summary>
 [Collection("runs")]
+[Integration]
 public sealed class EarlyOutputTests : IDisposable
 {
     private const string Expectations = "expect w1 awake 1\nexpect w2 awake 1\n";

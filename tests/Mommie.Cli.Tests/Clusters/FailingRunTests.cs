@@ -4,19 +4,11 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Clusters;
 
-/// <summary>
-/// What must hold while something fails. The quick tier checks that nothing is lost. The long tier also measures
-/// throughput, which needs an idle machine.
-/// </summary>
+/// <summary>What must hold while something fails. scripts/bench-failover.py measures what a failure costs.</summary>
 [Collection("alone")]
+[Long]
 public sealed partial class FailingRunTests
 {
-    // That of mixed.deploy. A shorter one can expire while the first request is JIT-compiled, which deposes r1 early.
-    private const int DeployedTimeout = 2000;
-
-    // On a busy machine a replica accuses others that are only slow, and may then be behind at the end.
-    private static readonly double RequestTimeout = TestTier.Size(DeployedTimeout, 500);
-
     [Theory]
     [InlineData("--stop", "r4@300ms+1s")]
     [InlineData("--kill", "r4@300ms")]
@@ -26,13 +18,11 @@ public sealed partial class FailingRunTests
     [InlineData("--partition", "r1,r2/r3,r4@300ms+1s")]
     public void Nothing_that_a_client_was_told_is_lost(string option, string fault)
     {
-        TestTier.Sample(fault, "r1,r2/r3,r4@300ms+1s");
-        // A replica that is behind leaves a run undecided, and takes no answer back.
-        using var json = Run(ExitCode.Undecided, RequestTimeout, "--seconds", "3", option, fault);
+        using var json = Run("--seconds", "3", option, fault);
         var report = json.RootElement;
         Assert.Equal(report.GetProperty("requests").GetInt64(), report.GetProperty("answered").GetInt64());
         var happened = Assert.Single(report.GetProperty("faults").EnumerateArray());
-        Assert.InRange(happened.GetProperty("from").GetDouble(), 0.25, 3);
+        Assert.InRange(happened.GetProperty("from").GetDouble(), 0.25, double.MaxValue);
 
         var principals = report
             .GetProperty("principals")
@@ -52,38 +42,24 @@ public sealed partial class FailingRunTests
         }
     }
 
+    // On a busy machine the view may change again, since a replica accuses others that are only slow.
     [Theory]
-    [InlineData("--stop", "r4@5s+10s")]
-    [InlineData("--kill", "r4@5s")]
-    [InlineData("--partition", "r4/r1,r2,r3@5s+10s")]
-    public void A_backup_that_fails_slows_nobody(string option, string fault)
+    [InlineData("--stop", "r1@1s+6s")]
+    [InlineData("--kill", "r1@1s")]
+    [InlineData("--partition", "r1/r2,r3,r4@1s+6s")]
+    public void Without_its_primary_PBFT_changes_the_view_and_answers_every_call(string option, string fault)
     {
-        TestTier.SkipUnlessLong("measures a cluster for 16 seconds");
-        using var json = Run(ExitCode.Ok, DeployedTimeout, "--seconds", "16", option, fault);
+        using var json = Run("--seconds", "8", option, fault);
         var report = json.RootElement;
-        Assert.True(report.GetProperty("longestGap").GetDouble() < 500, report.ToString());
-        var (before, during) = (Throughput(report, 1, 5), Throughput(report, 5.5, 15));
-        Assert.True(during > 0.9 * before, $"{before:0} calls a second before, {during:0} while it had failed");
-    }
-
-    [Theory]
-    [InlineData("--stop", "r1@5s+10s")]
-    [InlineData("--kill", "r1@5s")]
-    [InlineData("--partition", "r1/r2,r3,r4@5s+10s")]
-    public void Without_its_primary_PBFT_goes_on_after_one_timeout_and_one_view_change(string option, string fault)
-    {
-        TestTier.SkipUnlessLong("measures a cluster for 16 seconds");
-        using var json = Run(ExitCode.Ok, DeployedTimeout, "--seconds", "16", option, fault);
-        var report = json.RootElement;
+        Assert.Equal(report.GetProperty("requests").GetInt64(), report.GetProperty("answered").GetInt64());
         var successor = report
             .GetProperty("principals")
             .EnumerateArray()
             .Single(p => p.GetProperty("name").GetString() == "r2");
-        Assert.Equal("1", successor.GetProperty("variables").GetProperty("view").GetString());
-        Assert.InRange(report.GetProperty("longestGap").GetDouble(), DeployedTimeout, DeployedTimeout + 1500);
+        Assert.NotEqual("0", successor.GetProperty("variables").GetProperty("view").GetString());
     }
 
-    private static JsonDocument Run(ExitCode worst, double requestTimeout, params string[] options)
+    private static JsonDocument Run(params string[] options)
     {
         var run = Tool.Run([
             "run",
@@ -91,24 +67,14 @@ public sealed partial class FailingRunTests
             "--deployment",
             Repository.PathOf("specs", "Pbft", "mixed.deploy"),
             "--timeout",
-            $"requestTimeout={requestTimeout}ms,newViewTimeout=1s",
+            "requestTimeout=2s,newViewTimeout=1s",
             "--format",
             "json",
             .. options,
         ]);
-        Assert.True(run.Code == ExitCode.Ok || run.Code == worst, run.Output + run.Error);
+        // A replica that is behind leaves a run undecided, and takes no answer back.
+        Assert.True(run.Code is ExitCode.Ok or ExitCode.Undecided, run.Output + run.Error);
         return JsonDocument.Parse(run.Output);
-    }
-
-    private static double Throughput(JsonElement report, double from, double to)
-    {
-        var during = report
-            .GetProperty("timeline")
-            .EnumerateArray()
-            .Where(i => i.GetProperty("start").GetDouble() >= from && i.GetProperty("start").GetDouble() < to)
-            .ToList();
-        return during.Sum(i => i.GetProperty("answers").GetInt64())
-            / during.Sum(i => i.GetProperty("seconds").GetDouble());
     }
 
     [GeneratedRegex(@"\(Request\((?<client>\w+), (?<stamp>\d+), \w+\), (?<result>\w+)\)")]

@@ -5,6 +5,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Clusters;
 
+[Integration]
 public sealed class FaultTests
 {
     [Theory]

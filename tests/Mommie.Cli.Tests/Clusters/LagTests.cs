@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary><c>run</c> tells a replica that is behind from one that has diverged.</summary>
+[Integration]
 public sealed class LagTests
 {
     private const string Skipping = """

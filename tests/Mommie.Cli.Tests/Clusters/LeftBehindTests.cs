@@ -6,6 +6,7 @@ namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>However a run ends, its processes end, too: those that are stopped at that moment, and network namespaces.</summary>
 [Collection("runs")]
+[Long]
 public sealed class LeftBehindTests
 {
     private const int Kill = 9;
@@ -16,7 +17,6 @@ public sealed class LeftBehindTests
     [InlineData(Kill)]
     public async Task Nothing_is_left_of_a_run_that_is_ended(int signal)
     {
-        TestTier.Sample(signal, Kill);
         Assert.SkipUnless(OperatingSystem.IsLinux(), "looks into /proc");
         string[] apart = Environment.IsPrivilegedProcess && File.Exists("/usr/sbin/ip") ? ["--netns"] : [];
         using var run = MomentTests.Start([

@@ -3,6 +3,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Clusters;
 
+[Integration]
 public sealed class MeasuringTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>A mechanism that a deployment describes and a class makes: tried by itself, and with replicas that run.</summary>
+[Integration]
 public sealed class OwnMechanismTests
 {
     private static string Deployment => Repository.PathOf("samples", "OwnMechanism", "short.deploy");
@@ -45,6 +46,7 @@ public sealed class OwnMechanismTests
         );
 
     [Fact]
+    [Long]
     public void Replicas_run_with_it()
     {
         string[] run = ["run", Program, "--deployment", Deployment, "--requests", "60"];

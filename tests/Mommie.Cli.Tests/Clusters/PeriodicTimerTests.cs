@@ -6,6 +6,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary><c>run</c> with programs that never stop firing.</summary>
+[Integration]
 public sealed class PeriodicTimerTests
 {
     private const string Ticking = """
@@ -30,6 +31,7 @@ public sealed class PeriodicTimerTests
         """;
 
     [Fact]
+    [Long]
     public void A_short_load_ends_and_all_its_messages_are_counted()
     {
         using var scratch = new Scratch();
@@ -55,9 +57,9 @@ public sealed class PeriodicTimerTests
     }
 
     [Fact]
+    [Long]
     public void Followers_are_compared_only_after_a_slow_heartbeat_has_told_them_of_the_last_commit()
     {
-        TestTier.SkipUnlessLong("waits for an election and a heartbeat");
         var run = Tool.Run(
             "run",
             Repository.PathOf("specs", "Services", "RaftService.mommie"),

@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>A node holds so much of what one principal says, and a run names who had no room for more.</summary>
+[Long]
 public sealed class RoomTests
 {
     [Theory]
@@ -10,8 +11,6 @@ public sealed class RoomTests
     [InlineData("20M", false)]
     public void A_full_node_is_named(string room, bool isFull)
     {
-        if (isFull)
-            TestTier.SkipUnlessLong("waits for a stalled cluster to time out");
         var run = Tool.Run(
             "run",
             Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie"),

@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Clusters;
 
 /// <summary>The replicas of the second-version programs have INPUTs, and are still not taken for clients.</summary>
+[Long]
 public sealed class SecondServiceRunTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Deploying;
 
 /// <summary>The Mommie item under real MSBuild: no proof is skipped, and no stale output is used.</summary>
+[Long]
 public sealed class BuildItemTests : IDisposable
 {
     private const string NotProved = "the deployment is not proved";
@@ -34,7 +35,6 @@ public sealed class BuildItemTests : IDisposable
     [Fact]
     public void Outputs_follow_properties_and_content_rather_than_time_stamps()
     {
-        TestTier.SkipUnlessLong("runs MSBuild repeatedly");
         Write("Counter.mommie", Programs.Counter(""));
         Write("dev/lan.deploy", Programs.Proved);
         Write("prod/lan.deploy", Programs.Refuted);
@@ -59,7 +59,6 @@ public sealed class BuildItemTests : IDisposable
     [Fact]
     public void An_edit_of_an_imported_file_is_generated_and_proved_again()
     {
-        TestTier.SkipUnlessLong("runs MSBuild repeatedly");
         var module = Programs.Counter("").Replace("PROGRAM Counter", "MODULE Counting");
         Write("Counter.mommie", "PROGRAM Counter\nIMPORT \"my lib/All.mommie\";\n");
         Write("my lib/All.mommie", "MODULE All\nIMPORT \"Counting.mommie\";\n");
@@ -84,7 +83,6 @@ public sealed class BuildItemTests : IDisposable
     [Fact]
     public void Imports_that_lead_elsewhere_are_generated_and_proved_again()
     {
-        TestTier.SkipUnlessLong("runs MSBuild repeatedly");
         Assert.SkipWhen(OperatingSystem.IsWindows(), "symbolic links need a privilege");
         var module = Programs.Counter("").Replace("PROGRAM Counter", "MODULE Counting");
         foreach (var step in new[] { 4711, 4712 })

@@ -66,6 +66,7 @@ public sealed class EmitDeployTests
     }
 
     [Fact]
+    [Integration]
     public void Kubernetes_gives_each_pod_its_own_keys_and_keeps_enough_of_them()
     {
         using var scratch = new Scratch();
@@ -146,6 +147,7 @@ public sealed class EmitDeployTests
     }
 
     [Theory]
+    [Long]
     [InlineData(
         "Pbft/Pbft",
         "Pbft/mixed",

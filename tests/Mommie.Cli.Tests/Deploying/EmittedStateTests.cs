@@ -6,6 +6,7 @@ using YamlDotNet.RepresentationModel;
 namespace Mommie.Cli.Tests.Deploying;
 
 /// <summary>What <c>emit-deploy</c> writes keeps each node's state, and keeps nodes apart.</summary>
+[Integration]
 public sealed class EmittedStateTests : IDisposable
 {
     private static readonly string[] Inputs =
@@ -138,6 +139,7 @@ public sealed class EmittedStateTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("systemd", "echo-s3.service")]
     [InlineData("kubernetes", "nodes.yaml")]
     [InlineData("compose", "compose.yaml")]

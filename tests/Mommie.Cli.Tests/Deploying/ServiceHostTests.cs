@@ -6,6 +6,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Deploying;
 
 /// <summary><c>mommie emit-deploy --service-host</c>.</summary>
+[Integration]
 public sealed class ServiceHostTests : IDisposable
 {
     private const string Host = "/opt/shop/Shop";
@@ -50,6 +51,7 @@ public sealed class ServiceHostTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(
         "systemd",
         "192.0.2.1:710$2",
@@ -65,7 +67,6 @@ public sealed class ServiceHostTests : IDisposable
     )]
     public void Other_targets_run_the_application(string target, string address, string file, string expected)
     {
-        TestTier.Sample(target, "systemd");
         Assert.Equal(ExitCode.Ok, Emit(Deployment(address), target).Code);
         var text = File.ReadAllText(scratch.PathOf("out", file));
         Assert.Contains(expected, text, StringComparison.Ordinal);
@@ -73,6 +74,7 @@ public sealed class ServiceHostTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void Addresses_that_containers_cannot_use_are_refused_with_the_right_ones()
     {
         var refused = Emit(Deployment("192.0.2.1:710$2"), "compose");

@@ -22,11 +22,11 @@ public sealed class WeightedDeploymentTests
         """;
 
     [Theory]
+    [Long]
     [InlineData("v1: 25, v2: 25, v3: 25, v4: 25", 1)]
     [InlineData("v1: 10, v2: 10, v3: 40, v4: 40", 0)]
     public void A_budget_counts_the_heaviest_members(string stake, int away)
     {
-        TestTier.SkipUnlessLong("it compiles the program");
         using var scratch = new Scratch();
         var outcome = Run(scratch, "emit-deploy", stake, "--target", "compose");
         Assert.True(outcome.Code == ExitCode.Ok, outcome.Output + outcome.Error);

@@ -7,6 +7,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Documented;
 
 /// <summary>The node that docs/assertions.md shows is a program that runs.</summary>
+[Integration]
 public sealed partial class AssertionsPageTests : IDisposable
 {
     private static readonly string Page = File.ReadAllText(Repository.PathOf("docs", "assertions.md"));
@@ -19,9 +20,9 @@ public sealed partial class AssertionsPageTests : IDisposable
     public void The_whole_node_compiles_and_says_what_the_page_says() => BuildAndRunTheNode();
 
     [Fact]
+    [Long]
     public void Its_variants_write_a_trace_and_warn_of_unwritten_bodies()
     {
-        TestTier.SkipUnlessLong("runs MSBuild repeatedly");
         BuildAndRunTheNode();
 
         // With the lines that write a trace.

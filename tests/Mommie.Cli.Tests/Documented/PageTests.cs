@@ -19,16 +19,17 @@ public sealed partial class PageTests
             .Order(StringComparer.Ordinal),
     ];
 
-    public static TheoryData<string> Pages => [.. Names.Where(name => Commands(name).Any(IsRun))];
+    public static IEnumerable<TheoryDataRow> Pages =>
+        from name in Names
+        where Commands(name).Any(IsRun)
+        select name is "README.md" ? new TheoryDataRow(name)
+        : name is "docs/tutorial.md" || !IsSlow(name) ? new TheoryDataRow(name).WithTrait("Tier", "integration")
+        : TestTier.LongRow(name);
 
     [Theory]
     [MemberData(nameof(Pages))]
     public async Task What_a_page_shows_happens(string page)
     {
-        if (page.StartsWith("specs/", StringComparison.Ordinal) || Commands(page).Any(RunsNodes))
-            TestTier.Sample(page, "README.md", "docs/tutorial.md");
-        if (page is "docs/proving.md" or "docs/proof-files.md")
-            TestTier.SkipUnlessLong("it needs cvc5, and waits for a search that finds nothing");
         using var run = new PageRun();
         foreach (var part in Read(page))
         {
@@ -75,7 +76,16 @@ public sealed partial class PageTests
     [InlineData("./test.sh Clo", "no test project is named Clo")]
     [InlineData("./test.sh Cli --filter-class '*PagTests'", "no test of Cli is found by *PagTests")]
     [InlineData("./test.sh --long", "")]
-    [InlineData("./test.sh --long --update Cli --filter-class '*PageTests'", "")]
+    [InlineData("./test.sh --update Cli --filter-class '*PageTests'", "")]
+    [InlineData("./test.sh --long --seed 7 Cli --filter-class '*PageTests'", "")]
+    [InlineData("./test.sh [--integration | --long [--seed S] | --update] [NAME [RUNNER_OPTION...]]", "")]
+    [InlineData("./test.sh --stale", "no test project is named --stale")]
+    [InlineData("./test.sh --list-campaigns", "")]
+    [InlineData("./test.sh --campaign nodes --minutes 5 --seed 7 --part 1/4", "")]
+    [InlineData("./test.sh --campaign NAME --minutes N [--seed S] [--part I/N]", "")]
+    [InlineData("./test.sh --campaign Nodes --minutes 5", "no campaign is named Nodes")]
+    [InlineData("./test.sh --campaign nodes", "a campaign needs --minutes")]
+    [InlineData("./test.sh --campaign nodes --minutes 5 --shard 1/4", "a campaign has no option --shard")]
     [InlineData("./test.sh --update Clo", "no test project is named Clo")]
     [InlineData("./test.sh --lung", "no test project is named --lung")]
     [InlineData("MOMMIE_SOAKED=1 ./test.sh Core", "nothing reads MOMMIE_SOAKED")]
@@ -117,6 +127,18 @@ public sealed partial class PageTests
     private static IReadOnlyList<Part> Read(string page) => Page.Read(File.ReadAllText(Repository.PathOf(page)));
 
     private static IEnumerable<Command> Commands(string page) => Read(page).OfType<Command>();
+
+    // The pages that are named here run many commands, or wait for a search that finds nothing.
+    private static bool IsSlow(string page) =>
+        page.StartsWith("specs/", StringComparison.Ordinal)
+        || page
+            is "docs/proving.md"
+                or "docs/proof-files.md"
+                or "docs/commands.md"
+                or "docs/operating.md"
+                or "docs/deployment.md"
+                or "docs/paper-tour.md"
+        || Commands(page).Any(RunsNodes);
 
     private static bool RunsNodes(Command command) =>
         IsRun(command) && Words.Of(command.Text) is ["mommie" or "./mommie", "run" or "simulate", ..];

@@ -50,8 +50,7 @@ internal static partial class Spelling
         var found = words[0] switch
         {
             "mommie" or "./mommie" => OfTheTool(words),
-            "./test.sh" when words is [_, "--shard", var shard, ..] => OfShard(shard),
-            "./test.sh" => OfTests([words[0], .. words.Skip(1).SkipWhile(w => IsOptionOfTests(w.Trim('[', ']')))]),
+            "./test.sh" => OfTestScript([.. words.Skip(1).Select(w => w.Trim('[', ']'))]),
             _ => [],
         };
         foreach (var problem in found)
@@ -76,24 +75,37 @@ internal static partial class Spelling
         }
     }
 
-    private static bool IsOptionOfTests(string word) =>
-        word is "--integration" or "--long" or "--update" or "--stale" or "--list" or "--list-shards";
+    private static IEnumerable<string> OfTestScript(string[] words) =>
+        words switch
+        {
+            ["--campaign", var name, .. var options] => OfCampaign(name, options),
+            [] or ["--help" or "--list-campaigns"] or ["--campaign"] => [],
+            ["--long", "--seed", _, .. var rest] => OfTests(rest),
+            ["--integration" or "--long" or "--update", .. var rest] => OfTests(rest),
+            _ => OfTests(words),
+        };
 
-    private static IEnumerable<string> OfShard(string name) =>
-        Words.IsPlaceholder(name)
-        || File.ReadLines(Repository.PathOf("tests", "shards.txt")).Any(line => line.Split(' ')[0] == name)
-            ? []
-            : [$"no shard is named {name}"];
-
-    // `./test.sh [--long] [--update] NAME --filter-class '*Class' --filter-method '*words of its name*'`
-    private static IEnumerable<string> OfTests(IReadOnlyList<string> words)
+    private static IEnumerable<string> OfCampaign(string name, string[] options)
     {
-        if (words.Count == 1 || words[1] == "--help" || Words.IsPlaceholder(words[1]))
+        if (Words.IsPlaceholder(name) && options is [])
             yield break;
-        var texts = Sources.Value.Where(s => s.Project.Contains(words[1], StringComparison.Ordinal)).ToList();
+        if (!Words.IsPlaceholder(name) && !Enum.GetNames<Campaigns>().Any(c => c.ToLowerInvariant() == name))
+            yield return $"no campaign is named {name}";
+        if (!options.Contains("--minutes"))
+            yield return "a campaign needs --minutes";
+        foreach (var option in options.Where(o => o.StartsWith('-') && o is not ("--minutes" or "--seed" or "--part")))
+            yield return $"a campaign has no option {option}";
+    }
+
+    // `NAME --filter-class '*Class' --filter-method '*words of its name*'`
+    private static IEnumerable<string> OfTests(string[] words)
+    {
+        if (words is [] || Words.IsPlaceholder(words[0]))
+            yield break;
+        var texts = Sources.Value.Where(s => s.Project.Contains(words[0], StringComparison.Ordinal)).ToList();
         if (texts.Count == 0)
         {
-            yield return $"no test project is named {words[1]}";
+            yield return $"no test project is named {words[0]}";
             yield break;
         }
 
@@ -106,7 +118,7 @@ internal static partial class Spelling
                 _ => "",
             };
             if (!texts.Any(s => s.Text.Contains(name, StringComparison.Ordinal)))
-                yield return $"no test of {words[1]} is found by {filter}";
+                yield return $"no test of {words[0]} is found by {filter}";
         }
     }
 

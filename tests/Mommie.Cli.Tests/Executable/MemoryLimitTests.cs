@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Executable;
 
 /// <summary>The tool as a process with a heap of 512 MiB, as in a container.</summary>
+[Integration]
 public sealed class MemoryLimitTests
 {
     private const string Wide = """
@@ -20,23 +21,23 @@ public sealed class MemoryLimitTests
 
     [Theory]
     [InlineData("--memory=32M", "the memory limit of 32 MiB was reached")]
-    [InlineData("--workers=1", "the memory limit of 256 MiB was reached")]
-    [InlineData("--memory=4G", "the process ran out of memory")]
+    [LongData("--workers=1", "the memory limit of 256 MiB was reached")]
+    [LongData("--memory=4G", "the process ran out of memory")]
     public void A_state_whose_successors_fill_the_heap_leaves_the_MODEL_undecided(string option, string reason)
     {
-        TestTier.Sample(option, "--memory=32M");
         ExpectUndecided(Wide, reason, option);
     }
 
     [Fact]
+    [Long]
     public void So_does_a_scenario()
     {
-        TestTier.SkipUnlessLong("fills the heap twice");
         var text = Wide + "\nSCENARIO never IN m { ...; EXPECT COUNT(p1.held) > 2000; }";
         ExpectUndecided(text, "never in MODEL m is undecided (the memory limit of 32 MiB was reached)", "--memory=32M");
     }
 
     [Fact]
+    [Long]
     public void A_search_with_a_checkpoint_finishes_its_state_and_is_saved()
     {
         // The successors of the initial state need more than the limit and its margin, but fit into the heap.

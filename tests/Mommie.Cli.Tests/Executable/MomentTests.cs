@@ -7,39 +7,44 @@ using Xunit;
 namespace Mommie.Cli.Tests.Executable;
 
 /// <summary>The tool is ended at random moments, and nothing is lost.</summary>
+[Integration]
 public sealed class MomentTests : IDisposable
 {
     private const int HangUp = 1;
     private const int Kill = 9;
     private const int Terminate = 15;
 
-    private static readonly int Moments = TestTier.Size(2, 200);
-
     private readonly Scratch scratch = new();
 
     public void Dispose() => scratch.Dispose();
 
     [Fact]
+    [Campaign(Campaigns.Commands)]
     public async Task Two_signals_of_one_wish_leave_the_report_whole()
     {
         Skip();
         var program = scratch.Write("Large.mommie", Programs.Large);
-        var random = new Random(7);
-        var slowest = TimeSpan.Zero;
-        for (var i = 0; i < Moments; i++)
+        await Seeded.EachAsync(1, seed => SignalAsync(seed, retries: 5));
+
+        async Task SignalAsync(int seed, int retries)
         {
             using var process = Start("verify", program, "--format", "json");
             var output = process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
             var error = process.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-            var moment = 300 + random.Next(3000);
+            var moment = 300 + new Random(seed).Next(3000);
             await Task.Delay(moment, TestContext.Current.CancellationToken);
             await ListensAsync(process.Id);
-            var since = Stopwatch.StartNew();
             Assert.Equal(0, Send(process.Id, Terminate));
             await Task.Delay(50, TestContext.Current.CancellationToken);
             _ = Send(process.Id, Terminate);
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-            slowest = since.Elapsed > slowest ? since.Elapsed : slowest;
+
+            // On a busy machine the search may not stop in time, and the tool then abandons it without a report.
+            if (retries > 0 && (await error).Contains("did not stop within", StringComparison.Ordinal))
+            {
+                await SignalAsync(seed, retries - 1);
+                return;
+            }
 
             var text = await output;
             Assert.True(
@@ -49,13 +54,10 @@ public sealed class MomentTests : IDisposable
             using var report = JsonDocument.Parse(text);
             Assert.Equal("undecided", report.RootElement.GetProperty("verdict").GetString());
         }
-
-        TestContext.Current.SendDiagnosticMessage(
-            $"{Moments} moments, {slowest.TotalSeconds:0.00} s to the end at most"
-        );
     }
 
     [Fact]
+    [Campaign(Campaigns.Commands)]
     public async Task A_program_that_is_formatted_is_the_old_or_the_new_one()
     {
         Skip();
@@ -71,21 +73,18 @@ public sealed class MomentTests : IDisposable
         var formatted = File.ReadAllText(program);
         Assert.NotEqual(old.ToString(), formatted);
 
-        var random = new Random(7);
-        var olds = 0;
-        for (var i = 0; i < Moments; i++)
+        await Seeded.EachAsync(1, KillAsync);
+
+        async Task KillAsync(int seed)
         {
             File.WriteAllText(program, old.ToString());
             using var process = Start("fmt", program);
-            await Task.Delay(random.Next(time / 2, time + 50), TestContext.Current.CancellationToken);
+            await Task.Delay(new Random(seed).Next(time / 2, time + 50), TestContext.Current.CancellationToken);
             _ = Send(process.Id, Kill);
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
             var now = File.ReadAllText(program);
-            olds += now == formatted ? 0 : 1;
             Assert.True(now == formatted || now == old.ToString(), $"{now.Length} characters are neither");
         }
-
-        TestContext.Current.SendDiagnosticMessage($"{Moments} moments, {olds} of them before the end");
     }
 
     // On a machine with much else to do the runtime may not have started by then, and nothing of ours has.

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Executable;
 
 /// <summary>The executable itself: what the tests in process cannot see.</summary>
+[Integration]
 public sealed class ProcessTests
 {
     [Fact]
@@ -43,6 +44,7 @@ public sealed class ProcessTests
     }
 
     [Fact]
+    [Long]
     public async Task A_run_leaves_nothing_behind()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "There is no shell.");
@@ -97,6 +99,7 @@ public sealed class ProcessTests
     }
 
     [Theory]
+    [Long]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(15)]

@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Executable;
 
 /// <summary>The tool as a process, when a system call blocks or fails.</summary>
+[Integration]
 public sealed class SystemFailureTests
 {
     private static readonly string Dll = ToolAssembly.Location;

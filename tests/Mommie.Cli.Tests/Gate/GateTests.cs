@@ -13,10 +13,9 @@ public sealed class CommittedTests
     [Theory]
     [InlineData("PrimaryBackup", 0)]
     [InlineData("PrimaryBackupByzantine", 1)]
-    [InlineData("PrimaryBackupRepaired", 0)]
+    [LongData("PrimaryBackupRepaired", 0)]
     public void The_programs_of_the_paper_give_their_verdicts(string program, int code)
     {
-        TestTier.Sample(program, "PrimaryBackup", "PrimaryBackupByzantine");
         var path = Repository.PathOf("specs", "PrimaryBackup", program + ".mommie");
         var outcome = Tool.Run("verify", path, "--format", "json");
         Assert.Equal(code, (int)outcome.Code);
@@ -121,6 +120,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void What_an_earlier_version_wrote_stays_green_while_the_verdicts_hold()
     {
         Age();
@@ -146,6 +146,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_changed_verdict_is_red_whatever_wrote_the_manifest()
     {
         Age();
@@ -172,6 +173,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_long_model_is_searched_when_it_is_asked_for_and_never_silently_left_out()
     {
         Edit(Manifest, "\"verdict\": \"holds\"", "\"long\": true,\n          \"verdict\": \"holds\"");
@@ -227,6 +229,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void Proofs_in_directories_are_as_good_until_an_update()
     {
         WriteDirectories();
@@ -294,6 +297,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_deleted_proof_and_a_deleted_module()
     {
         var proof = Path.Combine(Proofs, "refuted", "bare.smt2");
@@ -305,6 +309,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_file_that_nothing_generates()
     {
         var proof = Path.Combine(Proofs, "wan.smt2");

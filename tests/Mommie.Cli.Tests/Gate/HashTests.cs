@@ -8,6 +8,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Gate;
 
 /// <summary>A manifest that keeps hashes guards what one that keeps text does, and ignores comments.</summary>
+[Integration]
 public sealed class HashTests : IDisposable
 {
     private readonly Scratch scratch = new();

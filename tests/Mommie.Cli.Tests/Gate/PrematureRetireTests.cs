@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Gate;
 
 /// <summary>In each MODEL <c>answered</c>, a statement that is retired too early leaves the request unanswered.</summary>
+[Long]
 public sealed class PrematureRetireTests
 {
     private const string PbftPrepared = "prepared <- prepared UNION { Cert(view, pp.n, pp.m) };";
@@ -24,7 +25,6 @@ public sealed class PrematureRetireTests
     [InlineData("Services/RaftService", "m.follower == f && m.prev < a.index", "m.prev < a.index", "RETIRE in Advance")]
     public void It_is_refuted_with_a_run_that_names_it(string program, string correct, string faulty, string blame)
     {
-        TestTier.Sample(program, "Pbft/Pbft");
         var parts = File.ReadAllText(Repository.PathOf("specs", program + ".mommie")).Split(correct);
         Assert.Equal(2, parts.Length);
         var verify = Tool.RunWith(string.Join(faulty, parts), "verify", "-", "--model", "answered");

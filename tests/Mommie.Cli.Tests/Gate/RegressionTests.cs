@@ -39,6 +39,7 @@ public sealed class RegressionTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_new_manifest_takes_no_directory_that_has_other_files()
     {
         var notes = scratch.Write("repository/proofs/repository/notes.txt", "mine");
@@ -77,6 +78,7 @@ public sealed class RegressionTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_lost_proof_is_shown_with_its_counterexample()
     {
         Edit(program, Programs.OneWorker, "");

@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Gate;
 
 /// <summary>The gate rechecks the invariants that a manifest lists as proved.</summary>
+[Integration]
 public sealed class StoredProofTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -71,9 +72,9 @@ public sealed class StoredProofTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void A_bug_that_no_MODEL_shows_fails_the_gate_and_an_update_keeps_the_files()
     {
-        TestTier.SkipUnlessLong("it proves a program four times");
         OptIn();
         var lemmas = File.ReadAllText(Lemmas);
         File.WriteAllText(Program, File.ReadAllText(Program).Replace("finished UNION { w }", "W"));
@@ -84,9 +85,9 @@ public sealed class StoredProofTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void An_update_repairs_damaged_files_and_removes_unlisted_ones()
     {
-        TestTier.SkipUnlessLong("it proves a program ten times");
         OptIn();
         foreach (
             var damage in new Action[] { () => File.Delete(Lemmas), () => File.WriteAllText(Lemmas, "((\u0001 :") }
@@ -107,9 +108,9 @@ public sealed class StoredProofTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void Encodings_line_ends_and_comments_do_not_affect_a_stored_proof()
     {
-        TestTier.SkipUnlessLong("it proves a program five times");
         OptIn();
         File.AppendAllText(Program, "// a comment\n");
         foreach (

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Gate;
 
 /// <summary><c>gate --update</c> loses nothing that a person wrote, and writes no manifest that the gate cannot read.</summary>
+[Integration]
 public sealed class UpdateSafetyTests : IDisposable
 {
     private const string Deployment = "DEPLOYMENT lan FOR Reports\n[Authentication]\n  W <-> M : HMAC-SHA256;\n";

@@ -8,6 +8,7 @@ namespace Mommie.Cli.Tests.Input;
 /// Programs, deployments, traces and manifests as people save and paste them: each form gives the clean file's answer, or one
 /// message that names the cause.
 /// </summary>
+[Integration]
 public sealed class FormTests : IDisposable
 {
     /// <summary>Both lines below the comments matter: without them nothing is violated, and nothing refuted.</summary>

@@ -188,6 +188,7 @@ public sealed class ImportTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_cached_proof_survives_neither_an_edit_nor_an_override()
     {
         const string Claim = "INVARIANT Natural : FORALL n IN N : n.count >= 0";
@@ -304,9 +305,9 @@ public sealed class ImportTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void Compiled_nodes_follow_an_edit_and_name_the_file()
     {
-        TestTier.SkipUnlessLong("compiles nodes twice");
         string[] simulate = ["simulate", program, "--deployment", scratch.Write("lan.deploy", Programs.Proved)];
         simulate = [.. simulate, "--members", "N=2", "--runs", "2"];
         File.AppendAllText(module, "INVARIANT Natural : FORALL n IN N : n.count >= 0\n");

@@ -8,34 +8,48 @@ using Generated = Mommie.Testing.Random.Programs;
 namespace Mommie.Cli.Tests.Input;
 
 /// <summary>Only the front end knows of files.</summary>
+[Integration]
 public sealed class SplitProgramTests
 {
+    private static readonly int[] Ranges = [0, Generated.firstFeatured, Generated.firstTimed];
+
+    private readonly List<string> texts = [];
+    private int slow;
+
     [Fact]
+    [Campaign(Campaigns.Commands)]
     public void Splitting_a_generated_program_changes_neither_its_verdicts_nor_its_hash()
     {
-        var (first, count) = TestTier.Seeds ?? (0, TestTier.Size(8, 1000));
-        int[] ranges = [0, Generated.firstFeatured, Generated.firstTimed];
-        var (texts, slow) = (new List<string>(), 0);
-        foreach (var number in Enumerable.Range(first, count))
+        foreach (var number in Seeds.Draw(8, first: 0))
         {
-            var seed = ranges[number % ranges.Length] + number;
-            var whole = new SourceText("Whole.mommie", Generated.generate(seed));
-            using var scratch = new Scratch();
-            foreach (var (name, text) in Splitting.split(seed, whole.Text))
-                texts.Add(File.ReadAllText(scratch.Write(name, text)));
-            var split = new Files(Stream.Null).ReadProgram(scratch.PathOf(Splitting.mainFile));
-
-            if (Meaning(whole) is { } expected && Meaning(split) is { } found)
-                Assert.True(expected == found, $"number {number}: expected\n{expected}\nfound\n{found}");
-            else
-                slow++;
-            var copy = new SourceText("Copy.mommie", Formatter.Standalone(split));
-            Assert.Equal(Planner.ProgramHash(whole), Planner.ProgramHash(copy));
+            var seed = Ranges[number % Ranges.Length] + number;
+            Seeded.CheckProgram(number, Generated.generate(seed), text => Compare(text, seed));
         }
 
-        Assert.InRange(slow, 0, 1 + (count / 20));
+        if (!Seeds.AreFixed)
+            return;
+        Assert.InRange(slow, 0, 1);
         Assert.Contains(texts, text => text.Contains("  OVERRIDE ", StringComparison.Ordinal));
         Assert.Contains(texts, text => text.Contains("IMPORT \"../", StringComparison.Ordinal));
+    }
+
+    private void Compare(string program, int seed)
+    {
+        var whole = new SourceText("Whole.mommie", program);
+        using var scratch = new Scratch();
+        foreach (var (name, text) in Splitting.split(seed, whole.Text))
+            texts.Add(File.ReadAllText(scratch.Write(name, text)));
+        var split = new Files(Stream.Null).ReadProgram(scratch.PathOf(Splitting.mainFile));
+
+        if (Meaning(whole) is { } expected && Meaning(split) is { } found)
+        {
+            Assert.True(expected == found, $"expected\n{expected}\nfound\n{found}");
+            Seeds.Judged();
+        }
+        else
+            slow++;
+        var copy = new SourceText("Copy.mommie", Formatter.Standalone(split));
+        Assert.Equal(Planner.ProgramHash(whole), Planner.ProgramHash(copy));
     }
 
     // A split may separate `*STAKE` from the declaration of STAKE, which must be reported (ADR 0079). The files' text decides

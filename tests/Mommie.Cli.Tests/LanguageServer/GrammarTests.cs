@@ -35,9 +35,9 @@ public sealed class GrammarTests
 
     /// <summary>Colours all of specs/ as an editor does, with the packages of the extension: wants node and npm.</summary>
     [Fact]
+    [Long]
     public void Every_file_of_specs_is_coloured()
     {
-        TestTier.SkipUnlessLong("installs the extension's npm packages");
         foreach (var words in new[] { "ci --no-audit --no-fund", "test" })
         {
             using var npm = Process.Start(

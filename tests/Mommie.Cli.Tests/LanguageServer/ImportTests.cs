@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.LanguageServer;
 
 /// <summary>Programs of several files in an editor.</summary>
+[Integration]
 public sealed class ImportTests : IDisposable
 {
     private const string Base = """

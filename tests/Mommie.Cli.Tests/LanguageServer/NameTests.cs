@@ -28,6 +28,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Integration]
     public async Task A_name_is_found_where_it_is_declared_and_wherever_it_stands()
     {
         await using var editor = await Editor.StartAsync();
@@ -52,6 +53,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Integration]
     public async Task The_names_of_every_program_are_resolved()
     {
         await using var editor = await Editor.StartAsync();
@@ -105,6 +107,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Integration]
     public async Task Renaming_keeps_the_program_and_its_deployments_right()
     {
         await using var editor = await Editor.StartAsync();
@@ -148,6 +151,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Integration]
     public async Task A_relay_follows_the_variable_that_says_who_it_is()
     {
         await using var editor = await Editor.StartAsync();
@@ -158,6 +162,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Integration]
     public async Task Fields_of_one_name_are_told_apart_in_deployments()
     {
         await using var editor = await Editor.StartAsync();
@@ -169,6 +174,7 @@ public sealed class NameTests
     }
 
     [Fact]
+    [Integration]
     public async Task A_name_that_a_deployment_has_is_refused()
     {
         await using var editor = await Editor.StartAsync();

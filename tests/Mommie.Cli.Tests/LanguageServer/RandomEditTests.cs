@@ -5,6 +5,7 @@ namespace Mommie.Cli.Tests.LanguageServer;
 /// <summary>
 /// Somebody writes without sense: nothing fails, and the server has the text that the editor has.
 /// </summary>
+[Integration]
 public sealed class RandomEditTests
 {
     private static readonly string[] Pieces =
@@ -73,17 +74,19 @@ public sealed class RandomEditTests
     ];
 
     [Fact]
+    [Campaign(Campaigns.Fuzz)]
     public async Task Edits_without_sense_break_nothing()
     {
-        var edits = TestTier.Size(300, 10_000);
-        var random = new Random(4711);
         var files = Directory
             .EnumerateFiles(Repository.PathOf("specs"), "*", SearchOption.AllDirectories)
             .Where(f => f.EndsWith(".mommie") || f.EndsWith(".deploy"))
             .Order(StringComparer.Ordinal)
             .ToList();
-        for (var done = 0; done < edits; done += 50)
+        await Seeded.EachAsync(6, EditAsync);
+
+        async Task EditAsync(int seed)
         {
+            var random = new Random(seed);
             await using var editor = await Editor.StartAsync();
             var path = files[random.Next(files.Count)];
             var uri = new Uri(path).AbsoluteUri;

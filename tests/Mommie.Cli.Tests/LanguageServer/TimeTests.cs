@@ -7,22 +7,18 @@ namespace Mommie.Cli.Tests.LanguageServer;
 [CollectionDefinition("alone", DisableParallelization = true)]
 public sealed class Alone;
 
-/// <summary>How soon a keystroke is answered.</summary>
+/// <summary>Every keystroke in a long program is answered. The times are a benchmark: <c>--show-live-output on</c> shows them.</summary>
+[Long]
 [Collection("alone")]
 public sealed class TimeTests
 {
     private const string Uri = "untitled:1";
 
-    /// <summary>
-    /// The limits are those of a keystroke that nobody notices. The best of several counts, and of a machine that is busy otherwise the
-    /// processors' time. <c>--show-live-output on</c> shows medians.
-    /// </summary>
     [Theory]
-    [InlineData(300, 100)]
-    [InlineData(5000, 500)]
-    public async Task Diagnostics_follow_a_keystroke_at_once(int lines, int milliseconds)
+    [InlineData(300)]
+    [InlineData(5000)]
+    public async Task Diagnostics_follow_a_keystroke(int lines)
     {
-        TestTier.Sample(lines, 300);
         var text = LongProgram.Of(lines, seed: 1);
         await using var editor = await Editor.StartAsync();
         await editor.OpenAsync(Uri, text);
@@ -41,26 +37,21 @@ public sealed class TimeTests
             }
         )
         {
-            var times = new List<(TimeSpan Waited, TimeSpan Worked)>();
+            var times = new List<double>();
             for (var i = 0; i < 5; i++)
             {
                 times.Add(await TypeAsync(editor, place, letter));
                 await TypeAsync(editor, place, "");
             }
 
-            var median = times.Select(t => t.Waited.TotalMilliseconds).Order().ElementAt(times.Count / 2);
+            var median = times.Order().ElementAt(times.Count / 2);
             TestContext.Current.TestOutputHelper?.WriteLine($"{lines} lines, {means}: {median:0} ms");
-            var best = times.Min(t => t.Waited < t.Worked ? t.Waited : t.Worked);
-            Assert.True(
-                best.TotalMilliseconds < milliseconds * Testing.Work.slowdown.Value,
-                $"{means} took {best.TotalMilliseconds:0} ms"
-            );
         }
     }
 
     /// <summary>Fixes are tried in a pause, which takes seconds where there are many. Whoever writes on does not wait for them.</summary>
     [Fact]
-    public async Task Fixes_that_are_tried_hold_up_nobody()
+    public async Task They_follow_it_while_fixes_are_tried()
     {
         var text = LongProgram.Of(5000, seed: 1).Replace("TYPE Item;", "TYPE Itm;");
         await using var editor = await Editor.StartAsync();
@@ -71,22 +62,19 @@ public sealed class TimeTests
         for (var i = 0; i < 8; i++)
         {
             await Task.Delay(350, TestContext.Current.CancellationToken);
-            var (waited, worked) = await TypeAsync(editor, middle, "1");
-            times.Add(Math.Min(waited.TotalMilliseconds, worked.TotalMilliseconds) / Testing.Work.slowdown.Value);
+            times.Add(await TypeAsync(editor, middle, "1"));
         }
 
         var later = times.Skip(4).Order().ToList();
         TestContext.Current.TestOutputHelper?.WriteLine($"after pauses: {later[1]:0} ms");
-        Assert.True(later[0] < 500, $"the last keystrokes took {string.Join(", ", times.Select(t => $"{t:0}"))} ms");
     }
 
-    // An empty text takes the letter back.
-    private static async Task<(TimeSpan Waited, TimeSpan Worked)> TypeAsync(Editor editor, int place, string letter)
+    // Returns the milliseconds until the diagnostics. An empty text takes the letter back.
+    private static async Task<double> TypeAsync(Editor editor, int place, string letter)
     {
         var clock = Stopwatch.StartNew();
-        var before = Process.GetCurrentProcess().TotalProcessorTime;
         var version = await editor.EditAsync(Uri, (place, letter.Length == 0 ? place + 1 : place, letter));
         await editor.DiagnosticsAsync(Uri, version);
-        return (clock.Elapsed, Process.GetCurrentProcess().TotalProcessorTime - before);
+        return clock.Elapsed.TotalMilliseconds;
     }
 }

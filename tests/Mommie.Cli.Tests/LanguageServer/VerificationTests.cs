@@ -6,6 +6,7 @@ namespace Mommie.Cli.Tests.LanguageServer;
 public sealed class VerificationTests
 {
     [Fact]
+    [Integration]
     public async Task A_refuted_line_shows_its_attack_and_its_fix_proves_the_deployment()
     {
         await using var editor = await Editor.StartAsync();
@@ -42,6 +43,7 @@ public sealed class VerificationTests
     }
 
     [Fact]
+    [Integration]
     public async Task The_lens_of_an_invariant_proves_it_or_marks_the_refuting_run()
     {
         await using var editor = await Editor.StartAsync();

@@ -68,6 +68,7 @@ public sealed class WritingTests
     }
 
     [Theory]
+    [Integration]
     [InlineData("\n")]
     [InlineData("\r\n")]
     public async Task Formatting_gives_what_fmt_gives(string end)

@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Optimizing;
 
 [Collection("runs")]
+[Integration]
 public sealed class OptimizeCommandTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -44,11 +45,10 @@ public sealed class OptimizeCommandTests : IDisposable
 
     [Theory]
     [InlineData(Shop.Open + "  X -> C : ?;", "(6,3,6,4): error MOM3002")]
-    [InlineData(Shop.Open, "error MOM6009", "--call", "sell x")]
+    [LongData(Shop.Open, "error MOM6009", "--call", "sell x")]
     [InlineData(Shop.Open, "--seconds needs --measure", "--seconds", "1")]
     public void Bad_input_is_reported(string deployment, string message, params string[] options)
     {
-        TestTier.Sample(options.FirstOrDefault(), null, "--seconds");
         var outcome = Optimize(deployment, options);
         Assert.Equal(ExitCode.Input, outcome.Code);
         Assert.Contains(message, outcome.Output + outcome.Error);
@@ -70,10 +70,12 @@ public sealed class OptimizeCommandTests : IDisposable
         Assert.Equal(Shop.Program, File.ReadAllText(scratch.PathOf("Shop.mommie")));
     }
 
-    [Fact]
-    public void Interrupted_it_writes_nothing()
+    [Theory]
+    [InlineData(0)]
+    [LongData(1500)]
+    public void Interrupted_it_writes_nothing(int milliseconds)
     {
-        using var interrupt = new CancellationTokenSource(TimeSpan.FromMilliseconds(TestTier.Size(0, 1500)));
+        using var interrupt = new CancellationTokenSource(TimeSpan.FromMilliseconds(milliseconds));
         var outcome = Tool.RunIn(
             new Terminal { Interrupted = interrupt.Token },
             [
@@ -92,9 +94,9 @@ public sealed class OptimizeCommandTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void Measured_runs_send_what_the_simulation_predicts()
     {
-        TestTier.SkipUnlessLong("it runs clusters");
         var outcome = Optimize(Shop.Open, "--clients", "1", "--measure", "--seconds", "1", "--format", "json");
         Assert.True(outcome.Code == ExitCode.Ok, outcome.Output + outcome.Error);
         using var json = JsonDocument.Parse(outcome.Output);
@@ -116,11 +118,11 @@ public sealed class OptimizeCommandTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("", true)]
     [InlineData("[Batching] K -> S : 8 / 1us;", false)]
     public void Run_points_to_it_when_unbatched_tokens_dominate(string batching, bool advises)
     {
-        TestTier.SkipUnlessLong("it runs a cluster");
         var deployment = scratch.Write("slow.deploy", Shop.Open.Replace("?", "RSA-3072") + batching);
         var outcome = Tool.Run("run", Program(), "--deployment", deployment, "--requests", "300");
         Assert.True(outcome.Code == ExitCode.Ok, outcome.Output + outcome.Error);

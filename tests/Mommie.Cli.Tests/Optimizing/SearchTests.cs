@@ -8,6 +8,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Optimizing;
 
 /// <summary>What the optimizer chooses at fixed prices, which make it deterministic.</summary>
+[Long]
 public sealed class SearchTests
 {
     private static readonly Prices Usual = new(
@@ -28,10 +29,12 @@ public sealed class SearchTests
         Cores: 2
     );
 
-    [Fact]
-    public void Many_clients_get_batches_that_share_a_signature()
+    [Theory]
+    [InlineData(Shop.Authenticated)]
+    [InlineData(Shop.Open)]
+    public void Many_clients_get_batches_that_share_a_signature(string deployment)
     {
-        var report = Optimize(Objective.Cpu, clients: 16);
+        var report = Optimize(Objective.Cpu, clients: 16, input: (Shop.Program, deployment));
         Assert.Matches(@"\[Batching\]\n  K -> S : 64 / \w+;  // .*without it, CPU \+\d\d+%\n\z", report.Text);
         var start = report.Alternatives.Single(a => a.IsBaseline).Estimated!;
         Assert.Equal(4, start.Messages);
@@ -45,7 +48,6 @@ public sealed class SearchTests
     [Fact]
     public void One_client_never_waits_for_a_batch_and_gets_the_mechanism_that_is_cheap_here()
     {
-        TestTier.SkipUnlessLong("it is a second search");
         var tokens = new Dictionary<string, TokenPrice>(Usual.Tokens) { ["RSA"] = new(20, 10, 256) };
         var report = Optimize(Objective.Cpu, clients: 1, prices: Usual with { Tokens = tokens });
         Assert.DoesNotContain("[Batching]", report.Text);
@@ -59,7 +61,6 @@ public sealed class SearchTests
     [Fact]
     public void Large_fields_become_digests_for_bytes()
     {
-        TestTier.SkipUnlessLong("it is a third search");
         var report = Optimize(Objective.Bytes, clients: 1, call: $"buy {new string('x', 1000)}#");
         Assert.Contains("Order.ask : Digest(SHA-256);", report.Text);
         Assert.DoesNotContain("Ask.item", report.Text);
@@ -75,7 +76,6 @@ public sealed class SearchTests
         string? obstacle
     )
     {
-        TestTier.SkipUnlessLong("it compiles another program");
         var program = $$$"""
             PROGRAM Echo
             ROLE Client C; ROLE Server S;
@@ -103,7 +103,6 @@ public sealed class SearchTests
     [Fact]
     public void Equal_prices_give_equal_files()
     {
-        TestTier.SkipUnlessLong("it searches twice");
         Assert.Equal(Optimize(Objective.Latency, clients: 8).Text, Optimize(Objective.Latency, clients: 8).Text);
     }
 
@@ -119,7 +118,7 @@ public sealed class SearchTests
         using var progress = new Cli.Rendering.ProgressLine(new Terminal());
         var task = new OptimizationTask(
             new(scratch.PathOf("Shop.mommie"), input?.Program ?? Shop.Program),
-            new("open.deploy", input?.Deployment ?? TestTier.Size(Shop.Authenticated, Shop.Open)),
+            new("open.deploy", input?.Deployment ?? Shop.Open),
             "fast.deploy",
             objective,
             new() { Plan = new PlanOptions(), FirstAddress = null },

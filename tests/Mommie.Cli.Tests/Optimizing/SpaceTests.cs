@@ -9,6 +9,7 @@ namespace Mommie.Cli.Tests.Optimizing;
 /// Whatever the search picks, the result is proved, keeps the user's lines, and adds no trust, channel or weaker hash.
 /// The inputs are the deployments of specs/ with random lines opened or deleted; <c>verify</c> is the oracle.
 /// </summary>
+[Integration]
 public sealed partial class SpaceTests
 {
     private static readonly string[] Strongest = ["HMAC-SHA512", "ED25519"];
@@ -22,7 +23,7 @@ public sealed partial class SpaceTests
         "ECDSA-P256",
     ];
 
-    public static TheoryData<string> Deployments =>
+    private static IReadOnlyList<string> Deployments =>
         [
             .. Directory
                 .GetFiles(Repository.PathOf("specs"), "*.deploy", SearchOption.AllDirectories)
@@ -30,43 +31,17 @@ public sealed partial class SpaceTests
                 .Order(StringComparer.Ordinal),
         ];
 
-    [Theory]
-    [MemberData(nameof(Deployments))]
-    public void Every_result_is_proved_and_adds_no_trust(string deployment)
-    {
-        TestTier.Sample(deployment, "TwoPhase/group.deploy");
-        var text = File.ReadAllText(Repository.PathOf("specs", deployment));
-        var program = Repository.PathOf(
-            "specs",
-            deployment.Split('/')[0],
-            Header().Match(text).Groups[1].Value + ".mommie"
-        );
-        for (var seed = 0; seed < TestTier.Size(1, 2); seed++)
-        {
-            var random = new Random(seed + deployment.Sum(c => c));
-            var open = Opened(text, random);
-            var found = Open(program, open);
-            using var space = found.Space;
-            if (space is null)
-            {
-                var codes = found.Diagnostics.Where(d => d.Severity == Severity.Error).Select(d => d.Code).ToList();
-                // Opening a proved file leaves a solution, though nodes may be unable to run it.
-                string[] allowed = deployment.Contains("/refuted/") ? ["MOM3140", .. CannotRun] : CannotRun;
-                Assert.True(
-                    codes.Count > 0 && codes.TrueForAll(allowed.Contains),
-                    $"{string.Join(' ', codes)}\n{open}"
-                );
-                continue;
-            }
+    [Fact]
+    public void A_result_is_proved_and_adds_no_trust() => Search("TwoPhase/group.deploy", seed: 0, moves: 3);
 
-            var picks = Walk(space, random);
-            var result = space.Write(picks, [.. picks.Select(_ => "a reason")]);
-            ExpectOnlyHarmlessChanges(open, result);
-            ExpectProved(program, result);
-        }
-    }
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Commands)]
+    public void So_is_every_result_for_specs() =>
+        Seeded.Each(3, seed => Search(Seeded.Pick(Deployments, seed), seed, moves: 10));
 
     [Theory]
+    [Long]
     [InlineData("[Authentication] * -> /* one */ * : ? // two\n[Batching] // three\n")]
     [InlineData(
         "[Authentication] C <-> K, S : ? /* one\n*/ K -> S : ?, ? /* two */ [Dissemination] C -> S : ? // three"
@@ -76,11 +51,10 @@ public sealed partial class SpaceTests
     )]
     public void Comments_stay_and_no_placeholder_does(string sections)
     {
-        TestTier.SkipUnlessLong("each case walks a space and verifies the result");
         using var scratch = new Scratch();
         var program = scratch.Write("Shop.mommie", Shop.Program);
         using var space = Open(program, Shop.Constants + sections).Space!;
-        var picks = Walk(space, new(1));
+        var picks = Walk(space, new(1), moves: 10);
         var result = space.Write(picks, [.. picks.Select(_ => "a reason")]);
         Assert.DoesNotContain("?", result);
         Assert.All(Comment().Matches(sections), comment => Assert.Contains(comment.Value.Split('\n')[0], result));
@@ -106,6 +80,33 @@ public sealed partial class SpaceTests
     }
 
     private static string[] CannotRun => ["MOM6001", "MOM6002", "MOM6004"];
+
+    private static void Search(string deployment, int seed, int moves)
+    {
+        var text = File.ReadAllText(Repository.PathOf("specs", deployment));
+        var program = Repository.PathOf(
+            "specs",
+            deployment.Split('/')[0],
+            Header().Match(text).Groups[1].Value + ".mommie"
+        );
+        var random = new Random(seed + deployment.Sum(c => c));
+        var open = Opened(text, random);
+        var found = Open(program, open);
+        using var space = found.Space;
+        if (space is null)
+        {
+            var codes = found.Diagnostics.Where(d => d.Severity == Severity.Error).Select(d => d.Code).ToList();
+            // Opening a proved file leaves a solution, though nodes may be unable to run it.
+            string[] allowed = deployment.Contains("/refuted/") ? ["MOM3140", .. CannotRun] : CannotRun;
+            Assert.True(codes.Count > 0 && codes.TrueForAll(allowed.Contains), $"{string.Join(' ', codes)}\n{open}");
+            return;
+        }
+
+        var picks = Walk(space, random, moves);
+        var result = space.Write(picks, [.. picks.Select(_ => "a reason")]);
+        ExpectOnlyHarmlessChanges(open, result);
+        ExpectProved(program, result);
+    }
 
     private static SpaceReport Open(string program, string deployment) =>
         DeploymentSpaces.Open(
@@ -140,10 +141,10 @@ public sealed partial class SpaceTests
     }
 
     // Random moves, each kept if the search could have kept it.
-    private static List<int> Walk(DeploymentSpace space, Random random)
+    private static List<int> Walk(DeploymentSpace space, Random random, int moves)
     {
         var picks = space.Start.ToList();
-        for (var move = 0; move < TestTier.Size(3, 10) && picks.Count > 0; move++)
+        for (var move = 0; move < moves && picks.Count > 0; move++)
         {
             var (next, index) = (picks.ToList(), random.Next(picks.Count));
             next[index] = random.Next(space.Choices[index].Candidates.Count);

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Packaging;
 
 /// <summary>What the compiler says of a state machine that is not deterministic.</summary>
+[Integration]
 public sealed class NondeterministicApplyTests
 {
     private const string Source = """

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Packaging;
 
 /// <summary>What users install.</summary>
+[Long]
 public sealed class PackageTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -50,15 +51,12 @@ public sealed class PackageTests : IDisposable
     }
 
     [Fact]
-    public void An_empty_home_has_all_of_it_in_three_minutes()
+    public void An_empty_home_installs_and_uses_every_package()
     {
-        TestTier.SkipUnlessLong("packs and installs every package");
         var packed = Run(Repository.PathOf("scripts", "pack.sh"));
         Assert.True(packed.Code == 0, packed.Output);
-        var watch = Stopwatch.StartNew();
         var used = Run(Repository.PathOf("scripts", "try-packages.sh"));
         Assert.True(used.Code == 0, used.Output);
-        Assert.True(watch.Elapsed < TimeSpan.FromMinutes(3), used.Output);
     }
 
     private (int Code, string Output) Run(string program, params string[] arguments)

@@ -10,6 +10,7 @@ using Diagnostic = Microsoft.CodeAnalysis.Diagnostic;
 namespace Mommie.Cli.Tests.Packaging;
 
 /// <summary>What the compiler says of bodies that nobody wrote.</summary>
+[Integration]
 public sealed class UnwrittenBodyTests
 {
     private const string Program = """

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Packaging;
 
 /// <summary>What the compiler says of stored values that are not plain.</summary>
+[Integration]
 public sealed class VerifiedValuesTests
 {
     private const string Source = """
@@ -36,6 +37,7 @@ public sealed class VerifiedValuesTests
         """;
 
     [Fact]
+    [Long]
     public Task Members_that_are_verified_are_warnings_even_if_warnings_are_errors() =>
         AnalyzedSource.ExpectWarningsAsync(Source, new VerifiedValues(), VerifiedValues.Code);
 }

@@ -33,6 +33,7 @@ public sealed class CallParsingTests
         Assert.Equal(call, Step.Read(line, out _)!.Text);
 
     [Fact]
+    [Campaign(Campaigns.Fuzz)]
     public void Generated_files_are_read_exactly_and_mutated_ones_never_crash() =>
         Fuzzer.Run(random =>
         {

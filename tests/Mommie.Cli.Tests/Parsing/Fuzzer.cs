@@ -2,21 +2,17 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Parsing;
 
-/// <summary>Runs a property for 300 seeds, or for 100,000 in the long tier.</summary>
+/// <summary>Runs a property for 300 seeds, or for those of a campaign.</summary>
 internal static class Fuzzer
 {
     /// <summary>The property returns whether its input was accepted; both outcomes must be common.</summary>
     internal static void Run(Func<Random, bool> property)
     {
-        var count = TestTier.Size(300, 100_000);
+        const int Count = 300;
         var accepted = 0;
-        for (var seed = 0; seed < count; seed++)
-        {
-            if (Record.Exception(() => accepted += property(new Random(seed)) ? 1 : 0) is { } failure)
-                Assert.Fail($"seed {seed}: {failure}");
-        }
-
-        Assert.InRange(accepted, count / 50, count - (count / 50));
+        Seeded.Each(Count, seed => accepted += property(new Random(seed)) ? 1 : 0);
+        if (Seeds.AreFixed)
+            Assert.InRange(accepted, Count / 50, Count - (Count / 50));
     }
 
     internal static T Pick<T>(this Random random, params IReadOnlyList<T> items) => items[random.Next(items.Count)];

@@ -74,6 +74,7 @@ public sealed class PlanParsingTests
         Assert.False(PlanText.TryRead(Encoding.UTF8.GetBytes(Sample.Replace(old, changed)), out _, out _));
 
     [Fact]
+    [Campaign(Campaigns.Fuzz)]
     public void A_mutated_plan_is_refused_or_read_as_written() =>
         Fuzzer.Run(random =>
         {

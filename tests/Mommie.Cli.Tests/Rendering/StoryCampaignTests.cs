@@ -9,19 +9,27 @@ namespace Mommie.Cli.Tests.Rendering;
 public sealed partial class StoryCampaignTests
 {
     [Fact]
+    [Integration]
+    [Campaign(Campaigns.Commands)]
     public void Every_line_under_the_headline_is_true()
     {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(40, 1500));
+        const int Count = 20;
         var truths = new List<string>();
-        foreach (var seed in Enumerable.Range(first, count))
-        {
-            var source = new SourceText("T.mommie", WithClaim(Testing.Random.Programs.generate(seed), new(seed)));
-            if (Refute(source) is { Code: "MOM4008" } violation)
-                truths.AddRange(Check(source, violation, seed));
-        }
+        foreach (var seed in Seeds.Draw(Count))
+            Seeded.CheckProgram(seed, WithClaim(Testing.Random.Programs.generate(seed), new(seed)), Judge);
 
         var rarer = Math.Min(truths.Count(truth => truth == "TRUE"), truths.Count(truth => truth == "FALSE"));
-        Assert.InRange(rarer, count / 20, count);
+        if (Seeds.AreFixed)
+            Assert.InRange(rarer, Count / 20, Count);
+
+        void Judge(string text)
+        {
+            var source = new SourceText("T.mommie", text);
+            if (Refute(source) is not { Code: "MOM4008" } violation)
+                return;
+            truths.AddRange(Check(source, violation));
+            Seeds.Judged();
+        }
     }
 
     [GeneratedRegex(@"^`(.*)` is (true|false)$")]
@@ -77,7 +85,7 @@ public sealed partial class StoryCampaignTests
     }
 
     // The truth value of the cause; nothing if its values cannot be written as expressions, as the results of EXTERNs cannot.
-    private static List<string> Check(SourceText source, Violation violation, int seed)
+    private static List<string> Check(SourceText source, Violation violation)
     {
         var story = violation.Story.Value;
         Assert.Matches(
@@ -86,7 +94,7 @@ public sealed partial class StoryCampaignTests
         );
         var trace = new SourceText("T.jsonl", violation.Recorded);
         var (run, problems) = Exploration.Open(source, "", "", trace, TestContext.Current.CancellationToken);
-        Assert.False(problems.Any(p => p.Message.Contains("has no such run")), $"seed {seed}: the trace is refused");
+        Assert.False(problems.Any(p => p.Message.Contains("has no such run")), "the trace is refused");
         if (run is null)
             return [];
 
@@ -103,7 +111,7 @@ public sealed partial class StoryCampaignTests
         foreach (var sides in equations.Select(equation => equation.Split(" = ", 2)))
             Assert.False(
                 Evaluate($"({sides[0]}) == ({sides[1]})") == "FALSE",
-                $"seed {seed}: {string.Join(" = ", sides)}"
+                $"false value: {string.Join(" = ", sides)}"
             );
 
         var cause = Cause().Match(story.Cause.Single(line => line.Name == "cause").Value);
@@ -111,7 +119,7 @@ public sealed partial class StoryCampaignTests
             return [];
         Assert.True(
             truth.Equals(cause.Groups[2].Value, StringComparison.OrdinalIgnoreCase),
-            $"seed {seed}: {cause} with {string.Join(", ", values)}"
+            $"false cause: {cause} with {string.Join(", ", values)}"
         );
         return [truth];
 

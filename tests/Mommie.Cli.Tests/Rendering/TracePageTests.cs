@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Rendering;
 
 /// <summary>The page of a run, in a browser: what is seen, and what keys and the pointer do.</summary>
+[Integration]
 public sealed class TracePageTests
 {
     public static TheoryData<string, string> Violated =>

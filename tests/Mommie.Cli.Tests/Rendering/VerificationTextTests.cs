@@ -5,6 +5,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Rendering;
 
+[Integration]
 public sealed class VerificationTextTests
 {
     private static readonly string Spec = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie");

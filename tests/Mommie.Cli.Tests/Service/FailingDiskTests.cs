@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Service;
 
 /// <summary>Real processes whose fsync, write or lock call fails.</summary>
+[Integration]
 public sealed class FailingDiskTests : IAsyncDisposable
 {
     private const string Compiler = "/usr/bin/cc";
@@ -14,11 +15,10 @@ public sealed class FailingDiskTests : IAsyncDisposable
 
     [Theory]
     [InlineData("fsync 5 /log", "fsync of .*log failed")]
-    [InlineData("write 28 /log", "No space left on device")]
-    [InlineData("write 27 /log", "File too large")]
+    [LongData("write 28 /log", "No space left on device")]
+    [LongData("write 27 /log", "File too large")]
     public async Task A_running_node_stops_and_has_sent_nothing_that_depended_on_it(string fault, string reason)
     {
-        TestTier.Sample(fault, "fsync 5 /log", "write 28 /log");
         var node = Spawn();
         await cluster.StartAsync("s2");
         await RelayCluster.UntilAsync(() => cluster.IsReady("s1"));
@@ -40,12 +40,12 @@ public sealed class FailingDiskTests : IAsyncDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("flock 37 /log", "flock of .*log failed")]
     [InlineData("fsync 5 /started", "fsync of .*started failed")]
     [InlineData("fsync 5 /s1", "fsync of .*s1 failed")]
     public async Task A_node_does_not_start_and_its_keys_stay_usable(string fault, string reason)
     {
-        TestTier.Sample(fault, "flock 37 /log", "fsync 5 /started");
         cluster.Files.Write("trigger", fault);
         await ExpectEndAsync(Spawn(), ExitCode.Input, reason);
         Assert.Equal(ExitCode.Ok, cluster.Shell("s1", "", "--volatile").Code);

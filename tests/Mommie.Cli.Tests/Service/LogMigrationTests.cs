@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Service;
 
 /// <summary>A log of format 1 or 2 replays under the rules of its format, and continues in format 3.</summary>
+[Integration]
 public sealed class LogMigrationTests
 {
     private const string WordOfS2 = "02003b010100000002000000010000000200000001";

@@ -7,6 +7,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Service;
 
 /// <summary><c>mommie node</c> with its callers, files and port.</summary>
+[Integration]
 public sealed class NodeServiceTests : IAsyncDisposable
 {
     private readonly RelayCluster cluster = new();

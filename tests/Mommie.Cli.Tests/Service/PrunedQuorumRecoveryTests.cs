@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Service;
 
 /// <summary>A node whose guards prune quorums continues from its snapshot.</summary>
+[Integration]
 public sealed class PrunedQuorumRecoveryTests
 {
     // One issuer with 10,001 records makes as many quorums.

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Service;
 
 /// <summary>Running nodes across <c>keys --update</c>.</summary>
+[Integration]
 public sealed class RevisionTests
 {
     // Recovery compares the effects of each turn with the log, so a replay under the wrong values refuses to start.
@@ -71,11 +72,11 @@ public sealed class RevisionTests
     }
 
     [Theory]
+    [Long]
     [InlineData("RaftService.mommie", "raft.deploy", "electionTimeout=1500ms")]
     [InlineData("PbftService.mommie", "pbft.deploy", "requestTimeout=3s")]
     public async Task A_timeout_changes_node_by_node_under_load(string file, string deploy, string timeout)
     {
-        TestTier.SkipUnlessLong("it compiles a service and waits for a new leader");
         var (program, deployment) = (
             Repository.PathOf("specs", "Services", file),
             Repository.PathOf("specs", "Services", deploy)

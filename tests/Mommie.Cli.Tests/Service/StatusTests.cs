@@ -8,6 +8,7 @@ using YamlDotNet.RepresentationModel;
 namespace Mommie.Cli.Tests.Service;
 
 /// <summary><c>mommie status</c> and <c>mommie node --monitor</c>.</summary>
+[Integration]
 public sealed class StatusTests
 {
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;

@@ -5,7 +5,7 @@ using Generator = Mommie.Testing.Random.Programs;
 
 namespace Mommie.Cli.Tests.Sharding;
 
-/// <summary>Compares merged reports with undivided ones. MOMMIE_SEEDS=FIRST:COUNT chooses other programs.</summary>
+/// <summary>Compares merged reports with undivided ones.</summary>
 public sealed partial class ShardCampaignTests
 {
     // A search that stops at a violation has seen other states if it began with one placement.
@@ -21,23 +21,32 @@ public sealed partial class ShardCampaignTests
 
     private static readonly string[] InWalks = ["distinctStates", "uncounted", "reason", "collisionProbability"];
 
+    private static readonly int[] ShardCounts = [1, 3, 16];
+
     [Fact]
+    [Integration]
+    [Campaign(Campaigns.Commands)]
     public void Generated_programs_have_the_same_report()
     {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(6, 300));
+        const int Count = 2;
         int[] kinds = [0, Generator.firstFeatured, Generator.firstTimed];
-        var seeds = Enumerable.Range(first, 10 * count).Select(seed => seed + kinds[seed % kinds.Length]);
-        var differences = new List<string>();
-        var compared = seeds.Where(seed => Compare(seed, differences)).Take(count).Count();
-        Assert.True(differences.Count == 0, string.Join("\n\n", differences));
-        Assert.Equal(count, compared);
+        var compared = 0;
+        foreach (var number in Seeds.Draw(10 * Count).TakeWhile(_ => compared < Count || !Seeds.AreFixed))
+        {
+            var seed = number + kinds[number % kinds.Length];
+            var program = FixedPlacement().Replace(Generator.generate(seed), "");
+            Seeded.CheckProgram(number, program, text => compared += Compare(text, seed) ? 1 : 0);
+        }
+
+        if (Seeds.AreFixed)
+            Assert.Equal(Count, compared);
     }
 
     // Returns false if the program is too large, or is refused.
-    private static bool Compare(int seed, List<string> differences)
+    private static bool Compare(string text, int seed)
     {
         using var scratch = new Scratch();
-        var program = scratch.Write("T.mommie", FixedPlacement().Replace(Generator.generate(seed), ""));
+        var program = scratch.Write("T.mommie", text);
         string[] options = (seed % 4) switch
         {
             0 => ["--continue"],
@@ -55,15 +64,13 @@ public sealed partial class ShardCampaignTests
             : options is [] && whole.Code == ExitCode.Refuted ? AtViolation
             : [];
         string[] Lines(Outcome outcome) => [$"exit: {outcome.Code}", .. Sharded.Without(outcome, varying).Split('\n')];
-        foreach (var count in new[] { 1, 3, 16 })
+        foreach (var count in ShardCounts)
         {
             if (Difference(Lines(whole), Lines(Sharded.Run(count, command))) is { } difference)
-            {
-                differences.Add($"seed {seed}, {count} shards:\n{difference}");
-                break;
-            }
+                Assert.Fail($"{count} shards:\n{difference}");
         }
 
+        Seeds.Judged();
         return true;
     }
 
@@ -84,19 +91,35 @@ public sealed partial class ShardCampaignTests
         return !patience.IsCancellationRequested;
     }
 
-    [Theory]
-    [InlineData(1)]
-    [InlineData(3)]
-    [InlineData(16)]
-    public void The_gate_has_the_same_report_on_specs(int shards)
+    // Most protocols take minutes, since the gate runs twice on each.
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Commands)]
+    public void The_gate_has_the_same_report_on_specs()
     {
-        TestTier.SkipUnlessLong("it runs the whole gate");
-        var merged = Sharded.Run(shards, "gate", Repository.PathOf("specs"));
-        Assert.True(merged.Code == ExitCode.Ok, merged.Output + merged.Error);
-        Assert.Equal(Repeatable(WholeGate.Value), Repeatable(merged));
-    }
+        var cases = (
+            from directory in Directory.EnumerateDirectories(Repository.PathOf("specs")).Order(StringComparer.Ordinal)
+            where File.Exists(Path.Combine(directory, "manifest.json"))
+            from shards in ShardCounts
+            select (Directory: directory, Shards: shards)
+        ).ToList();
+        var undivided = new Dictionary<string, string>();
+        Seeded.Sample(
+            cases,
+            cases.Count,
+            one => CompareGates(one.Directory, one.Shards),
+            fits: one => Path.GetFileName(one.Directory) is "TwoPhase" or "Verdicts" || Seeded.HasMinutes(5)
+        );
 
-    private static Lazy<Outcome> WholeGate { get; } = new(() => Tool.Run("gate", Repository.PathOf("specs")));
+        void CompareGates(string directory, int shards)
+        {
+            var merged = Sharded.Run(shards, "gate", directory);
+            Assert.True(merged.Code == ExitCode.Ok, merged.Output + merged.Error);
+            if (!undivided.TryGetValue(directory, out var expected))
+                undivided[directory] = expected = Repeatable(Tool.Run("gate", directory));
+            Assert.Equal(expected, Repeatable(merged));
+        }
+    }
 
     // Lemma counts and progress lines differ between any two runs.
     private static string Repeatable(Outcome outcome) =>

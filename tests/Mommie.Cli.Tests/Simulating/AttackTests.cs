@@ -7,24 +7,10 @@ namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>
 /// The simulator does to a refuted deployment what <c>verify</c> says that can be done to it, and finds nothing to do to a proved
-/// one. The quick tier attacks a sample of specs/, the long tier all of it.
+/// one. Tests attack a sample of specs/, and the campaign all of it.
 /// </summary>
 public sealed partial class AttackTests
 {
-    private static readonly string[] Always =
-    [
-        "PrimaryBackup/refuted/digest",
-        "PrimaryBackup/refuted/group",
-        "PrimaryBackup/refuted/plain",
-        "PrimaryBackup/refuted/replay",
-        "PrimaryBackup/refuted/signature-without-auditors",
-        "TwoPhase/refuted/no-decision-line",
-        "PrimaryBackup/batched",
-        "PrimaryBackup/notaries",
-        "PrimaryBackup/vpn",
-        "Register/certificates",
-    ];
-
     // What nobody may be trusted with shows in what others are made to believe, or never believe.
     private static readonly Dictionary<string, string> Shown = new()
     {
@@ -44,38 +30,61 @@ public sealed partial class AttackTests
     private static readonly string[] RunElsewhere = ["Lease/refuted/tight", "Verdicts/refuted/few-attest"];
 
     /// <summary>The refuted deployments of specs/ whose programs admit the attack.</summary>
-    public static TheoryData<string> Refuted =>
-        [.. Deployments().Where(d => d.Contains("/refuted/")).Except([.. Unexploitable, .. RunElsewhere])];
-
-    /// <summary>Every deployment of specs/ that is proved.</summary>
-    public static TheoryData<string> Proved => [.. Deployments().Where(d => !d.Contains("/refuted/"))];
+    private static IEnumerable<string> Refuted =>
+        Deployments().Where(d => d.Contains("/refuted/")).Except([.. Unexploitable, .. RunElsewhere]);
 
     [Theory]
-    [MemberData(nameof(Refuted))]
-    public void A_refuted_deployment_fails_by_its_attack(string deployment)
-    {
-        var run = Simulate(deployment, "100000");
-        Assert.True(run.Code == ExitCode.Refuted, run.Output + run.Error);
-        using var json = JsonDocument.Parse(run.Output);
-        var failure = json.RootElement.GetProperty("failure");
-        Assert.Equal("deployment", failure.GetProperty("kind").GetString());
-        Assert.NotEqual(0, failure.GetProperty("attack").GetArrayLength());
-        var broken = failure.GetProperty("invariant").GetString()!;
-        Assert.Contains(broken, Shown.TryGetValue(deployment, out var shown) ? [shown] : RefutedCodes(deployment));
-    }
+    [InlineData("PrimaryBackup/refuted/digest")]
+    [InlineData("PrimaryBackup/refuted/group")]
+    [InlineData("PrimaryBackup/refuted/plain")]
+    [InlineData("PrimaryBackup/refuted/replay")]
+    [InlineData("PrimaryBackup/refuted/signature-without-auditors")]
+    [InlineData("TwoPhase/refuted/no-decision-line")]
+    public void A_refuted_deployment_fails_by_its_attack(string deployment) => Break(deployment);
+
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Simulate)]
+    public void So_does_each_refuted_deployment_of_specs() => Seeded.Sample(Refuted, 4, Break);
 
     [Theory]
-    [MemberData(nameof(Proved))]
+    [Integration]
+    [InlineData("PrimaryBackup/batched")]
+    [InlineData("PrimaryBackup/notaries")]
+    [LongData("PrimaryBackup/vpn")]
+    [LongData("Register/certificates")]
     public void A_proved_deployment_withstands_every_attack(string deployment)
     {
-        var run = Simulate(deployment, TestTier.Size("3000", "100000"));
+        var run = Simulate(deployment, "3000");
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
     }
 
+    // A run that uses up all the steps decides nothing, and one of a large cluster needs many.
     [Fact]
+    [Long]
+    [Campaign(Campaigns.Simulate)]
+    public void So_does_each_proved_deployment_of_specs()
+    {
+        var proved = Deployments().Where(d => !d.Contains("/refuted/")).ToList();
+        foreach (var seed in Seeds.Draw(2))
+        {
+            var deployment = Seeded.Pick(proved, seed);
+            var isLarge = deployment.EndsWith("/large", StringComparison.Ordinal);
+            if (isLarge && !Seeded.HasMinutes(3))
+                continue;
+            var run = Simulate(deployment, isLarge ? "100000" : "20000", SimulateTests.FirstRunOf(seed));
+            Assert.True(
+                run.Code == ExitCode.Ok || (run.Code == ExitCode.Undecided && !Seeds.AreFixed),
+                $"seed {seed}, {deployment}: {run.Output}{run.Error}"
+            );
+            Seeds.Judged(run.Code == ExitCode.Ok ? 1 : 0);
+        }
+    }
+
+    [Fact]
+    [Long]
     public void Too_few_attesters_lose_a_citation()
     {
-        TestTier.SkipUnlessLong("takes 20,000 steps");
         using var scratch = new Scratch();
         var text = ProgramFile
             .text(Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackupRepaired.mommie"))
@@ -108,6 +117,7 @@ public sealed partial class AttackTests
     }
 
     [Theory]
+    [Integration]
     [InlineData("issuer", "changes its record type")]
     [InlineData("type", "changes its issuer")]
     public void A_token_that_omits_a_part_turns_one_statement_into_another(string covered, string step)
@@ -139,6 +149,7 @@ public sealed partial class AttackTests
 
     // A run that ends while parties still attest has shown nothing, and neither has one that nobody attacks.
     [Theory]
+    [Integration]
     [InlineData("PrimaryBackupRepaired", "notary", "8", "101")]
     [InlineData("PrimaryBackup", "lan", "1", "10")]
     public void Too_few_steps_decide_nothing(string program, string deployment, string seed, string steps)
@@ -157,9 +168,20 @@ public sealed partial class AttackTests
             .Select(f => Path.GetRelativePath(Repository.PathOf("specs"), f).Replace('\\', '/')[..^".deploy".Length])
             .Order(StringComparer.Ordinal);
 
-    private static Outcome Simulate(string deployment, string steps)
+    private static void Break(string deployment)
     {
-        TestTier.Sample(deployment, Always);
+        var run = Simulate(deployment, "100000");
+        Assert.True(run.Code == ExitCode.Refuted, run.Output + run.Error);
+        using var json = JsonDocument.Parse(run.Output);
+        var failure = json.RootElement.GetProperty("failure");
+        Assert.Equal("deployment", failure.GetProperty("kind").GetString());
+        Assert.NotEqual(0, failure.GetProperty("attack").GetArrayLength());
+        var broken = failure.GetProperty("invariant").GetString()!;
+        Assert.Contains(broken, Shown.TryGetValue(deployment, out var shown) ? [shown] : RefutedCodes(deployment));
+    }
+
+    private static Outcome Simulate(string deployment, string steps, long seed = 1)
+    {
         var file = Repository.PathOf(["specs", .. $"{deployment}.deploy".Split('/')]);
         var program = ProgramName().Match(File.ReadAllText(file)).Groups[1].Value + ".mommie";
         var source = Repository.PathOf("specs", deployment.Split('/')[0], program);
@@ -174,6 +196,8 @@ public sealed partial class AttackTests
             "json",
             "--steps",
             steps,
+            "--seed",
+            $"{seed}",
         ]);
     }
 

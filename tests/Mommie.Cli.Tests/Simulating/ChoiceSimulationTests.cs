@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>Simulated nodes vary the value that a FOR takes.</summary>
+[Integration]
 public sealed class ChoiceSimulationTests : IDisposable
 {
     private readonly Scratch scratch = new();
@@ -33,6 +34,7 @@ public sealed class ChoiceSimulationTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("")]
     [InlineData("FAULTS { P RESTART; }")]
     public void A_node_that_recovers_chooses_as_its_shadow_does(string faults)

@@ -6,29 +6,24 @@ using Xunit;
 namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>Simulated runs in which every value of a TYPE is chunked.</summary>
+[Integration]
 public sealed class ChunkedSimulationTests
 {
-    [Theory]
-    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "audited", "Op Result")]
-    [InlineData("Pbft/Pbft", "mixed", "Op Result AppState")]
-    public void Restarts_and_faulty_chunks_violate_nothing(string program, string deployment, string types)
-    {
-        TestTier.Sample(deployment, "audited");
-        var steps = TestTier.Size(8000, 200_000);
-        using var scratch = new Scratch();
-        var run = Simulate(scratch, program, deployment, types, $"--steps {steps} --log-mode group");
-
-        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
-        using var json = JsonDocument.Parse(run.Output);
-        Assert.True(json.RootElement.GetProperty("firings").GetInt64() > steps / 50);
-        Assert.True(json.RootElement.GetProperty("restarts").GetInt64() > 0);
-        Assert.True(json.RootElement.GetProperty("snapshots").GetInt64() > 0);
-    }
+    [Fact]
+    [Campaign(Campaigns.Simulate)]
+    public void Restarts_and_faulty_chunks_violate_nothing() =>
+        Seeded.Each(1, seed => Withstand("PrimaryBackup/PrimaryBackupRepaired", "audited", "Op Result", 8000, seed));
 
     [Fact]
+    [Long]
+    [Campaign(Campaigns.Simulate)]
+    public void Nor_do_they_if_checkpoints_are_chunked() =>
+        Seeded.Each(1, seed => Withstand("Pbft/Pbft", "mixed", "Op Result AppState", 20_000, seed));
+
+    [Fact]
+    [Long]
     public void A_violation_is_still_found_and_its_trace_replays()
     {
-        TestTier.SkipUnlessLong("the search takes some hundred thousand steps");
         const string Program = "PrimaryBackup/PrimaryBackupByzantine";
         using var scratch = new Scratch();
         var trace = scratch.PathOf("run.jsonl");
@@ -43,6 +38,20 @@ public sealed class ChunkedSimulationTests
 
         var replay = Tool.Run("replay", Repository.PathOf("specs", Program + ".mommie"), trace);
         Assert.True(replay.Code == ExitCode.Ok, replay.Output + replay.Error);
+    }
+
+    private static void Withstand(string program, string deployment, string types, int steps, int seed)
+    {
+        using var scratch = new Scratch();
+        var options = $"--steps {steps} --seed {SimulateTests.FirstRunOf(seed)} --log-mode group";
+        var run = Simulate(scratch, program, deployment, types, options);
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        if (!Seeds.AreFixed)
+            return;
+        using var json = JsonDocument.Parse(run.Output);
+        Assert.True(json.RootElement.GetProperty("firings").GetInt64() > steps / 50);
+        Assert.True(json.RootElement.GetProperty("restarts").GetInt64() > 0);
+        Assert.True(json.RootElement.GetProperty("snapshots").GetInt64() > 0);
     }
 
     private static Outcome Simulate(Scratch scratch, string program, string deployment, string types, string options)

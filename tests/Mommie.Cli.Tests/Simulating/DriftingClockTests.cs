@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>The simulator's clocks drift, its nodes pause, and INVARIANTs see a deadline pass when it is due.</summary>
+[Integration]
 public sealed class DriftingClockTests
 {
     // The sleeper's turn comes only after its deadline is due. If it has crashed, it never does.
@@ -46,6 +47,7 @@ public sealed class DriftingClockTests
     }
 
     [Theory]
+    [Long]
     [InlineData("InOrder", ExitCode.Ok, "nothing is violated")]
     [InlineData("NeverWakes", ExitCode.Refuted, "s1: mine_passes")]
     public void A_deadline_passes_when_it_is_due(string invariant, object code, string text)

@@ -77,7 +77,7 @@ public sealed class HistoryMonitorTests
 
             (string, object)[] bindings = [("id", key), ("operation", call.Operation)];
             monitor.Take("Client", new(node, isCall ? "Call" : "Answer", 0, bindings, [], [], [], outputs));
-            Assert.True(IsLinearizable(0, calls) == monitor.Objection is null, $"seed {seed}, event {time}");
+            Assert.True(IsLinearizable(0, calls) == monitor.Objection is null, $"event {time}");
         }
 
         Assert.False(monitor.HasGivenUp);
@@ -85,10 +85,14 @@ public sealed class HistoryMonitorTests
     }
 
     [Fact]
+    [Campaign(Campaigns.Simulate)]
     public void It_agrees_with_a_search_over_permutations()
     {
-        var histories = TestTier.Size(500, 10_000);
-        Assert.InRange(Enumerable.Range(0, histories).Count(Compare), histories / 10, histories * 9 / 10);
+        const int Histories = 500;
+        var linearizable = 0;
+        Seeded.Each(Histories, seed => linearizable += Compare(seed) ? 1 : 0);
+        if (Seeds.AreFixed)
+            Assert.InRange(linearizable, Histories / 10, Histories * 9 / 10);
     }
 
     private sealed class Call(int start, int operation)

@@ -7,6 +7,7 @@ namespace Mommie.Cli.Tests.Simulating;
 public sealed class LargeClusterTests
 {
     [Theory]
+    [Long]
     [InlineData("HotStuff", "JolteonService")]
     [InlineData("Simplex", "SimplexService")]
     public void Without_faults_every_call_is_answered(string folder, string program)
@@ -18,6 +19,7 @@ public sealed class LargeClusterTests
 
     // Runs of the length that suits four replicas answer one call in 100,000 steps.
     [Fact]
+    [Long]
     public void With_faults_runs_are_long_enough_to_answer_calls()
     {
         var report = Simulate("HotStuff", "JolteonService", "--steps", "40000");
@@ -58,7 +60,6 @@ public sealed class LargeClusterTests
 
     private static JsonElement Simulate(string folder, string program, params string[] options)
     {
-        TestTier.SkipUnlessLong("compiles a service, and simulates 24 nodes");
         var run = Tool.Run([
             "simulate",
             Repository.PathOf("specs", folder, program + ".mommie"),

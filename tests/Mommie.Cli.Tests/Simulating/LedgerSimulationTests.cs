@@ -44,6 +44,7 @@ public sealed class LedgerSimulationTests : IDisposable
     }
 
     [Theory]
+    [Integration]
     [InlineData(">= 5", ">= 6", "Light")]
     [InlineData("b.parent == SOME(tip)", "b.parent != NIL", "Rooted")]
     public void A_violation_is_found_and_replayed(string original, string changed, string invariant)

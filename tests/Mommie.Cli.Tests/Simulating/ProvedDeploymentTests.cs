@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>The simulator finds nothing wrong with these proved deployments.</summary>
+[Integration]
 public sealed class ProvedDeploymentTests
 {
     private const string Program = """

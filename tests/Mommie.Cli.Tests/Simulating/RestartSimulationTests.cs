@@ -10,6 +10,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>Simulated nodes that flush only for their STABLE variables, and take the restart step after a crash.</summary>
+[Integration]
 public sealed class RestartSimulationTests : IDisposable
 {
     private static readonly string Deployment = Repository.PathOf("tests", "cases", "node", "tickets.deploy");

@@ -8,6 +8,8 @@ namespace Mommie.Cli.Tests.Simulating;
 /// <summary>Simulated runs.</summary>
 public sealed class SimulateTests
 {
+    private const double LeastShareOfRuns = 1.0 / 6;
+
     private const string TwoProposers = "owner = MAP{ 0: p1, 1: p2, 2: p1, 3: p2 };|p1 : Proposer; p2 : Proposer;";
 
     private const string FourFounders = "founders = { s1, s2, s3, s4 };|s3 : Server; s4 : Server;";
@@ -18,56 +20,69 @@ public sealed class SimulateTests
 
     private const string SmallRaft2 = "batch = 2;|period = 3;|keep = 0;|backlog = 1;|span = 2;";
 
-    private static string Steps => TestTier.Size("3000", "500000");
-
     /// <summary>Programs under proved deployments.</summary>
-    public static TheoryData<string, string, string, string> CorrectPrograms =>
-        new()
-        {
-            { "Paxos/Paxos", "hmac", TwoProposers, "" },
-            { "Bracha/Bracha", "hmac", "", "" },
-            { "PrimaryBackup/PrimaryBackup", "lan", "", "" },
-            { "Bracha/BrachaAuthenticated", "signatures", "", "" },
-            { "Pbft/Pbft", "mixed", "", "" },
-            { "PrimaryBackup/PrimaryBackupRepaired", "audited", "", "" },
-            { "Raft/Raft", "lan", "", "--members S=3" },
-            { "Raft/RaftMembership", "membership", "", "" },
-            { "Register/Register", "signed", "", "" },
-            { "Register/RegisterCertified", "certificates", "", "" },
-            { "Register/RegisterMasking", "hmac", "", "--check Genuine" },
-            { "Services/PbftService", "pbft", SmallPbft, "" },
-            { "Services/RaftService", "raft", "batch = 2;|keep = 0;|backlog = 1;", "" },
-            { "Services/PbftService2", "pbft2", SmallPbft + "|span = 2;", "--log-mode group" },
-            { "Services/RaftService2", "raft2", SmallRaft2, "--log-mode group" },
-            { "TwoPhase/TwoPhase", "channels", "", "--members RM=3 --check Consistent --check OnlyIfAllYes" },
-        };
+    private static readonly Setup[] CorrectPrograms =
+    [
+        new("Paxos/Paxos", "hmac", TwoProposers, ""),
+        new("Bracha/Bracha", "hmac", "", ""),
+        new("PrimaryBackup/PrimaryBackup", "lan", "", ""),
+        new("Bracha/BrachaAuthenticated", "signatures", "", ""),
+        new("Pbft/Pbft", "mixed", "", ""),
+        new("PrimaryBackup/PrimaryBackupRepaired", "audited", "", ""),
+        new("Raft/Raft", "lan", "", "--members S=3"),
+        new("Raft/RaftMembership", "membership", "", ""),
+        new("Register/Register", "signed", "", ""),
+        new("Register/RegisterCertified", "certificates", "", ""),
+        new("Register/RegisterMasking", "hmac", "", "--check Genuine"),
+        new("Services/PbftService", "pbft", SmallPbft, ""),
+        new("Services/RaftService", "raft", "batch = 2;|keep = 0;|backlog = 1;", ""),
+        new("Services/PbftService2", "pbft2", SmallPbft + "|span = 2;", "--log-mode group"),
+        new("Services/RaftService2", "raft2", SmallRaft2, "--log-mode group"),
+        new("TwoPhase/TwoPhase", "channels", "", "--members RM=3 --check Consistent --check OnlyIfAllYes"),
+    ];
+
+    /// <summary>Fields that travel by their hashes, attestations, stages, and certificates that cite evidence.</summary>
+    private static readonly Setup[] LoggedDeployments =
+    [
+        new("PrimaryBackup/PrimaryBackupRepaired", "notaries", "", "--log-mode group"),
+        new("PrimaryBackup/PrimaryBackupRepaired", "disseminated", "", "--log-mode group"),
+        new("PrimaryBackup/PrimaryBackupRepaired", "preferred", "", "--log-mode group"),
+        new("Register/RegisterMasking", "preferred", "", "--log-mode group --check Genuine"), // Fresh is false during a second write
+        new("Pbft/Pbft", "mixed", "", "--log-mode group"),
+        new("PrimaryBackup/PrimaryBackupRepaired", "referenced", "", "--log-mode group"),
+        new("PrimaryBackup/PrimaryBackupRepaired", "referenced", "", "--log-mode none"),
+    ];
+
+    public static IEnumerable<TheoryDataRow> CorrectNames =>
+        TestTier.Rows(CorrectPrograms.Select(setup => setup.Program), "Bracha/Bracha");
 
     // Each mistake of specs/ that violates an INVARIANT, and each INVARIANT that a program states because it is violated, with a seed that finds it, what the deployment says otherwise than that of specs/, and
     // how many members roles have.
     [Theory]
-    [InlineData("Paxos/PaxosForgetful", "hmac", TwoProposers, "", 15, "Agreement")]
+    [Integration]
+    [LongData("Paxos/PaxosForgetful", "hmac", TwoProposers, "", 15, "Agreement")]
     [InlineData("Paxos/PaxosOwnValue", "hmac", TwoProposers, "", 270, "Agreement")]
-    [InlineData("Paxos/PaxosSmallQuorum", "hmac", TwoProposers, "", 15, "Agreement")]
-    [InlineData("Bracha/BrachaEquivocation", "hmac", "", "", 128, "Agreement")]
-    [InlineData("Bracha/BrachaFewEchoes", "hmac", "", "", 19, "OneReady")]
+    [LongData("Paxos/PaxosSmallQuorum", "hmac", TwoProposers, "", 15, "Agreement")]
+    [LongData("Bracha/BrachaEquivocation", "hmac", "", "", 128, "Agreement")]
+    [LongData("Bracha/BrachaFewEchoes", "hmac", "", "", 19, "OneReady")]
     [InlineData("Bracha/BrachaOneLiar", "hmac", "", "", 6, "Validity")]
-    [InlineData("Bracha/BrachaAuthenticatedFewEchoes", "signatures", "", "", 19, "Agreement")]
-    [InlineData("Bracha/BrachaAuthenticatedTrusting", "signatures", "", "", 6, "Validity")]
-    [InlineData("Pbft/PbftSmallQuorum", "mixed", "", "", 131, "PreparedUnique")]
-    [InlineData("Pbft/PbftUncheckedCertificates", "mixed", "", "", 645, "Validity")]
-    [InlineData("Pbft/PbftLowestView", "mixed", "", "", 8250, "Agreement")]
-    [InlineData("Pbft/PbftUnboundPrimary", "mixed", "", "", 6410, "Agreement")]
+    [LongData("Bracha/BrachaAuthenticatedFewEchoes", "signatures", "", "", 19, "Agreement")]
+    [LongData("Bracha/BrachaAuthenticatedTrusting", "signatures", "", "", 6, "Validity")]
+    [LongData("Pbft/PbftSmallQuorum", "mixed", "", "", 131, "PreparedUnique")]
+    [LongData("Pbft/PbftUncheckedCertificates", "mixed", "", "", 645, "Validity")]
+    [LongData("Pbft/PbftLowestView", "mixed", "", "", 8250, "Agreement")]
+    [LongData("Pbft/PbftUnboundPrimary", "mixed", "", "", 6410, "Agreement")]
     [InlineData("PrimaryBackup/PrimaryBackupByzantine", "byzantine", "", "", 1394, "Agreement")]
     [InlineData("Raft/RaftCommitsOldTerm", "lan", "", "S=3", 4566, "LeaderCompleteness")]
-    [InlineData("Raft/RaftMembershipUncommitted", "membership", FourFounders, "", 33268, "LeaderCompleteness")]
-    [InlineData("Raft/RaftMembershipRival", "membership", "", "", 8130, "ElectionSafety")]
-    [InlineData("Register/RegisterLyingWriter", "signed", "", "D=2", 308, "OneValue")]
-    [InlineData("Register/RegisterSmallQuorum", "signed", "", "", 98, "Fresh")]
-    [InlineData("Register/RegisterUnchecked", "signed", "", "", 19, "Genuine")]
-    [InlineData("Register/RegisterMasking", "hmac", "", "", 6856, "Fresh")]
+    [LongData("Raft/RaftMembershipUncommitted", "membership", FourFounders, "", 33268, "LeaderCompleteness")]
+    [LongData("Raft/RaftMembershipRival", "membership", "", "", 8130, "ElectionSafety")]
+    [LongData("Register/RegisterLyingWriter", "signed", "", "D=2", 308, "OneValue")]
+    [LongData("Register/RegisterSmallQuorum", "signed", "", "", 98, "Fresh")]
+    [LongData("Register/RegisterUnchecked", "signed", "", "", 19, "Genuine")]
+    [LongData("Register/RegisterMasking", "hmac", "", "", 6856, "Fresh")]
     [InlineData("TwoPhase/TwoPhase", "channels", "", "", 2, "SomebodyKnows")]
-    [InlineData("TwoPhase/TwoPhaseImpatient", "channels", Impatient, "RM=3", 1371, "Consistent")]
-    [InlineData("TwoPhase/TwoPhaseMajority", "channels", "", "RM=3", 89, "OnlyIfAllYes")]
+    [LongData("TwoPhase/TwoPhaseImpatient", "channels", Impatient, "RM=3", 1371, "Consistent")]
+    [LongData("TwoPhase/TwoPhaseMajority", "channels", "", "RM=3", 89, "OnlyIfAllYes")]
     public void A_mistake_is_found_and_its_run_replayed(
         string program,
         string deployment,
@@ -77,14 +92,6 @@ public sealed class SimulateTests
         string invariant
     )
     {
-        TestTier.Sample(
-            program,
-            "Bracha/BrachaOneLiar",
-            "Paxos/PaxosOwnValue",
-            "PrimaryBackup/PrimaryBackupByzantine",
-            "Raft/RaftCommitsOldTerm",
-            "TwoPhase/TwoPhase"
-        );
         using var scratch = new Scratch();
         var trace = scratch.PathOf("run.jsonl");
         var options = $"--seed {seed} --steps 60000 --check {invariant} --trace {trace}";
@@ -102,32 +109,33 @@ public sealed class SimulateTests
         Assert.Equal(ExitCode.Refuted, Tool.Run("replay", SpecOf(program), otherwise).Code);
     }
 
+    // The oracles for deployments are paid from the same steps, and --check turns them off. They must leave enough runs.
     [Theory]
-    [MemberData(nameof(CorrectPrograms))]
-    public void A_correct_program_withstands_what_faults_allows(
-        string program,
-        string deployment,
-        string changes,
-        string options
-    )
+    [Integration]
+    [MemberData(nameof(CorrectNames))]
+    public void A_correct_program_withstands_what_faults_allows(string program)
     {
-        TestTier.Sample(program, "Paxos/Paxos", "Bracha/Bracha", "PrimaryBackup/PrimaryBackup");
-        using var scratch = new Scratch();
-        // Bracha's runs are so short that two floods would take up a small sample.
-        var steps = Math.Max(long.Parse(Steps), program == "Bracha/Bracha" ? 30_000 : 0);
-        var run = Simulate(scratch, program, deployment, changes, $"--steps {steps} {options}");
-        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
-        using var json = JsonDocument.Parse(run.Output);
-        // Nodes with a WAL also spend steps on flushes and recovery, PbftService on fetching chunks, and Bracha on floods.
-        var stepsPerFiring =
-            options.Contains("--log-mode") || program is "Services/PbftService" or "Bracha/Bracha" ? 20 : 10;
-        var firings = json.RootElement.GetProperty("firings").GetInt64();
-        Assert.InRange(firings, (steps / stepsPerFiring) + 1, long.MaxValue);
-        Assert.Equal(0, json.RootElement.GetProperty("notChecked").GetArrayLength());
+        var setup = CorrectPrograms.Single(one => one.Program == program);
+        var report = Withstand(setup, "--steps 10000");
+        Assert.Equal(0, report.GetProperty("notChecked").GetArrayLength());
+        if (setup.Options.Contains("--check"))
+            return;
+
+        var invariants = report.GetProperty("checked").EnumerateArray().Select(name => $" --check {name}");
+        var most = Withstand(setup, "--steps 10000" + string.Concat(invariants)).GetProperty("runs").GetInt64();
+        var runs = report.GetProperty("runs").GetInt64();
+        TestContext.Current.TestOutputHelper?.WriteLine($"{runs} runs, and {most} with --check");
+        Assert.True(runs >= LeastShareOfRuns * most, $"{runs} runs, but {most} with --check");
     }
+
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Simulate)]
+    public void So_it_does_in_random_runs() => Seeded.Each(1, seed => Withstand(CorrectPrograms, seed));
 
     // Fields that travel by their hashes are sent again out of their order, which a log has to remember.
     [Theory]
+    [Long]
     [InlineData("group", true)]
     [InlineData("none", false)]
     public void Nodes_with_logs_start_again_and_lose_nothing(string mode, bool restarts)
@@ -138,7 +146,7 @@ public sealed class SimulateTests
             "PrimaryBackup/PrimaryBackupRepaired",
             "referenced",
             "",
-            $"--steps {TestTier.Size("20000", Steps)} --log-mode {mode}"
+            $"--steps 20000 --log-mode {mode}"
         );
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
@@ -148,9 +156,9 @@ public sealed class SimulateTests
 
     // In this run r4 collects a Checkpoint of r1, which then publishes it again.
     [Fact]
+    [Long]
     public void A_statement_that_is_published_again_is_not_owed_again()
     {
-        TestTier.SkipUnlessLong("compiles PbftService");
         using var scratch = new Scratch();
         var run = Simulate(
             scratch,
@@ -162,30 +170,18 @@ public sealed class SimulateTests
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
     }
 
-    // Attestations, stages, and certificates that cite evidence.
-    [Theory]
-    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "notaries")]
-    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "disseminated")]
-    [InlineData("PrimaryBackup/PrimaryBackupRepaired", "preferred")]
-    [InlineData("Register/RegisterMasking", "preferred", "--check Genuine")] // Fresh is false during a second write
-    [InlineData("Pbft/Pbft", "mixed")]
-    public void Snapshots_keep_what_the_deployment_relies_on(string program, string deployment, string options = "")
-    {
-        TestTier.Sample(deployment, "notaries");
-        using var scratch = new Scratch();
-        var run = Simulate(
-            scratch,
-            program,
-            deployment,
-            "",
-            $"--steps {TestTier.Size("5000", "200000")} --log-mode group {options}"
-        );
-        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
-        using var json = JsonDocument.Parse(run.Output);
-        Assert.True(json.RootElement.GetProperty("snapshots").GetInt64() > 0);
-    }
+    [Fact]
+    [Integration]
+    public void Snapshots_keep_what_the_deployment_relies_on() =>
+        Assert.True(Withstand(LoggedDeployments[0], "--steps 5000").GetProperty("snapshots").GetInt64() > 0);
 
     [Fact]
+    [Long]
+    [Campaign(Campaigns.Simulate)]
+    public void So_they_do_in_random_runs() => Seeded.Each(4, seed => Withstand(LoggedDeployments, seed));
+
+    [Fact]
+    [Long]
     public async Task One_seed_is_one_run_in_every_process()
     {
         using var scratch = new Scratch();
@@ -266,6 +262,20 @@ public sealed class SimulateTests
         Assert.Contains(message, run.Output + run.Error);
     }
 
+    /// <summary>The simulator's seed for a seed of <see cref="Seeds"/>. Its runs take the following ones, so these are far apart.</summary>
+    internal static long FirstRunOf(int seed) => 1 + (100_000L * seed);
+
+    private static void Withstand(Setup[] setups, int seed) =>
+        Withstand(Seeded.Pick(setups, seed), $"--steps {TestTier.Size(10_000, 30_000)} --seed {FirstRunOf(seed)}");
+
+    private static JsonElement Withstand(Setup setup, string options)
+    {
+        using var scratch = new Scratch();
+        var run = Simulate(scratch, setup.Program, setup.Deployment, setup.Changes, $"{options} {setup.Options}");
+        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        return JsonElement.Parse(run.Output);
+    }
+
     private static string WithoutLastStep(string trace) => trace[..(trace.TrimEnd().LastIndexOf('\n') + 1)];
 
     private static string SpecOf(string program) => Repository.PathOf("specs", program + ".mommie");
@@ -288,6 +298,8 @@ public sealed class SimulateTests
             .. options.Split(' ', StringSplitOptions.RemoveEmptyEntries),
         ]);
     }
+
+    private sealed record Setup(string Program, string Deployment, string Changes, string Options);
 
     // Ctrl-C as soon as steps are counted.
     private sealed class Interrupter(CancellationTokenSource interrupt) : StringWriter

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Simulating;
 
 /// <summary>What <c>simulate</c> and <c>run</c> report about calls that get no answer.</summary>
+[Integration]
 public sealed class UnansweredCallTests
 {
     private const string Pong = "PUBLISH [ME, c, NOONE] Pong(p.n);";
@@ -51,6 +52,7 @@ public sealed class UnansweredCallTests
     }
 
     [Fact]
+    [Long]
     public void Run_names_an_undone_firing_in_its_report()
     {
         using var scratch = new Scratch();

@@ -23,6 +23,7 @@ public sealed class DeploymentVerdictTests
         $"[Constants] f = {faults};\n[Authentication] D <-> D : GROUP-HMAC-SHA256; H <-> H : HMAC-SHA256;";
 
     [Theory]
+    [Integration]
     [InlineData("")]
     [InlineData("ASSUME COUNT(H) == 4;")]
     [InlineData("ASSUME COUNT(H) == 5 && COUNT(G) == 4 && COUNT(D) == 4;")]
@@ -30,6 +31,7 @@ public sealed class DeploymentVerdictTests
         Assert.Equal(Verdict.Refuted, Verify(Zones(assumption), GroupKey(1)).Verdict);
 
     [Fact]
+    [Integration]
     public void Roles_that_are_assumed_disjoint_give_no_attack() =>
         Assert.Contains(
             Verify(Zones("ASSUME G INTERSECT D == {};"), GroupKey(1)).Verdict,

@@ -78,10 +78,12 @@ public sealed class EvaluationErrorTests
         ];
 
     [Theory]
+    [Long]
     [MemberData(nameof(Undefined))]
     public void Tlc_raises_the_error_in_every_position(string transition) => Agree(transition, ExitCode.Refuted);
 
     [Theory]
+    [Long]
     [MemberData(nameof(Defined))]
     public void Tlc_raises_no_other_error(string transition) => Agree(transition, ExitCode.Ok);
 
@@ -95,6 +97,7 @@ public sealed class EvaluationErrorTests
     }
 
     [Fact]
+    [Long]
     public void An_error_of_tlc_alone_is_one_line_without_a_stack_trace()
     {
         TlcTests.NeedsTlc();

@@ -96,6 +96,7 @@ public sealed class LinearizableTests : IDisposable
         Expect(ExitCode.Undecided, "(?s)Atomic +undecided.*linearization point", Tool.Run("prove", Save(Text())));
 
     [Fact]
+    [Integration]
     public void The_simulator_watches_the_calls_of_real_nodes()
     {
         var deployment = scratch.Write(
@@ -114,6 +115,7 @@ public sealed class LinearizableTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void The_simulator_calls_every_operation()
     {
         var program = Save(

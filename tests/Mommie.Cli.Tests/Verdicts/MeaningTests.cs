@@ -16,23 +16,38 @@ public sealed class MeaningTests
 
     public static TheoryData<string> All => [.. Names()];
 
-    public static TheoryData<string> ForTlc => [.. Names().Where(name => !Header(name, "verify").Any())];
-
-    public static TheoryData<string> OfKnowledge =>
-        [.. Names().Where(name => name.StartsWith("Knows", StringComparison.Ordinal))];
-
     [Theory]
     [MemberData(nameof(All))]
     public void Verify_gives_the_expected_report(string name) => Expect(name, Tool.Run("verify", PathOf(name)));
 
     [Theory]
-    [MemberData(nameof(ForTlc))]
+    [Integration]
+    [InlineData("DeadEndReachable")]
+    [LongData("RefusedDepth")]
+    [LongData("RefusedUniverse")]
+    [LongData("UntimelyStart")]
     public void Tlc_gives_the_same_report(string name)
     {
-        TestTier.Sample(name, "DeadEndReachable", "RefusedDepth", "RefusedUniverse", "UntimelyStart");
         TlcTests.NeedsTlc();
         Expect(name, Tool.Run("tlc", PathOf(name), "--workers", "1"));
     }
+
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Tlc)]
+    public void Tlc_agrees_on_every_case() =>
+        Seeded.Sample(
+            Names(),
+            count: 8,
+            name =>
+            {
+                if (HasTlcReport(name))
+                    Tlc_gives_the_same_report(name);
+                if (IsOfKnowledge(name))
+                    ExpectSameKnowledge(name);
+            },
+            fits: name => HasTlcReport(name) || IsOfKnowledge(name)
+        );
 
     [Theory]
     [InlineData("RefusedDepth")]
@@ -43,28 +58,9 @@ public sealed class MeaningTests
         Expect(name, Tool.Run("emit-tla", PathOf(name), "-o", scratch.PathOf("tla")));
     }
 
-    [Theory]
-    [MemberData(nameof(OfKnowledge))]
-    public void Tlc_gives_Byzantine_nodes_the_same_knowledge(string name)
-    {
-        TestTier.Sample(name, "KnowsAwaited");
-        TlcTests.NeedsTlc();
-        string[] counting = [PathOf(name), "--continue", "--workers", "1", "--format", "json"];
-        string[] unreduced =
-        [
-            "--no-reduce",
-            "placements",
-            "--no-reduce",
-            "symmetry",
-            "--no-reduce",
-            "lazy",
-            "--no-reduce",
-            "dead",
-        ];
-        Assert.Equal(States(Tool.Run(["verify", .. counting, .. unreduced])), States(Tool.Run(["tlc", .. counting])));
-
-        static long States(Outcome run) => (long)JsonNode.Parse(run.Output)!["models"]![0]!["distinctStates"]!;
-    }
+    [Fact]
+    [Integration]
+    public void Tlc_gives_Byzantine_nodes_the_same_knowledge() => ExpectSameKnowledge("KnowsAwaited");
 
     [Fact]
     public void A_trace_does_not_show_what_nodes_record_for_Byzantine_ones()
@@ -84,8 +80,32 @@ public sealed class MeaningTests
         Assert.DoesNotContain("MOM4022", run.Output, StringComparison.Ordinal);
     }
 
+    private static void ExpectSameKnowledge(string name)
+    {
+        TlcTests.NeedsTlc();
+        string[] counting = [PathOf(name), "--continue", "--workers", "1", "--format", "json"];
+        string[] unreduced =
+        [
+            "--no-reduce",
+            "placements",
+            "--no-reduce",
+            "symmetry",
+            "--no-reduce",
+            "lazy",
+            "--no-reduce",
+            "dead",
+        ];
+        Assert.Equal(States(Tool.Run(["verify", .. counting, .. unreduced])), States(Tool.Run(["tlc", .. counting])));
+
+        static long States(Outcome run) => (long)JsonNode.Parse(run.Output)!["models"]![0]!["distinctStates"]!;
+    }
+
     private static IEnumerable<string> Names() =>
         Directory.GetFiles(Cases, "*.mommie").Select(path => Path.GetFileNameWithoutExtension(path)).Order();
+
+    private static bool HasTlcReport(string name) => !Header(name, "verify").Any();
+
+    private static bool IsOfKnowledge(string name) => name.StartsWith("Knows", StringComparison.Ordinal);
 
     private static string PathOf(string name) => Path.Combine(Cases, name + ".mommie");
 

@@ -114,6 +114,7 @@ public sealed class OneShotTests
     }
 
     [Theory]
+    [Integration]
     [InlineData("specs")]
     [InlineData("src/Mommie.Templates")]
     public void Shipped_programs_get_no_warning(string folder)

@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Verdicts;
 
 /// <summary>A short counterexample does not wait for the millions of tables that a PURE EXTERN over sequences has.</summary>
+[Integration]
 public sealed class PureTableTests : IDisposable
 {
     private const string Limit = "20000";

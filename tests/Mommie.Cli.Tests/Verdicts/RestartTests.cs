@@ -174,6 +174,7 @@ public sealed class RestartTests
     }
 
     [Theory]
+    [Integration]
     [InlineData("0", "", true)]
     [InlineData("k", "ASSUME k == 0;", true)]
     [InlineData("k", "ASSUME k == 1;", false)]

@@ -52,6 +52,7 @@ public sealed class ResumeTests
     }
 
     [Fact]
+    [Integration]
     public void An_edit_of_an_imported_file_invalidates_the_checkpoint()
     {
         using var scratch = new Scratch();

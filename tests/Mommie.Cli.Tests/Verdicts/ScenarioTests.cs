@@ -92,6 +92,7 @@ public sealed class ScenarioTests
     }
 
     [Fact]
+    [Long]
     public void A_Byzantine_primary_strands_a_client_of_PbftService()
     {
         const string stranded = """

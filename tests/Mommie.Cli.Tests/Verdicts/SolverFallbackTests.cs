@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Verdicts;
 
 /// <summary>A library is loaded once in a process, so these tests start the tool.</summary>
+[Long]
 public sealed class SolverFallbackTests
 {
     [Theory]

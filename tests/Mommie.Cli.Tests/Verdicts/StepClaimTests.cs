@@ -141,6 +141,7 @@ public sealed class StepClaimTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void The_simulator_compares_the_states_of_real_nodes()
     {
         var trace = scratch.PathOf("run.jsonl");

@@ -13,13 +13,12 @@ public sealed class UntilVerdictTests
     private const string Deployment = Lines + "C -> S : UNTIL;\n";
 
     [Theory]
-    [InlineData("C = {c1};", 1)]
-    [InlineData("C = {c1}; INPUT ask AT MOST 1 + 1;", 2)]
+    [LongData("C = {c1};", 1)]
+    [LongData("C = {c1}; INPUT ask AT MOST 1 + 1;", 2)]
     [InlineData("C = {c1, c2};", 2)]
     [InlineData("C = {c1, c2}; INPUT ask AT MOST 0 FOR {c2};", 1)]
     public void It_warns_unless_a_PROPERTY_is_checked_with_a_second_call(string calls, int total)
     {
-        TestTier.Sample(calls, "C = {c1, c2};", "C = {c1, c2}; INPUT ask AT MOST 0 FOR {c2};");
         var report = Verify(Echo(calls), Deployment);
         var line = report.Deployments.Single().Until.Single();
         var check = line.Checks.Single();
@@ -31,6 +30,7 @@ public sealed class UntilVerdictTests
     }
 
     [Fact]
+    [Integration]
     public void A_MODEL_that_fails_covers_nothing()
     {
         var program = Echo("C = {c1}; INPUT ask AT MOST 2;", property: "c.asked == 2 LEADSTO c.answered == 3");
@@ -42,6 +42,7 @@ public sealed class UntilVerdictTests
     }
 
     [Theory]
+    [Integration]
     [InlineData("S -> C : UNTIL;", "", "no PUBLISH that this line matches has an UNTIL")]
     [InlineData("C -> S : UNTIL;", "WHERE !KNOWN [_, ME, _] Answer {{ n == 0; }};", "further statements could falsify")]
     public void It_warns_if_UNTIL_has_no_effect(string line, string condition, string reason)

@@ -18,55 +18,54 @@ public sealed class ExhaustiveDecisionTests
 {
     private const string FileName = "test.deploy";
     private const int DeploymentsPerProgram = 3;
-    private const int BatchSize = 30;
 
     private readonly Tally tally = new();
 
-    public static TheoryData<string> Protocols =>
-        [
-            .. Directory
-                .EnumerateFiles(Repository.PathOf("specs"), "manifest.json", SearchOption.AllDirectories)
-                .Select(manifest => Path.GetFileName(Path.GetDirectoryName(manifest))!)
-                .Order(StringComparer.Ordinal),
-        ];
-
     [Theory]
-    [MemberData(nameof(Protocols))]
-    public void The_rules_keep_the_theorem_in_the_proved_deployments_of_specs(string protocol)
+    [InlineData("Register")]
+    [InlineData("Bracha")]
+    public void The_rules_keep_the_theorem_in_the_proved_deployments_of_a_protocol(string protocol)
     {
-        TestTier.Sample(protocol, "Register", "Bracha");
         foreach (var files in ProvedIn(Repository.PathOf("specs", protocol)))
-        {
-            var text = ProgramFile.text(files.Key);
-            var typed = Programs.typed(text).ResultValue;
-            var program = Batch.BuildSimulated([(typed.Name, text)])[0].Program!;
-            foreach (var file in files)
-                Examine(Path.GetFileName(file), typed, program, LargerPlan(typed, program, File.ReadAllText(file)));
-        }
-
+            ExamineSpec(files.Key, files);
         tally.Conclude();
     }
 
     [Fact]
+    [Long]
+    [Campaign(Campaigns.Deployments)]
+    public void They_keep_it_in_the_proved_deployments_of_specs()
+    {
+        var proved =
+            from manifest in Directory
+                .EnumerateFiles(Repository.PathOf("specs"), "manifest.json", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+            from files in ProvedIn(Path.GetDirectoryName(manifest)!)
+            from file in files
+            select (Program: files.Key, Deployment: file);
+        Seeded.Sample(
+            proved,
+            count: 10,
+            pair => ExamineSpec(pair.Program, [pair.Deployment]),
+            fits: pair => Path.GetFileName(pair.Deployment) != "large.deploy" || Seeded.HasMinutes(2)
+        );
+        tally.Conclude();
+    }
+
+    [Fact]
+    [Integration]
+    [Campaign(Campaigns.Deployments)]
     public void They_keep_it_in_generated_deployments()
     {
-        var (first, wanted) = TestTier.Seeds ?? (1, TestTier.Size(8, 200));
-        var cases = Enumerable
-            .Range(first, 10 * wanted)
-            .Select(seed => Deployments.generate(seed, DeploymentsPerProgram)?.Value)
-            .OfType<Deployments.Case>();
-        using var prover = DeploymentOracle.NewProver();
-        foreach (var batch in cases.Chunk(Math.Min(wanted, BatchSize)).TakeWhile(_ => tally["deployments"] < wanted))
+        foreach (var (one, built, prover) in DeploymentOracle.Cases(3, DeploymentsPerProgram))
         {
-            foreach (var (one, built) in batch.Zip(Batch.BuildSimulated(batch.Select(c => (c.Name, c.Program)))))
-            {
-                if (built.Program is { } program && tally["deployments"] < wanted)
-                    ExamineProved(one, program, prover);
-            }
+            if (built.Program is { } program)
+                Seeded.Check(one.Seed, () => ExamineProved(one, program, prover));
         }
 
         tally.Conclude();
-        Assert.InRange(tally["deployments"], wanted, int.MaxValue);
+        if (Seeds.AreFixed)
+            Assert.InRange(tally["deployments"], 2, int.MaxValue);
     }
 
     // The deployments that a manifest records as proved, by their program.
@@ -105,29 +104,41 @@ public sealed class ExhaustiveDecisionTests
         return PlanOf(typed, program, deployment, doubled) ?? smallest;
     }
 
+    private void ExamineSpec(string path, IEnumerable<string> deployments)
+    {
+        var text = ProgramFile.text(path);
+        var typed = Programs.typed(text).ResultValue;
+        var program = Batch.BuildSimulated([(typed.Name, text)])[0].Program!;
+        foreach (var file in deployments)
+        {
+            if (Examine(typed, program, LargerPlan(typed, program, File.ReadAllText(file))) is { } violation)
+                Assert.Fail($"{Path.GetFileName(file)}: {violation}");
+        }
+    }
+
     private void ExamineProved(Deployments.Case one, NodeProgram program, Proof.Proof.Prover prover)
     {
         var typed = Programs.typed(one.Program).ResultValue;
         foreach (var (index, deployment) in one.Deployments.Index())
         {
             if (
-                prover.Judge(typed, FileName, Parse(deployment)).Verdict.IsProved
-                && PlanOf(typed, program, deployment, Deployments.members(one, 1, true)) is { } plan
-                && !Examine($"seed {one.Seed}, deployment {index}", typed, program, plan)
+                !prover.Judge(typed, FileName, Parse(deployment)).Verdict.IsProved
+                || PlanOf(typed, program, deployment, Deployments.members(one, 1, true)) is not { } plan
             )
-                Tally.Say(deployment);
+                continue;
+            if (Examine(typed, program, plan) is { } violation)
+                tally.Find($"seed {one.Seed}, deployment {index}: {violation}\n{one.Program}\n{deployment}");
+            Seeds.Judged();
         }
     }
 
-    private bool Examine(string name, TypedProgram typed, NodeProgram program, Plan plan)
+    private string? Examine(TypedProgram typed, NodeProgram program, Plan plan)
     {
         using var timing = tally.Time("checking");
         using var world = new World(typed, program, plan);
         using var check = new DeploymentCheck(world);
         var violation = check.Violation();
         check.Report(tally);
-        if (violation is not null)
-            tally.Find($"{name}: {violation}");
-        return violation is null;
+        return violation;
     }
 }

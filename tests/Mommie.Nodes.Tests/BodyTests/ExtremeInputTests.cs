@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.BodyTests;
 
 /// <summary>The generated tests omit weights, make them large, and advance counters, but keep what a body may rely on.</summary>
+[Integration]
 public sealed class ExtremeInputTests
 {
     private const string Program = """
@@ -129,6 +130,7 @@ public sealed class ExtremeInputTests
     }
 
     [Fact]
+    [Long]
     public void An_INVARIANT_can_promise_that_a_counter_stays_small()
     {
         var suite = Suite.Of(Program + "\nINVARIANT Short : FORALL k IN K : k.items < 1000");

@@ -8,6 +8,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.BodyTests;
 
 /// <summary>What <c>emit-asserts --tests</c> generates.</summary>
+[Integration]
 public sealed class GeneratedTestsTests
 {
     private const string Ledger = """
@@ -73,6 +74,15 @@ public sealed class GeneratedTestsTests
             static partial void CreateServerServe(ref ServerServe? body) => body = new(1);
         }
         """;
+
+    private static readonly string[] Protocols =
+    [
+        "Raft/Raft",
+        "Pbft/Pbft",
+        "ViewstampedReplication/ViewstampedReplication",
+        "Services/RaftService",
+        "Services/PbftService",
+    ];
 
     private static readonly Lazy<Suite> Hooked = new(() => Suite.Of(Ledger, Hooks));
 
@@ -168,36 +178,45 @@ public sealed class GeneratedTestsTests
     }
 
     [Fact]
+    [Long]
     public void The_output_depends_on_the_program_alone() =>
         Assert.Equal(Hooked.Value.Tests.Files, Suite.Of(Ledger).Tests.Files);
 
-    [Theory]
-    [InlineData("Raft/Raft")]
-    [InlineData("Pbft/Pbft")]
-    [InlineData("ViewstampedReplication/ViewstampedReplication")]
-    [InlineData("Services/RaftService")]
-    [InlineData("Services/PbftService")]
-    public void The_body_specs_of_a_protocol_pass_its_tests(string program)
+    [Fact]
+    [Long]
+    public void The_body_specs_of_a_protocol_pass_its_tests() => CheckProtocol(Protocols[0]);
+
+    // Every tenth seed stands for a protocol, whose walks take minutes.
+    [Fact]
+    [Campaign(Campaigns.Nodes)]
+    public void The_body_specs_of_random_programs_pass_their_tests()
     {
-        TestTier.SkipUnlessLong("walks through large programs");
-        Assert.Empty(Failures(Suite.Of(ProgramFile.text(Repository.PathOf("specs", $"{program}.mommie")))));
+        var judged = 0;
+        foreach (var seed in Seeds.Draw(1))
+        {
+            if (seed % 10 != 0)
+                Seeded.CheckProgram(seed, Programs.generate(seed), Check);
+            else if (Seeded.HasMinutes(3))
+                Seeded.Check(seed, () => CheckProtocol(Seeded.Pick(Protocols, seed / 10)));
+        }
+
+        Assert.True(judged > 0 || !Seeds.AreFixed, "no program has tests");
+
+        void Check(string program)
+        {
+            if (Suite.Of(program) is not { Tests.Files.Count: > 0 } suite)
+                return;
+            if (Failures(suite).FirstOrDefault() is { } failure)
+                Assert.Fail(failure);
+            judged++;
+            Seeds.Judged();
+        }
     }
 
-    [Theory]
-    [InlineData(0)]
-    [InlineData(1)]
-    [InlineData(2)]
-    public void The_body_specs_of_random_programs_pass_their_tests(int seedBlock)
+    private static void CheckProtocol(string program)
     {
-        var seeds = TestTier.SeedBlock(seedBlock, TestTier.Size(3, 50));
-        var suites = seeds
-            .Select(seed => (Seed: seed, Suite: Suite.Of(Programs.generate(seed))))
-            .Where(s => s.Suite.Tests.Files.Count > 0);
-        var findings = suites
-            .Select(s => string.Concat(Failures(s.Suite).Take(1).Select(f => $"seed {s.Seed}: {f}\n")))
-            .ToList();
-        Assert.True(findings.All(string.IsNullOrEmpty), string.Concat(findings));
-        Assert.InRange(findings.Count, seeds.Length / 2, seeds.Length);
+        Assert.Empty(Failures(Suite.Of(ProgramFile.text(Repository.PathOf("specs", $"{program}.mommie")))));
+        Seeds.Judged();
     }
 
     private static IEnumerable<string> Untested(string program) =>

@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.BodyTests;
 
 /// <summary>The generated tests catch mistakes that the firings of a small MODEL do not show.</summary>
+[Long]
 public sealed class MistakeTests
 {
     private const string Hooks = """

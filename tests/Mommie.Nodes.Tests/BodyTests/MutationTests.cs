@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.BodyTests;
 
 /// <summary>The generated tests pass on hand-written bodies, and fail on their mutants.</summary>
+[Integration]
 public sealed class MutationTests(ITestOutputHelper output)
 {
     /// <summary>The mutants that do what the original does in every reachable state.</summary>
@@ -20,12 +21,14 @@ public sealed class MutationTests(ITestOutputHelper output)
     ];
 
     [Theory]
-    [InlineData("PrimaryBackup", "samples/PrimaryBackup/Bodies", "*.cs")]
-    [InlineData("Paxos", "tests/cases/bodies", "Paxos.cs")]
+    [InlineData("PrimaryBackup", "samples/PrimaryBackup/Bodies", "*.cs", 6)]
+    [LongData("PrimaryBackup", "samples/PrimaryBackup/Bodies", "*.cs", 1)]
+    [LongData("Paxos", "tests/cases/bodies", "Paxos.cs", 1)]
     public void At_least_95_percent_of_the_mutants_that_change_behaviour_are_caught(
         string program,
         string directory,
-        string pattern
+        string pattern,
+        int stride
     )
     {
         var watch = Stopwatch.StartNew();
@@ -39,7 +42,6 @@ public sealed class MutationTests(ITestOutputHelper output)
         var mutants = bodies.SelectMany(body =>
             Mutator.Mutants(body).Select(m => (m.Name, Trees: bodies.Select(b => b == body ? m.Tree : b)))
         );
-        var stride = TestTier.Size(6, 1);
         var results = mutants
             .Where((_, index) => index % stride == 0)
             .Select(m => (m.Name, Outcomes: suite.TryRun(m.Trees)))

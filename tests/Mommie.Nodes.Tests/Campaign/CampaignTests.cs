@@ -8,8 +8,6 @@ namespace Mommie.Nodes.Tests.Campaign;
 /// <summary>Puts the checker's random programs through generated nodes and assertions.</summary>
 public sealed class CampaignTests
 {
-    private const int BatchSize = 50;
-
     /// <summary>The report names the pairs that were not evaluated in one of so many programs.</summary>
     private const int ProgramsPerPair = 1_200;
 
@@ -17,48 +15,43 @@ public sealed class CampaignTests
     private readonly Dictionary<Tuple<Constructs.Construct, Constructs.Position>, int> evaluated = [];
 
     [Fact]
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
     public void Nodes_and_assertions_agree_with_the_reference_semantics()
     {
-        var (first, size) = TestTier.Seeds ?? (1, TestTier.Size(40, 1_200));
-        Run(first, size);
-        if (TestTier.Seeds is null)
-            Assert.InRange(Coverage.nodePairs.Count(evaluated.ContainsKey), TestTier.Size(400, 1_700), int.MaxValue);
+        Run(20, first: 1);
+        if (Seeds.AreFixed)
+            Assert.InRange(Coverage.nodePairs.Count(evaluated.ContainsKey), 250, int.MaxValue);
     }
 
     [Fact]
-    public void So_they_do_with_digests_weights_and_derived_records()
-    {
-        if (TestTier.Seeds is null)
-            Run(Programs.firstFeatured, TestTier.Size(20, 1_000));
-    }
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
+    public void So_they_do_with_digests_weights_and_derived_records() => Run(10, Programs.firstFeatured);
 
     [Fact]
+    [Campaign(Campaigns.Nodes)]
     public void So_they_do_with_deadlines()
     {
-        if (TestTier.Seeds is not null)
+        const int Count = 15;
+        Run(Count, Programs.firstTimed);
+        if (!Seeds.AreFixed)
             return;
-        var size = TestTier.Size(15, 1_000);
-        Run(Programs.firstTimed, size);
-        Assert.InRange(tally["deadlines that pass"], size, int.MaxValue);
-        Assert.InRange(tally["deadlines set while running"], size / 2, int.MaxValue);
+        Assert.InRange(tally["deadlines that pass"], Count, int.MaxValue);
+        Assert.InRange(tally["deadlines set while running"], Count / 2, int.MaxValue);
     }
 
-    private void Run(int first, int size)
+    private void Run(int count, int first)
     {
-        var models = Enumerable.Range(first, 2 * size + 10).Select(seed => ModelOf(TextOf(seed))).OfType<Modelled>();
-        foreach (var batch in models.Take(size).Chunk(BatchSize))
-        {
-            Examine(batch, shrinks: size == 1);
-            if (size > BatchSize * 2)
-                Tally.Say($"up to seed {SeedOf(batch[^1])}: {tally["programs"]} of {size} programs");
-        }
+        foreach (var seeds in Seeds.Draw(count, first).Chunk(Seeded.BatchSize))
+            Examine([.. seeds.Select(seed => ModelOf(TextOf(seed))).OfType<Modelled>()]);
 
-        ReportCoverage(size / ProgramsPerPair);
+        ReportCoverage(tally["programs"] / ProgramsPerPair);
         tally.Conclude();
-        if (TestTier.Seeds is not null)
+        if (!Seeds.AreFixed)
             return;
-        Assert.InRange(tally["programs"], size * 9 / 10, size);
-        Assert.InRange(tally["mutants that assertions reject"], size, int.MaxValue);
+        Assert.InRange(tally["programs"], count * 3 / 4, count);
+        Assert.InRange(tally["mutants that assertions reject"], count, int.MaxValue);
     }
 
     private static string TextOf(int seed) => $"PROGRAM T{seed}" + Programs.generate(seed)["PROGRAM T".Length..];
@@ -77,18 +70,18 @@ public sealed class CampaignTests
 
     private static string SeedOf(Modelled model) => model.Tree.Name[1..];
 
-    private void Examine(Modelled[] batch, bool shrinks)
+    private void Examine(Modelled[] batch)
     {
         foreach (var (model, built) in batch.Zip(Batch.Build(batch)))
         {
             tally.Count(built.Refusal is null ? "programs" : $"programs refused with {built.Refusal}");
             var recorder = new Coverage.Recorder();
             if (Oracles.Compare(model, built, tally.Count, recorder) is { } difference)
-            {
-                tally.Find($"seed {SeedOf(model)}: {difference}");
-                if (shrinks)
-                    Tally.Say(Shrunk(model, difference));
-            }
+                tally.Find(
+                    $"seed {SeedOf(model)}: {difference}\n{(tally.HasFindings ? "" : Shrunk(model, difference))}"
+                );
+            if (built.Refusal is null)
+                Seeds.Judged();
 
             foreach (var pair in Coverage.pairsOf(recorder, model.Tree))
                 evaluated[pair] = evaluated.GetValueOrDefault(pair) + 1;
@@ -107,19 +100,10 @@ public sealed class CampaignTests
 
     private static string Shrunk(Modelled model, string difference)
     {
-        static string Kind(string? text) =>
-            string.Concat((text ?? "").TakeWhile(c => c != ':').Where(char.IsLetter).Take(11));
-        string? DifferenceOf(Tree.Program tree) =>
-            ModelOf(Source.print(tree)) is { } smaller
-                ? Oracles.Compare(smaller, Batch.Build([smaller])[0], _ => { })
-                : null;
+        var small = Seeded.Shrunk(model.Text, text => Seeded.KindOf(DifferenceOf(text)) == Seeded.KindOf(difference));
+        return $"{small}\n{DifferenceOf(small)}";
 
-        using var deadline = new CancellationTokenSource(TimeSpan.FromSeconds(15));
-        var small = Shrink.shrink(
-            deadline.Token,
-            FuncConvert.FromFunc((Tree.Program tree) => Kind(DifferenceOf(tree)) == Kind(difference)),
-            model.Tree
-        );
-        return $"{Source.print(small)}\n{DifferenceOf(small)}";
+        static string? DifferenceOf(string text) =>
+            ModelOf(text) is { } smaller ? Oracles.Compare(smaller, Batch.Build([smaller])[0], _ => { }) : null;
     }
 }

@@ -55,6 +55,25 @@ internal sealed class DeploymentOracle(
         return new(Results.defaults);
     }
 
+    /// <summary>The generated programs of <see cref="Seeds"/> with their deployments, their C# and a prover.</summary>
+    internal static IEnumerable<(Deployments.Case Case, Built Built, Proof.Proof.Prover Prover)> Cases(
+        int count,
+        int deploymentsPerProgram
+    )
+    {
+        // One program can take several seconds, so a campaign has shorter batches than for nodes.
+        foreach (var seeds in Seeds.Draw(count).Chunk(TestTier.Size(count, 2)))
+        {
+            var cases = seeds
+                .Select(seed => Deployments.generate(seed, deploymentsPerProgram)?.Value)
+                .OfType<Deployments.Case>()
+                .ToList();
+            using var prover = NewProver();
+            foreach (var (one, built) in cases.Zip(Batch.BuildSimulated(cases.Select(c => (c.Name, c.Program)))))
+                yield return (one, built, prover);
+        }
+    }
+
     /// <summary>A disagreement, or null.</summary>
     internal string? Compare(string deployment)
     {

@@ -94,6 +94,7 @@ public sealed class RegressionTests
     }
 
     [Fact(Timeout = 120_000)]
+    [Integration]
     public Task A_body_with_many_equal_EXTERN_calls_replays_quickly() =>
         Task.Run(
             () =>
@@ -138,6 +139,7 @@ public sealed class RegressionTests
     }
 
     [Fact]
+    [Long]
     public void A_trace_with_a_large_set_replays()
     {
         var text = Text("Large", "TRANSITION Go @@{ many <- 1 .. 200000; @@}", init: "");

@@ -14,6 +14,9 @@ internal sealed class Tally
     private readonly SortedDictionary<string, int> counts = new(StringComparer.Ordinal);
     private readonly List<string> findings = [];
 
+    /// <summary>Whether there has been a disagreement.</summary>
+    internal bool HasFindings => findings.Count > 0;
+
     /// <summary>How often something was counted.</summary>
     internal int this[string name] => counts.GetValueOrDefault(name);
 

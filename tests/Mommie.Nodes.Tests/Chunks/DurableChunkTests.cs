@@ -10,10 +10,9 @@ using Xunit;
 namespace Mommie.Nodes.Tests.Chunks;
 
 /// <summary>Two nodes with real directories, connected over loopback.</summary>
+[Integration]
 public sealed class DurableChunkTests : IAsyncDisposable
 {
-    private static readonly int Pages = TestTier.Size(1000, (256 << 20) / Mirror.PageBytes);
-
     private readonly string root = Directory.CreateTempSubdirectory("mommie-chunks-").FullName;
     private readonly Dictionary<string, Socket> sockets = new() { ["a"] = Bind(), ["b"] = Bind() };
     private readonly List<NodeHost> hosts = [];
@@ -26,20 +25,23 @@ public sealed class DurableChunkTests : IAsyncDisposable
 
     private string Keys => Path.Combine(root, "keys");
 
-    [Fact]
-    public async Task A_node_that_missed_everything_catches_up_under_load_and_its_disk_stays_bounded()
+    [Theory]
+    [Long]
+    [InlineData(1000)]
+    [InlineData((256 << 20) / Mirror.PageBytes)]
+    public async Task A_node_that_missed_everything_catches_up_under_load_and_its_disk_stays_bounded(int pages)
     {
         var limits = new HostLimits { LogBytes = 16 << 10 };
         var a = await StartAsync("a", Keys, limits);
-        await CallAsync(a, $"change(0, {Pages})");
+        await CallAsync(a, $"change(0, {pages})");
         var b = await StartAsync("b", Keys, limits);
         var random = new Random(5);
         var (checkpoints, caughtUp) = (1, 0);
         await UntilAsync(async () =>
         {
-            await CallAsync(a, $"change({random.Next(Pages - 100)}, 100)");
+            await CallAsync(a, $"change({random.Next(pages - 100)}, 100)");
             caughtUp += ++checkpoints - await AppliedAsync(b) < 5 ? 1 : 0;
-            return caughtUp > Pages / 25;
+            return caughtUp > pages / 25;
         });
 
         await UntilAsync(async () => await AppliedAsync(b) == checkpoints);
@@ -53,7 +55,7 @@ public sealed class DurableChunkTests : IAsyncDisposable
         // That snapshot also names the checkpoints whose retirement was not flushed yet. The next names only the state.
         await b.DisposeAsync();
         await StartAsync("b", Keys, limits);
-        await UntilAsync(() => Task.FromResult(PackBytes("b") < 2.1 * Pages * Mirror.PageBytes));
+        await UntilAsync(() => Task.FromResult(PackBytes("b") < 2.1 * pages * Mirror.PageBytes));
     }
 
     [Fact]

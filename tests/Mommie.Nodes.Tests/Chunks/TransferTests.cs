@@ -284,37 +284,9 @@ public sealed class TransferTests
     }
 
     // Many short runs: every reconnection retransmits the backlog, so one long run takes quadratic time.
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(31, TestTier.Size(1, 84))];
-
-    [Theory]
-    [MemberData(nameof(Seeds))]
-    public void Mutated_chunk_frames_change_no_value_and_stop_no_node(int seed)
-    {
-        using var peers = Linked("a b");
-        var random = new Random(seed);
-        var blobs = new Dictionary<long, string>();
-        peers.Tamper = frame =>
-            FrameBuffer.IsAboutChunks(frame.Kind) && random.Next(3) == 0 ? Mutated(frame, random) : frame;
-        for (var id = 0; id < 60; id++)
-        {
-            blobs[id] = Mirror.Blob(id, random.Next(4000, 140_000));
-            peers.Call("a", $"send({id}, {{{blobs[id]}}})");
-            peers.Call("a", $"change({random.Next(id > 0 ? 5 : 0)}, 5)");
-            peers.Run(100);
-            peers.Connect("a", "b");
-            peers.Frames.Clear();
-        }
-
-        peers.Tamper = frame => frame;
-        peers.Connect("a", "b");
-        peers.Run(10_000);
-        Assert.Equal(blobs.Keys, peers.Notes("b").Order());
-        Assert.All(
-            peers.Outputs,
-            o => Assert.Equal($"{{{blobs[(long)o.Call.Arguments[0]]}}}", Show.Text(o.Call.Arguments[1]))
-        );
-        Assert.Equal(peers.StateOf("a"), peers.StateOf("b"));
-    }
+    [Fact]
+    [Campaign(Campaigns.Fuzz)]
+    public void Mutated_chunk_frames_change_no_value_and_stop_no_node() => Seeded.Each(1, MutateFrames);
 
     [Fact]
     public void A_second_tree_over_the_same_pages_is_discarded()
@@ -369,6 +341,34 @@ public sealed class TransferTests
         Assert.Null(peers["b"].Receive(link, FrameKind.ChunkRequest, request));
         Assert.Contains("outstanding chunk requests", peers["b"].Receive(link, FrameKind.ChunkRequest, request));
         Assert.Contains("not requested", peers["b"].Receive(link, FrameKind.Chunk, [0, 1]));
+    }
+
+    private static void MutateFrames(int seed)
+    {
+        using var peers = Linked("a b");
+        var random = new Random(seed);
+        var blobs = new Dictionary<long, string>();
+        peers.Tamper = frame =>
+            FrameBuffer.IsAboutChunks(frame.Kind) && random.Next(3) == 0 ? Mutated(frame, random) : frame;
+        for (var id = 0; id < 60; id++)
+        {
+            blobs[id] = Mirror.Blob(id, random.Next(4000, 140_000));
+            peers.Call("a", $"send({id}, {{{blobs[id]}}})");
+            peers.Call("a", $"change({random.Next(id > 0 ? 5 : 0)}, 5)");
+            peers.Run(100);
+            peers.Connect("a", "b");
+            peers.Frames.Clear();
+        }
+
+        peers.Tamper = frame => frame;
+        peers.Connect("a", "b");
+        peers.Run(10_000);
+        Assert.Equal(blobs.Keys, peers.Notes("b").Order());
+        Assert.All(
+            peers.Outputs,
+            o => Assert.Equal($"{{{blobs[(long)o.Call.Arguments[0]]}}}", Show.Text(o.Call.Arguments[1]))
+        );
+        Assert.Equal(peers.StateOf("a"), peers.StateOf("b"));
     }
 
     private static Frame? Mutated(Frame frame, Random random)

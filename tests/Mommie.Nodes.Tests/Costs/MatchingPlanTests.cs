@@ -125,9 +125,9 @@ public sealed class MatchingPlanTests
         );
 
     [Fact]
+    [Long]
     public void Those_verdicts_agree_with_the_work_done()
     {
-        TestTier.SkipUnlessLong("compiles the runtime with counters");
         var counter = new WorkCounter(Cases.Select((each, i) => Program($"P{i}", each.Transition)));
         Assert.All(
             Cases,
@@ -137,9 +137,9 @@ public sealed class MatchingPlanTests
     }
 
     [Fact]
+    [Long]
     public void Random_transitions_without_a_scan_that_may_grow_do_constant_work()
     {
-        TestTier.SkipUnlessLong("compiles the runtime with counters");
         var random = new Random(33);
         string Some(string[] parts, string separator) =>
             string.Join(separator, random.GetItems(parts, random.Next(1, 4)).Distinct());

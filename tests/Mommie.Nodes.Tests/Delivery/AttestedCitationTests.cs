@@ -125,6 +125,7 @@ public sealed class AttestedCitationTests
     }
 
     [Fact]
+    [Integration]
     public void A_chain_delivers_after_a_long_absence_of_its_last_party()
     {
         using var court = new Court(

@@ -8,43 +8,48 @@ namespace Mommie.Nodes.Tests.Durability;
 /// A node that is ended at any point of its log and starts again is what it was: it knows and has said the same, so that it
 /// contradicts nothing that has left it.
 /// </summary>
+[Integration]
 public sealed class RestartTests
 {
+    private const int Programs = 3;
+
+    private int starts;
+    private int said;
+
+    // A test starts from every eighth flush, and a campaign from each.
     [Fact]
+    [Campaign(Campaigns.Nodes)]
     public void Nodes_of_specs_go_on_from_any_point_of_their_logs()
     {
         // What follows a flush follows at once.
         SynchronizationContext.SetSynchronizationContext(null);
-        var everyPoint = TestTier.IsLong;
-        var starts = 0;
-        var said = 0;
-        foreach (var (i, (model, program)) in Generated.OfSpecs.Index())
-        {
-            var nodes = new List<LoggedNode>();
-            var schedule = new Schedule(program, model, seed: i, Around);
-            schedule.Run(steps: 100);
-            foreach (var node in nodes)
-            {
-                node.Finish();
-                said += node.Left.Count;
-                foreach (var (disk, state, left) in node.Flushes.Where((_, n) => everyPoint || (n + i) % 8 == 0))
-                {
-                    starts++;
-                    Check(program, schedule.Notes, node, disk, state, left);
-                }
-            }
+        Seeded.Sample(Generated.SpecPaths.Index(), Programs, spec => Restart(spec.Item, seed: spec.Index));
+        if (Seeds.AreFixed)
+            Assert.True(starts > 4 * Programs && said > 20 * Programs, $"{starts} starts, {said} effects");
+    }
 
-            INodeCore Around(Principal me, Func<INodeHost, INodeCore> make, INodeHost host)
+    private void Restart(string path, int seed)
+    {
+        var (model, program) = Generated.OfSpec(path);
+        var nodes = new List<LoggedNode>();
+        var schedule = new Schedule(program, model, seed, Around);
+        schedule.Run(steps: 100);
+        foreach (var node in nodes)
+        {
+            node.Finish();
+            said += node.Left.Count;
+            foreach (var (disk, state, left) in node.Flushes.Where((_, n) => (n + seed) % TestTier.Size(8, 1) == 0))
             {
-                nodes.Add(new(me, make, host));
-                return nodes[^1];
+                starts++;
+                Check(program, schedule.Notes, node, disk, state, left);
             }
         }
 
-        Assert.True(
-            starts > 4 * Generated.OfSpecs.Count && said > 20 * Generated.OfSpecs.Count,
-            $"{starts} starts, {said} effects"
-        );
+        INodeCore Around(Principal me, Func<INodeHost, INodeCore> make, INodeHost host)
+        {
+            nodes.Add(new(me, make, host));
+            return nodes[^1];
+        }
     }
 
     private static void Check(Generated program, CallNotes notes, LoggedNode node, byte[] disk, string state, int left)

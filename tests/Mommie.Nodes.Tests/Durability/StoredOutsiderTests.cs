@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.Durability;
 
 /// <summary>Logs and snapshots replay under the rule for TRUSTED parties that they were written with.</summary>
+[Integration]
 public sealed class StoredOutsiderTests : IDisposable
 {
     private const string Program = """

@@ -14,11 +14,7 @@ namespace Mommie.Nodes.Tests;
 /// <summary>A program as `mommie generate` writes it, compiled and loaded.</summary>
 internal sealed class Generated
 {
-    private static readonly Lazy<IReadOnlyList<(Modelled, Generated)>> Specs = new(() =>
-    {
-        var models = SpecCorpus.Paths.SelectMany(path => Modelled.Of(ProgramFile.text(path)).Take(1)).ToList();
-        return [.. models.Zip(All(models))];
-    });
+    private static readonly ConcurrentDictionary<string, Lazy<(Modelled, Generated)>> Specs = new();
 
     // By source text: the cases of a theory often share a program.
     private static readonly ConcurrentDictionary<string, Lazy<string>> Assemblies = new();
@@ -95,8 +91,41 @@ internal sealed class Generated
         );
     }
 
-    /// <summary>The programs of specs, each with its first MODEL.</summary>
-    internal static IReadOnlyList<(Modelled Model, Generated Program)> OfSpecs => Specs.Value;
+    /// <summary>The programs of specs/ that have a MODEL.</summary>
+    internal static IEnumerable<string> SpecPaths =>
+        SpecCorpus.All.Where(path => Regex.IsMatch(ProgramFile.text(path), "^MODEL ", RegexOptions.Multiline));
+
+    /// <summary>A program of specs/ with its first MODEL.</summary>
+    internal static (Modelled Model, Generated Program) OfSpec(string path) =>
+        Specs.GetOrAdd(path, _ => new(() => Alone(ProgramFile.text(path)))).Value;
+
+    /// <summary>Judges the program of each seed. They are compiled in batches, and one that fails is shrunk.</summary>
+    internal static void Each(int count, Func<int, string> textOf, Action<Modelled, Generated> check)
+    {
+        foreach (var seeds in Seeds.Draw(count, first: 0).Chunk(Seeded.BatchSize))
+        {
+            var models = seeds.Select(seed => Modelled.Of(textOf(seed)).Single()).ToList();
+            IReadOnlyList<Generated>? programs = null;
+            if (Record.Exception(() => programs = All(models)) is { } failure)
+            {
+                foreach (var seed in seeds)
+                    Seeded.CheckProgram(seed, textOf(seed), text => Alone(text));
+                throw failure;
+            }
+
+            foreach (var (seed, model, program) in seeds.Zip(models, programs!))
+            {
+                Seeded.Check(seed, () => check(model, program), found => Seeded.Shrunk(model.Text, found, CheckAlone));
+                Seeds.Judged();
+            }
+        }
+
+        void CheckAlone(string text)
+        {
+            var (model, program) = Alone(text);
+            check(model, program);
+        }
+    }
 
     /// <summary>Many programs, compiled together.</summary>
     /// <param name="models">The programs.</param>
@@ -148,6 +177,12 @@ internal sealed class Generated
             wire.Auditors,
             (IRecord)BytesOf(Program.RecordTypes[wire.RecordType]).Read(wire.Record)
         );
+
+    private static (Modelled, Generated) Alone(string text)
+    {
+        var model = Modelled.Of(text).First();
+        return (model, All([model])[0]);
+    }
 
     private StandIn NewStandIn()
     {

@@ -188,6 +188,7 @@ public sealed class DigestTests
     }
 
     [Fact]
+    [Long]
     public void Generated_tests_catch_the_digest_of_another_value()
     {
         var suite = Suite.Of(Text);

@@ -224,6 +224,7 @@ public sealed class RelayTests
     }
 
     [Theory]
+    [Integration]
     [InlineData("", false)]
     [InlineData("node.Relay([node.Me], votes);", false)]
     [InlineData("node.Relay(node.Constants.N, []);", false)]
@@ -249,6 +250,7 @@ public sealed class RelayTests
     }
 
     [Fact]
+    [Long]
     public void Generated_tests_ask_for_no_derived_record()
     {
         var outcomes = Tests.Value.Run(Suite.Parse(Bodies));

@@ -6,6 +6,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.Matching;
 
 /// <summary>A match that waits long is dropped with its decoded record, and that changes nothing that the node does.</summary>
+[Integration]
 public sealed class DormancyTests
 {
     private const int Steps = 5_000;
@@ -43,32 +44,9 @@ public sealed class DormancyTests
         "N=n0 n1 n2"
     );
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, TestTier.Size(2, 100))];
-
-    [Theory]
-    [MemberData(nameof(Seeds))]
-    public void Dormant_matches_change_no_firing_timer_or_snapshot(int seed)
-    {
-        var (sleeping, plain) = (new ObservedNode(Program, "n0"), new ObservedNode(Program, "n0"));
-        (plain.Core.HoldsOneByOne, plain.Core.Witness, sleeping.Core.Witness) = (true, null, null);
-        var random = new Random(seed);
-        for (var step = 0; step < Steps; step++)
-        {
-            var input = Input(random, step);
-            foreach (var core in new[] { plain.Core, sleeping.Core })
-            {
-                core.Advance(TimeSpan.FromMilliseconds(step / 2.0));
-                input(core);
-                while (core.Run()) { }
-            }
-
-            Assert.Equal(plain.Core.NextDeadline, sleeping.Core.NextDeadline);
-        }
-
-        Assert.Equal(plain.Transcript, sleeping.Transcript);
-        Assert.Equal(plain.Released, sleeping.Released);
-        Assert.Equal(plain.Core.SaveSnapshot(), sleeping.Core.SaveSnapshot());
-    }
+    [Fact]
+    [Campaign(Campaigns.Nodes)]
+    public void Dormant_matches_change_no_firing_timer_or_snapshot() => Seeded.Each(2, Compare);
 
     [Fact]
     public void The_record_of_a_statement_that_waits_long_is_freed_and_decoded_again_once()
@@ -89,6 +67,29 @@ public sealed class DormancyTests
         var before = GC.GetAllocatedBytesForCurrentThread();
         node.Call("turn()");
         Assert.InRange(GC.GetAllocatedBytesForCurrentThread() - before, 0, 2_000 * 100);
+    }
+
+    private static void Compare(int seed)
+    {
+        var (sleeping, plain) = (new ObservedNode(Program, "n0"), new ObservedNode(Program, "n0"));
+        (plain.Core.HoldsOneByOne, plain.Core.Witness, sleeping.Core.Witness) = (true, null, null);
+        var random = new Random(seed);
+        for (var step = 0; step < Steps; step++)
+        {
+            var input = Input(random, step);
+            foreach (var core in new[] { plain.Core, sleeping.Core })
+            {
+                core.Advance(TimeSpan.FromMilliseconds(step / 2.0));
+                input(core);
+                while (core.Run()) { }
+            }
+
+            Assert.Equal(plain.Core.NextDeadline, sleeping.Core.NextDeadline);
+        }
+
+        Assert.Equal(plain.Transcript, sleeping.Transcript);
+        Assert.Equal(plain.Released, sleeping.Released);
+        Assert.Equal(plain.Core.SaveSnapshot(), sleeping.Core.SaveSnapshot());
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -45,118 +45,17 @@ public sealed class InPlaceUpdateTests
 
     private readonly NodeCore core = new SingleNode(Program, "s1").Core;
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, TestTier.Size(6, 300))];
+    [Theory]
+    [InlineData(6)]
+    [LongData(300)]
+    public void A_map_agrees_with_a_list_of_entries_and_no_escaped_value_changes(int seeds) =>
+        Seeded.Each(seeds, CompareMaps);
 
     [Theory]
-    [MemberData(nameof(Seeds))]
-    public void A_map_agrees_with_a_list_of_entries_and_no_escaped_value_changes(int seed)
-    {
-        var (random, keys) = (new Random(seed), 12 << (2 * (seed % 3)));
-        var variable = new MapVariable<long, long>(core, new(core));
-        var changes = new EntryChanges<long>(variable);
-        List<KeyValuePair<long, long>> model = [];
-        var (saved, seen) = (model, model);
-        List<(ValueMap<long, long> Value, List<KeyValuePair<long, long>> Model)> escaped = [];
-        for (var step = 0; step < Steps; step++)
-        {
-            long key = random.Next(keys);
-            switch (random.Next(60))
-            {
-                case < 8:
-                    (core.Attempt, saved) = (core.Attempt + 1, model);
-                    break;
-                case < 11:
-                    variable.Undo();
-                    (core.Attempt, model) = (core.Attempt + 1, saved);
-                    break;
-                case < 13:
-                    escaped.Add((variable.Value, model));
-                    Assert.Equal(model.ToValueMap().GetHashCode(), escaped[^1].Value.GetHashCode());
-                    break;
-                case 13 when escaped.Count > 0:
-                    (variable.Value, model) = escaped[^random.Next(1, Math.Min(4, escaped.Count + 1))];
-                    break;
-                case 14 when escaped.Count > 0:
-                    escaped.Add((escaped[^1].Value.Set(key, -1), With(escaped[^1].Model, key, -1)));
-                    break;
-                case 15 when step % 3 == 0:
-                    variable.Retain(k => k % 7 != key % 7);
-                    model = model.FindAll(entry => entry.Key % 7 != key % 7);
-                    break;
-                case 16:
-                    var changed = seen.Except(model).Concat(model.Except(seen)).Select(entry => entry.Key);
-                    Assert.True(!changes.TryCollect() || !changed.Except(changes.Keys.ToArray()).Any());
-                    changes.Clear();
-                    seen = model;
-                    break;
-                default:
-                    variable.Set(key, step % 100);
-                    model = With(model, key, step % 100);
-                    break;
-            }
-
-            Assert.True(model.SequenceEqual(variable.Borrowed), $"step {step}");
-            Assert.Equal(model.Count, variable.Borrowed.Count);
-            Assert.Equal(model.Exists(entry => entry.Key == key), variable.Borrowed.AnyEntry((k, _) => k == key));
-            Assert.True(model.Count == 0 || variable.MayHold(model[random.Next(model.Count)].Value));
-        }
-
-        Assert.All(escaped, old => Assert.True(old.Model.SequenceEqual(old.Value)));
-    }
-
-    [Theory]
-    [MemberData(nameof(Seeds))]
-    public void A_set_agrees_with_a_list_of_members_and_no_escaped_value_changes(int seed)
-    {
-        var (random, members) = (new Random(seed), 16 << (2 * (seed % 3)));
-        var variable = new SetVariable<long>(core, new(core));
-        List<long> model = [];
-        var saved = model;
-        List<(ValueSet<long> Value, List<long> Model)> escaped = [];
-        for (var step = 0; step < Steps; step++)
-        {
-            long member = random.Next(members);
-            switch (random.Next(60))
-            {
-                case < 8:
-                    (core.Attempt, saved) = (core.Attempt + 1, model);
-                    break;
-                case < 11:
-                    variable.Undo();
-                    (core.Attempt, model) = (core.Attempt + 1, saved);
-                    break;
-                case < 13:
-                    escaped.Add((variable.Value, model));
-                    Assert.Equal(model.ToValueSet().GetHashCode(), escaped[^1].Value.GetHashCode());
-                    break;
-                case 13 when escaped.Count > 0:
-                    (variable.Value, model) = escaped[^random.Next(1, Math.Min(4, escaped.Count + 1))];
-                    break;
-                case 14 when escaped.Count > 0:
-                    escaped.Add((escaped[^1].Value.Add(member), [.. escaped[^1].Model.Union([member])]));
-                    break;
-                case 15 when step % 3 == 0:
-                    variable.Retain(x => x % 7 != member % 7);
-                    model = model.FindAll(x => x % 7 != member % 7);
-                    break;
-                case < 32:
-                    member = model.Count > 0 && step % 3 == 0 ? model[^1] : member;
-                    variable.Remove(member);
-                    model = model.FindAll(x => x != member);
-                    break;
-                default:
-                    variable.Add(member);
-                    model = [.. model.Union([member])];
-                    break;
-            }
-
-            Assert.True(model.SequenceEqual(variable.Borrowed), $"step {step}");
-            Assert.Equal(model.Count, variable.Borrowed.Count);
-            Assert.Equal(model.Contains(member), variable.Borrowed.Contains(member));
-        }
-
-        Assert.All(escaped, old => Assert.True(old.Model.SequenceEqual(old.Value)));
-    }
+    [InlineData(6)]
+    [LongData(300)]
+    public void A_set_agrees_with_a_list_of_members_and_no_escaped_value_changes(int seeds) =>
+        Seeded.Each(seeds, CompareSets);
 
     [Fact]
     public void A_generated_node_agrees_with_dictionaries_across_undone_firings_and_restarts()
@@ -217,6 +116,113 @@ public sealed class InPlaceUpdateTests
             for (var key = 0; key < 1_000; key++, core.Attempt++)
                 variable.Set(key, core.Attempt);
         }
+    }
+
+    private void CompareSets(int seed)
+    {
+        var (random, members) = (new Random(seed), 16 << (2 * (seed % 3)));
+        var variable = new SetVariable<long>(core, new(core));
+        List<long> model = [];
+        var saved = model;
+        List<(ValueSet<long> Value, List<long> Model)> escaped = [];
+        for (var step = 0; step < Steps; step++)
+        {
+            long member = random.Next(members);
+            switch (random.Next(60))
+            {
+                case < 8:
+                    (core.Attempt, saved) = (core.Attempt + 1, model);
+                    break;
+                case < 11:
+                    variable.Undo();
+                    (core.Attempt, model) = (core.Attempt + 1, saved);
+                    break;
+                case < 13:
+                    escaped.Add((variable.Value, model));
+                    Assert.Equal(model.ToValueSet().GetHashCode(), escaped[^1].Value.GetHashCode());
+                    break;
+                case 13 when escaped.Count > 0:
+                    (variable.Value, model) = escaped[^random.Next(1, Math.Min(4, escaped.Count + 1))];
+                    break;
+                case 14 when escaped.Count > 0:
+                    escaped.Add((escaped[^1].Value.Add(member), [.. escaped[^1].Model.Union([member])]));
+                    break;
+                case 15 when step % 3 == 0:
+                    variable.Retain(x => x % 7 != member % 7);
+                    model = model.FindAll(x => x % 7 != member % 7);
+                    break;
+                case < 32:
+                    member = model.Count > 0 && step % 3 == 0 ? model[^1] : member;
+                    variable.Remove(member);
+                    model = model.FindAll(x => x != member);
+                    break;
+                default:
+                    variable.Add(member);
+                    model = [.. model.Union([member])];
+                    break;
+            }
+
+            Assert.True(model.SequenceEqual(variable.Borrowed), $"step {step}");
+            Assert.Equal(model.Count, variable.Borrowed.Count);
+            Assert.Equal(model.Contains(member), variable.Borrowed.Contains(member));
+        }
+
+        Assert.All(escaped, old => Assert.True(old.Model.SequenceEqual(old.Value)));
+    }
+
+    private void CompareMaps(int seed)
+    {
+        var (random, keys) = (new Random(seed), 12 << (2 * (seed % 3)));
+        var variable = new MapVariable<long, long>(core, new(core));
+        var changes = new EntryChanges<long>(variable);
+        List<KeyValuePair<long, long>> model = [];
+        var (saved, seen) = (model, model);
+        List<(ValueMap<long, long> Value, List<KeyValuePair<long, long>> Model)> escaped = [];
+        for (var step = 0; step < Steps; step++)
+        {
+            long key = random.Next(keys);
+            switch (random.Next(60))
+            {
+                case < 8:
+                    (core.Attempt, saved) = (core.Attempt + 1, model);
+                    break;
+                case < 11:
+                    variable.Undo();
+                    (core.Attempt, model) = (core.Attempt + 1, saved);
+                    break;
+                case < 13:
+                    escaped.Add((variable.Value, model));
+                    Assert.Equal(model.ToValueMap().GetHashCode(), escaped[^1].Value.GetHashCode());
+                    break;
+                case 13 when escaped.Count > 0:
+                    (variable.Value, model) = escaped[^random.Next(1, Math.Min(4, escaped.Count + 1))];
+                    break;
+                case 14 when escaped.Count > 0:
+                    escaped.Add((escaped[^1].Value.Set(key, -1), With(escaped[^1].Model, key, -1)));
+                    break;
+                case 15 when step % 3 == 0:
+                    variable.Retain(k => k % 7 != key % 7);
+                    model = model.FindAll(entry => entry.Key % 7 != key % 7);
+                    break;
+                case 16:
+                    var changed = seen.Except(model).Concat(model.Except(seen)).Select(entry => entry.Key);
+                    Assert.True(!changes.TryCollect() || !changed.Except(changes.Keys.ToArray()).Any());
+                    changes.Clear();
+                    seen = model;
+                    break;
+                default:
+                    variable.Set(key, step % 100);
+                    model = With(model, key, step % 100);
+                    break;
+            }
+
+            Assert.True(model.SequenceEqual(variable.Borrowed), $"step {step}");
+            Assert.Equal(model.Count, variable.Borrowed.Count);
+            Assert.Equal(model.Exists(entry => entry.Key == key), variable.Borrowed.AnyEntry((k, _) => k == key));
+            Assert.True(model.Count == 0 || variable.MayHold(model[random.Next(model.Count)].Value));
+        }
+
+        Assert.All(escaped, old => Assert.True(old.Model.SequenceEqual(old.Value)));
     }
 
     private static List<KeyValuePair<long, long>> With(List<KeyValuePair<long, long>> entries, long key, long value) =>

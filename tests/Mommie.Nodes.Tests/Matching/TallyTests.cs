@@ -6,6 +6,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.Matching;
 
 /// <summary>A node that counts votes in issuer bitsets does exactly what one does that holds each statement by itself.</summary>
+[Integration]
 public sealed class TallyTests
 {
     private const int Steps = 1_200;
@@ -55,11 +56,26 @@ public sealed class TallyTests
 
     private static readonly string Everybody = string.Join(' ', Program.Setting.Principals);
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, TestTier.Size(8, 400))];
+    [Fact]
+    [Campaign(Campaigns.Nodes)]
+    public void Tallies_change_no_intake_firing_citation_retirement_charge_or_snapshot() => Seeded.Each(8, Compare);
 
-    [Theory]
-    [MemberData(nameof(Seeds))]
-    public void Tallies_change_no_intake_firing_citation_retirement_charge_or_snapshot(int seed)
+    [Fact]
+    public void A_group_does_not_keep_the_record_of_a_retired_first_vote()
+    {
+        var node = new SingleNode(Program, "n0");
+        var bytes = HearFirstVote(node);
+        node.Core.Deliver(Program.Say("n2", Everybody, "Vote(5, 1)", Everybody), cited: false);
+
+        // The table remembers the record that it decoded last.
+        node.Core.Deliver(Program.Say("n2", Everybody, "Vote(6, 1)", Everybody), cited: false);
+        node.Call("drop(n1, 5)").Retired.Clear();
+        GC.Collect();
+        Assert.Equal(2, node.Core.FindTable(0)!.Count);
+        Assert.False(bytes.IsAlive);
+    }
+
+    private static void Compare(int seed)
     {
         var (tallying, plain) = (new ObservedNode(Program, "n0"), new ObservedNode(Program, "n0"));
         plain.Core.HoldsOneByOne = true;
@@ -84,22 +100,7 @@ public sealed class TallyTests
         Assert.Equal(plain.Transcript, tallying.Transcript);
         Assert.Equal(plain.Released, tallying.Released);
         Assert.Equal(plain.Core.SaveSnapshot(), tallying.Core.SaveSnapshot());
-        Assert.NotEqual(0, tallied);
-    }
-
-    [Fact]
-    public void A_group_does_not_keep_the_record_of_a_retired_first_vote()
-    {
-        var node = new SingleNode(Program, "n0");
-        var bytes = HearFirstVote(node);
-        node.Core.Deliver(Program.Say("n2", Everybody, "Vote(5, 1)", Everybody), cited: false);
-
-        // The table remembers the record that it decoded last.
-        node.Core.Deliver(Program.Say("n2", Everybody, "Vote(6, 1)", Everybody), cited: false);
-        node.Call("drop(n1, 5)").Retired.Clear();
-        GC.Collect();
-        Assert.Equal(2, node.Core.FindTable(0)!.Count);
-        Assert.False(bytes.IsAlive);
+        Assert.True(tallied > 0 || !Seeds.AreFixed, "no vote was tallied");
     }
 
     [MethodImpl(MethodImplOptions.NoInlining)]

@@ -124,6 +124,7 @@ public sealed class ViewTests
     }
 
     [Theory]
+    [Integration]
     [InlineData(false)]
     [InlineData(true)]
     public void Code_without_views_needs_keys_with_companions(bool hasCompanions)

@@ -28,11 +28,36 @@ public sealed class WholeRecordGroupTests
         "N=" + string.Join(' ', Enumerable.Range(0, Voters + 1).Select(i => $"n{i}"))
     );
 
-    public static TheoryData<int> Seeds => [.. Enumerable.Range(0, TestTier.Size(4, 200))];
-
     [Theory]
-    [MemberData(nameof(Seeds))]
-    public void A_quorum_fires_exactly_when_enough_unretired_votes_agree(int seed)
+    [InlineData(4)]
+    [LongData(200)]
+    public void A_quorum_fires_exactly_when_enough_unretired_votes_agree(int seeds) => Seeded.Each(seeds, Compare);
+
+    [Fact]
+    public void A_group_outlives_the_chain_of_its_first_sixteen_votes()
+    {
+        var node = new SingleNode(Program, "n0");
+        Vote(1, Quorum - 1);
+        for (var issuer = 1; issuer <= 16; issuer++)
+        {
+            node.Call($"drop(n{issuer}, 0)");
+        }
+
+        Vote(Quorum, Quorum + 15);
+        Assert.Empty(node.Outputs);
+        Vote(Voters, Voters);
+        Assert.Equal(["won(7)"], node.Outputs);
+
+        void Vote(int first, int last)
+        {
+            for (var issuer = first; issuer <= last; issuer++)
+            {
+                node.Hear($"n{issuer}", "Vote(7)");
+            }
+        }
+    }
+
+    private static void Compare(int seed)
     {
         var (random, node) = (new Random(seed), new SingleNode(Program, "n0"));
         HashSet<(int Issuer, int N)> held = [];
@@ -60,29 +85,5 @@ public sealed class WholeRecordGroupTests
         }
 
         Assert.NotEmpty(won);
-    }
-
-    [Fact]
-    public void A_group_outlives_the_chain_of_its_first_sixteen_votes()
-    {
-        var node = new SingleNode(Program, "n0");
-        Vote(1, Quorum - 1);
-        for (var issuer = 1; issuer <= 16; issuer++)
-        {
-            node.Call($"drop(n{issuer}, 0)");
-        }
-
-        Vote(Quorum, Quorum + 15);
-        Assert.Empty(node.Outputs);
-        Vote(Voters, Voters);
-        Assert.Equal(["won(7)"], node.Outputs);
-
-        void Vote(int first, int last)
-        {
-            for (var issuer = first; issuer <= last; issuer++)
-            {
-                node.Hear($"n{issuer}", "Vote(7)");
-            }
-        }
     }
 }

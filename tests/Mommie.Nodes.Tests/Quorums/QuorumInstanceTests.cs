@@ -57,6 +57,7 @@ public sealed class QuorumInstanceTests
     }
 
     [Fact]
+    [Integration]
     public void A_log_in_which_the_search_gave_up_replays_and_the_transition_then_fires()
     {
         var old = Started(before: null, isPruned: false);

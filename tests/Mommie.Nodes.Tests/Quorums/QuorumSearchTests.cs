@@ -6,6 +6,7 @@ using Xunit;
 namespace Mommie.Nodes.Tests.Quorums;
 
 /// <summary>A guard prunes the search for a quorum, and changes nothing about which quorum is chosen.</summary>
+[Integration]
 public sealed class QuorumSearchTests(ITestOutputHelper log)
 {
     private const int Replicas = 100;
@@ -53,28 +54,37 @@ public sealed class QuorumSearchTests(ITestOutputHelper log)
     }
 
     [Fact]
+    [Campaign(Campaigns.Nodes)]
     public void Pruning_changes_the_choice_of_no_random_guard()
     {
-        var (first, count) = TestTier.Seeds ?? (0, TestTier.Size(25, 400));
-        var guards = Enumerable.Range(first, count).Select(seed => new RandomGuards(seed).Next()).ToList();
-        var program = Generated.Of(Guard.Program(guards), "N=n1 n2 n3 n4 n5 n6 n7 n8", "leader=n2");
         var choices = new HashSet<string>();
-        for (var seed = 0; seed < 20; seed++)
+        foreach (var seeds in Seeds.Draw(25, first: 0).Chunk(25))
         {
-            var random = new Random(seed);
-            var (votes, size, exactly) = (SmallCluster(random), random.Next(1, 5), seed % 3 > 0);
-            var (pruned, plain) = (Holding(votes, program), Holding(votes, program));
-            plain.Core.PrunesQuorums = false;
-            foreach (var (i, guard) in guards.Index())
+            var guards = seeds.Select(seed => new RandomGuards(seed).Next()).ToList();
+            var program = Generated.Of(Guard.Program(guards), "N=n1 n2 n3 n4 n5 n6 n7 n8", "leader=n2");
+            for (var cluster = 0; cluster < 20; cluster++)
             {
-                var expected = Choose(plain, i, exactly, size, k: 1);
-                Assert.True(expected.SequenceEqual(Choose(pruned, i, exactly, size, k: 1)), $"seed {seed}, {guard}");
-                choices.Add($"{seed}: {string.Join(' ', expected)}");
+                var random = new Random(cluster);
+                var (votes, size, exactly) = (SmallCluster(random), random.Next(1, 5), cluster % 3 > 0);
+                var (pruned, plain) = (Holding(votes, program), Holding(votes, program));
+                plain.Core.PrunesQuorums = false;
+                foreach (var (i, guard) in guards.Index())
+                {
+                    var expected = Choose(plain, i, exactly, size, k: 1);
+                    Assert.True(
+                        expected.SequenceEqual(Choose(pruned, i, exactly, size, k: 1)),
+                        $"seed {seeds[i]}, cluster {cluster}: {guard}"
+                    );
+                    choices.Add($"{cluster}: {string.Join(' ', expected)}");
+                }
             }
+
+            Seeds.Judged(seeds.Length);
         }
 
-        // Guards that all refuse, or all accept the first quorum, would make two choices a seed.
-        Assert.InRange(choices.Count, 50, int.MaxValue);
+        // Guards that all refuse, or all accept the first quorum, would make two choices a cluster.
+        if (Seeds.AreFixed)
+            Assert.InRange(choices.Count, 50, int.MaxValue);
     }
 
     // The last 67 votes have low values. They are the last quorum in the order of the search, out of 3 × 10^26.

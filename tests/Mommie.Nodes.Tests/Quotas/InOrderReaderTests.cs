@@ -69,36 +69,19 @@ public sealed class InOrderReaderTests
 
     private static readonly Lazy<NodeProgram> Code = new(() => Registry.Build("Book", Text));
 
-    [Theory]
-    [InlineData("direct", "records")]
-    [InlineData("direct", "chunks")]
-    [InlineData("cited", "records")]
-    [InlineData("cited", "chunks")]
-    [InlineData("batched", "records")]
-    [InlineData("staged", "records")]
-    public void Later_statements_never_take_the_space_of_the_next(string path, string bulk)
-    {
-        var (first, count) = TestTier.Seeds ?? (1, TestTier.Size(2, 40));
-        foreach (var seed in Enumerable.Range(first, count))
-        {
-            var random = new Random(seed);
-            using var cluster = Start(
-                path == "batched" ? "[Batching] A -> R : 8;"
-                : path == "staged" ? "[Dissemination] A -> R : FLOOD 2s;"
-                : ""
-            );
-            Write(cluster, random, isCited: path == "cited", isChunked: bulk == "chunks");
-            for (var round = 0; round < 20 * Pages && Next(cluster) <= Pages; round++)
-            {
-                cluster.Peers.Call("r", $"allow {random.Next(3)}");
-                cluster.Peers.Run(random.Next(1500));
-                if (random.Next(10) == 0)
-                    cluster.Peers.Connect(path == "cited" ? "k" : "a", "r");
-            }
+    private static readonly (string Path, string Bulk)[] Streams =
+    [
+        ("direct", "records"),
+        ("direct", "chunks"),
+        ("cited", "records"),
+        ("cited", "chunks"),
+        ("batched", "records"),
+        ("staged", "records"),
+    ];
 
-            Assert.True(Next(cluster) > Pages, $"seed {seed}: the reader waits for page {Next(cluster)}");
-        }
-    }
+    [Fact]
+    [Campaign(Campaigns.Deployments)]
+    public void Later_statements_never_take_the_space_of_the_next() => Seeded.Each(2 * Streams.Length, Read);
 
     [Fact]
     public void Citations_are_acknowledged_while_their_carriers_lack_space()
@@ -168,6 +151,27 @@ public sealed class InOrderReaderTests
         cluster.Call("a", $"plate 6 {new string('x', QuotaBytes * 9 / 10)}");
         cluster.Peers.Run(5000);
         Assert.Equal("6", cluster.Value("r", "plates"));
+    }
+
+    private static void Read(int seed)
+    {
+        var (path, bulk) = Seeded.Pick(Streams, seed);
+        var random = new Random(seed);
+        using var cluster = Start(
+            path == "batched" ? "[Batching] A -> R : 8;"
+            : path == "staged" ? "[Dissemination] A -> R : FLOOD 2s;"
+            : ""
+        );
+        Write(cluster, random, isCited: path == "cited", isChunked: bulk == "chunks");
+        for (var round = 0; round < 20 * Pages && Next(cluster) <= Pages; round++)
+        {
+            cluster.Peers.Call("r", $"allow {random.Next(3)}");
+            cluster.Peers.Run(random.Next(1500));
+            if (random.Next(10) == 0)
+                cluster.Peers.Connect(path == "cited" ? "k" : "a", "r");
+        }
+
+        Assert.True(Next(cluster) > Pages, $"{path} {bulk}: the reader waits for page {Next(cluster)}");
     }
 
     private static int Next(StoredCluster cluster) =>

@@ -82,6 +82,7 @@ public sealed class QuotaSimulationTests
         Assert.InRange(RefusalsIn(name, sections, alphas: 3, Runs), fillsQuotas ? Runs : 0, long.MaxValue);
 
     [Fact]
+    [Integration]
     public void A_large_set_of_auditors_counts_towards_a_quota() =>
         Assert.InRange(RefusalsIn("Cited", "", alphas: 17, runs: 1), 1, long.MaxValue);
 

@@ -10,6 +10,7 @@ namespace Mommie.Nodes.Tests.Released;
 /// A format 1 log holds fingerprints of effects in their order, so its replay must fire exactly as the release did. The hashes
 /// come from this schedule on the released generator and runtime: PBFT with reordering, duplicates and view changes.
 /// </summary>
+[Integration]
 public sealed class ReleasedFiringOrderTests : IDisposable
 {
     private const int Steps = 20_000;
@@ -33,24 +34,22 @@ public sealed class ReleasedFiringOrderTests : IDisposable
 
     [Theory]
     [InlineData(0, "A9530A82E0EB7DFA")]
-    [InlineData(1, "A45137FD09CF1CBD")]
-    [InlineData(2, "1FBA9CBCE179DF3D")]
-    [InlineData(4, "7EDCD11422FBF3C9")]
+    [LongData(1, "A45137FD09CF1CBD")]
+    [LongData(2, "1FBA9CBCE179DF3D")]
+    [LongData(4, "7EDCD11422FBF3C9")]
     public void A_replay_has_the_effects_of_the_release(int seed, string hash)
     {
-        TestTier.Sample(seed, 0);
         Assert.Equal(hash, HashOfEffects(seed, format: 1));
     }
 
     // These hashes come from the first matcher that wrote format 3.
     [Theory]
     [InlineData(0, 3, "BBEC9614D2963C76")]
-    [InlineData(1, 2, "C5BD967634BFBFEE")]
-    [InlineData(1, 3, "6656931C0B652E4D")]
-    [InlineData(2, 3, "218B567F397BB25F")]
+    [LongData(1, 2, "C5BD967634BFBFEE")]
+    [LongData(1, 3, "6656931C0B652E4D")]
+    [LongData(2, 3, "218B567F397BB25F")]
     public void Later_formats_keep_their_firing_order(int seed, int format, string hash)
     {
-        TestTier.Sample(seed, 0);
         Assert.Equal(hash, HashOfEffects(seed, format));
     }
 

@@ -7,15 +7,21 @@ using Xunit.Sdk;
 namespace Mommie.Nodes.Tests;
 
 /// <summary>On random programs, collecting dead state changes nothing that a node does.</summary>
+[Integration]
 public sealed class CollectionOracleTests
 {
     private const int Steps = 300;
 
     [Fact]
+    [Campaign(Campaigns.Nodes)]
     public void A_node_that_collects_does_exactly_what_one_that_keeps_everything_does()
     {
         var (runs, refused, statements, instances) = (0, 0, 0, 0);
-        foreach (var (model, program) in Programs(TestTier.Size(12, 1_000), retires: true))
+        Generated.Each(12, seed => new MonotonePrograms(seed, retires: true).Text(), Check);
+        if (Seeds.AreFixed)
+            Assert.All([refused, statements, instances], count => Assert.InRange(count, runs / 4, runs));
+
+        void Check(Modelled model, Generated program)
         {
             for (var seed = 0; seed < 3; seed++)
             {
@@ -28,17 +34,21 @@ public sealed class CollectionOracleTests
                 instances += collecting.Instances < keeping.Instances ? 1 : 0;
             }
         }
-
-        Assert.All([refused, statements, instances], count => Assert.InRange(count, runs / 4, runs));
     }
 
     [Theory]
+    [Long]
     [InlineData(@"Statements\.CollectWhen\([^;]*")]
     [InlineData(@"(?<!Statements)\.CollectWhen\([^;]*")]
     public void The_oracle_catches_a_condition_that_is_off_by_one(string condition)
     {
-        TestTier.SkipUnlessLong("compiles the programs again");
-        var caught = Programs(24, retires: true, code => Regex.Replace(code, condition, OffByOne)).Count(IsCaught);
+        var models = Enumerable
+            .Range(0, 24)
+            .Select(seed => Modelled.Of(new MonotonePrograms(seed, retires: true).Text()).Single())
+            .ToList();
+        var caught = models
+            .Zip(Generated.All(models, code => Regex.Replace(code, condition, OffByOne)))
+            .Count(IsCaught);
         TestContext.Current.TestOutputHelper!.WriteLine($"caught in {caught} of 24 programs");
         Assert.NotEqual(0, caught);
 
@@ -55,9 +65,12 @@ public sealed class CollectionOracleTests
 
     // The reference semantics shares nothing with the analysis. It counts a refused statement as delivered.
     [Fact]
+    [Campaign(Campaigns.Nodes)]
     public void The_reference_semantics_enables_nothing_that_a_collecting_node_left_out()
     {
-        foreach (var (model, program) in Programs(TestTier.Size(6, 300), retires: false))
+        Generated.Each(6, seed => new MonotonePrograms(seed, retires: false).Text(), Check);
+
+        static void Check(Modelled model, Generated program)
         {
             var run = new Schedule(program, model, seed: 0).Run(150);
             var report = run.Replay();
@@ -68,17 +81,6 @@ public sealed class CollectionOracleTests
             Assert.True(run.IsRestless || run.LeftOut(report) is null, $"{run.LeftOut(report)}\n{model.Text}");
         }
     }
-
-    private static IEnumerable<(Modelled, Generated)> Programs(
-        int count,
-        bool retires,
-        Func<string, string>? mutate = null
-    ) =>
-        Enumerable
-            .Range(0, count)
-            .Select(seed => Modelled.Of(new MonotonePrograms(seed, retires).Text()).Single())
-            .Chunk(100)
-            .SelectMany(models => models.Zip(Generated.All(models, mutate)));
 
     // Returns how many different statements the collecting node refused that it had never held.
     private static int Compare(

@@ -84,6 +84,7 @@ public sealed class GrowthReportTests
     }
 
     [Fact]
+    [Integration]
     public void The_service_protocols_are_entirely_bounded()
     {
         foreach (var path in Directory.GetFiles(Repository.PathOf("specs", "Services"), "*Service.mommie"))

@@ -10,8 +10,10 @@ namespace Mommie.Nodes.Tests;
 /// The two-way test on random programs with RETIRE: the reference semantics has every step that nodes take, and enables nothing
 /// when they are at rest. The second half applies to runs that keep the promise of RETIRE, as all runs of a verified program do.
 /// </summary>
+[Integration]
 public sealed class RetireReplayTests
 {
+    private const int Programs = 30;
     private const int RunsPerProgram = 4;
 
     private static readonly string[] Patterns =
@@ -25,49 +27,50 @@ public sealed class RetireReplayTests
         "[_, ME, NOONE] Y {{ b == TRUE; }}",
     ];
 
-    private static readonly Lazy<List<(Modelled Model, Generated Program)>> Programs = new(() =>
-    {
-        var count = TestTier.Size(30, 400);
-        var models = Enumerable.Range(0, count).Select(seed => Modelled.Of(WithRetire(seed)).Single()).ToList();
-        return [.. models.Zip(Generated.All(models))];
-    });
+    private int brokenPromises;
 
     [Fact]
+    [Campaign(Campaigns.Nodes)]
     public void Nodes_and_the_reference_semantics_agree()
     {
-        var failures = Disagreements(filtersArrivals: false).ToList();
-        Assert.True(failures.Count == 0, string.Join('\n', failures));
+        Generated.Each(
+            Programs,
+            WithRetire,
+            (model, program) => Assert.Empty(Disagreements(model, program, filtersArrivals: false))
+        );
+        Assert.False(
+            Seeds.AreFixed && brokenPromises > Programs * RunsPerProgram / 3,
+            $"{brokenPromises} runs use a retired statement: too few are compared both ways"
+        );
     }
 
     [Fact]
-    public void Nodes_that_filter_arrivals_are_caught() =>
-        Assert.NotNull(
-            Disagreements(filtersArrivals: true).FirstOrDefault(failure => failure.Contains("rests before"))
-        );
-
-    private static IEnumerable<string> Disagreements(bool filtersArrivals)
+    public void Nodes_that_filter_arrivals_are_caught()
     {
-        var brokenPromises = 0;
-        foreach (var (model, program) in Programs.Value)
-            for (var seed = 0; seed < RunsPerProgram; seed++)
-            {
-                var run = new Schedule(program, model, seed, (_, create, host) => Configured(create(host))).Run(60);
-                var name = $"{program.Program.Name}, seed {seed}";
-                if (run.Stopped is { } reason)
-                    yield return $"{name} stops: {reason}";
-                else if (run.Replay() is var report && !Schedule.IsRefused(report))
-                {
-                    if (!run.IsRestless && run.LeftOut(report) is { } instance)
-                        yield return $"{name} rests before {instance}";
-                }
-                else if (ReplayWithoutRetire(model, run) is { Accepted: false } refusal)
-                    yield return $"{name}: {refusal.Diagnostics[^1].Message}";
-                else
-                    brokenPromises++;
-            }
+        var models = Enumerable.Range(0, Programs).Select(seed => Modelled.Of(WithRetire(seed)).Single()).ToList();
+        Assert.Contains(
+            models.Zip(Generated.All(models)).SelectMany(p => Disagreements(p.First, p.Second, filtersArrivals: true)),
+            failure => failure.Contains("rests before")
+        );
+    }
 
-        if (brokenPromises > Programs.Value.Count * RunsPerProgram / 3)
-            yield return $"{brokenPromises} runs use a retired statement: too few are compared both ways";
+    private IEnumerable<string> Disagreements(Modelled model, Generated program, bool filtersArrivals)
+    {
+        for (var seed = 0; seed < RunsPerProgram; seed++)
+        {
+            var run = new Schedule(program, model, seed, (_, create, host) => Configured(create(host))).Run(60);
+            if (run.Stopped is { } reason)
+                yield return $"run {seed} stops: {reason}";
+            else if (run.Replay() is var report && !Schedule.IsRefused(report))
+            {
+                if (!run.IsRestless && run.LeftOut(report) is { } instance)
+                    yield return $"run {seed} rests before {instance}";
+            }
+            else if (ReplayWithoutRetire(model, run) is { Accepted: false } refusal)
+                yield return $"run {seed}: {refusal.Diagnostics[^1].Message}";
+            else
+                brokenPromises++;
+        }
 
         INodeCore Configured(INodeCore core)
         {

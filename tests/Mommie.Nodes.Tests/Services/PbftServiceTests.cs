@@ -94,6 +94,7 @@ public sealed class PbftServiceTests
     }
 
     [Fact]
+    [Integration]
     public void A_request_that_reaches_one_backup_is_forwarded()
     {
         cluster.Reaches = (statement, to) => statement.Issuer.Name != "c1" || to == "r3";

@@ -125,6 +125,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
+    [Integration]
     public void A_value_without_a_wire_format_fails_the_snapshot_and_not_the_node()
     {
         for (var i = 0; i < 300; i++)

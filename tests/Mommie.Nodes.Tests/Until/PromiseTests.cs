@@ -8,23 +8,29 @@ namespace Mommie.Nodes.Tests.Until;
 public sealed class PromiseTests
 {
     [Fact]
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
     public void A_promise_ends_when_the_reference_semantics_allows_it_and_never_earlier()
     {
         var program = UntilPrograms.Of(UntilPrograms.Shapes);
         var started = ReferenceWalk.Prepare(UntilPrograms.Shapes);
         var (ended, open) = (new HashSet<string>(), new HashSet<string>());
-        for (var seed = 0; seed < TestTier.Size(24, 2_000); seed++)
+        Seeded.Each(24, Check);
+
+        // Both outcomes were seen for every shape of UNTIL.
+        if (Seeds.AreFixed)
+            Assert.Equal((9, 9), (ended.Count, open.Count));
+
+        void Check(int seed)
         {
             var asker = Compare(program, new(started, seed), restarts: seed % 2 == 1);
             foreach (var statement in asker.Published.Where(s => s.Verifiers.Count == 3))
                 (asker.Open.Contains(statement) ? open : ended).Add(program.Program.RecordTypes[statement.RecordType]);
         }
-
-        // Both outcomes were seen for every shape of UNTIL.
-        Assert.Equal((9, 9), (ended.Count, open.Count));
     }
 
     [Fact]
+    [Integration]
     public void An_answer_that_only_the_UNTIL_reads_is_logged_once_and_not_held()
     {
         var program = UntilPrograms.Of(UntilPrograms.Notes);

@@ -12,11 +12,10 @@ public sealed class UntilDeliveryTests
     private const string Stopping = Unicast + "[Dissemination] W -> S : UNTIL;";
 
     [Theory]
-    [InlineData("hmac", 21)]
+    [LongData("hmac", 21)]
     [InlineData("preferred", 17)]
     public void Preferred_quorums_spare_the_fifth_server(string deployment, int messages)
     {
-        TestTier.Sample(deployment, "preferred");
         using var cluster = new UntilCluster(Masking, Spec($"Register/{deployment}.deploy"));
         cluster.Call("w1", "write(a)");
         cluster.Call("d1", "read()");
@@ -24,6 +23,7 @@ public sealed class UntilDeliveryTests
     }
 
     [Fact]
+    [Integration]
     public void A_silent_preferred_server_costs_a_timeout_and_a_dead_one_nothing()
     {
         using var cluster = new UntilCluster(Masking, Spec("Register/preferred.deploy"));
@@ -41,11 +41,10 @@ public sealed class UntilDeliveryTests
     }
 
     [Theory]
-    [InlineData("audited", 11)]
+    [LongData("audited", 11)]
     [InlineData("preferred", 10)]
     public void A_cited_request_need_not_be_sent_to_every_replica(string deployment, int messages)
     {
-        TestTier.Sample(deployment, "preferred");
         using var cluster = new UntilCluster(Repaired, Spec($"PrimaryBackup/{deployment}.deploy"));
         cluster.Call("c1", "submit(a)");
         Assert.Equal(messages, cluster.Messages());
@@ -55,9 +54,9 @@ public sealed class UntilDeliveryTests
     }
 
     [Fact]
+    [Long]
     public void A_client_behind_a_relay_sends_one_message_while_a_backup_is_down()
     {
-        TestTier.SkipUnlessLong("proves a further deployment");
         using var cluster = new UntilCluster(Repaired, Spec("PrimaryBackup/forwarded.deploy"), absent: "r4");
         cluster.Call("c1", "submit(a)");
         cluster.Start("r4");
@@ -133,11 +132,10 @@ public sealed class UntilDeliveryTests
 
     [Theory]
     [InlineData("W -> s3 : UNTIL;")]
-    [InlineData("W -> s4 : PULL 10s; W -> S : UNTIL;")]
-    [InlineData("W -> s3 : PULL 1s; UNTIL;")]
+    [LongData("W -> s4 : PULL 10s; W -> S : UNTIL;")]
+    [LongData("W -> s3 : PULL 1s; UNTIL;")]
     public void Only_the_verifiers_of_the_line_are_skipped(string lines)
     {
-        TestTier.Sample(lines, "W -> s3 : UNTIL;");
         var deployment =
             $"[Principals] s1 : Server; s2 : Server; s3 : Server; s4 : Server;\n{Unicast}[Dissemination] {lines}";
         using var cluster = new UntilCluster(Notes, deployment, "s3", "s4");
@@ -153,9 +151,9 @@ public sealed class UntilDeliveryTests
     }
 
     [Fact]
+    [Long]
     public void A_verifier_that_also_attests_is_never_skipped()
     {
-        TestTier.SkipUnlessLong("proves a further deployment");
         var deployment = Spec("PrimaryBackup/matrix.deploy") + "[Dissemination] C -> R : UNTIL;";
         using var cluster = new UntilCluster(Repaired, deployment, absent: "r4");
         cluster.Call("c1", "submit(a)");

@@ -1,5 +1,5 @@
-using System.Diagnostics;
 using Mommie.Api;
+using Mommie.Cli.Tests.Deploying;
 using Mommie.Runtime;
 using Mommie.Testing;
 using Xunit;
@@ -56,29 +56,32 @@ public sealed class GeneratedCodeTests : IDisposable
 
     public void Dispose() => scratch.Dispose();
 
+    // The analyzers take seconds for each program. PBFT uses most of the language.
     [Fact]
-    public async Task A_strict_library_has_nothing_to_say_of_generated_code()
+    [Long]
+    public void A_strict_library_has_nothing_to_say_of_generated_code()
     {
-        scratch.Write("Library.csproj", Project.Replace("RUNTIME", typeof(Principal).Assembly.Location));
-        scratch.Write(".editorconfig", "root = true\n[*.cs]\ngenerated_code = false\n");
         var pbft = Repository.PathOf("specs", "Pbft", "Pbft.mommie");
-        // The analyzers take seconds for each program. PBFT, below, uses most of the language.
-        foreach (var (i, path) in TestTier.Size([], SpecCorpus.Paths).Index())
-            Write(path, $"Whole{i}");
         Write(scratch.Write("Taken.mommie", Taken), "Taken");
         Write(pbft, "ByHand", "Replica.Execute", "Client.Submit");
         Add("Asserted", AssertionEmitter.Emit(new(pbft, File.ReadAllText(pbft)), "Asserted"));
-
-        var start = new ProcessStartInfo("dotnet", ["build", "--nologo", "-v:q", "-tl:off", "-nodeReuse:false"])
-        {
-            WorkingDirectory = scratch.Root,
-            RedirectStandardOutput = true,
-        };
-        using var process = Process.Start(start)!;
-        var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
-        await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-        Assert.True(process.ExitCode == 0, output);
+        BuildStrictly();
     }
+
+    [Fact]
+    [Long]
+    [Campaign(Campaigns.Commands)]
+    public void Nor_has_it_of_the_nodes_of_specs() =>
+        Seeded.Sample(
+            SpecCorpus.All,
+            count: 1,
+            path =>
+            {
+                Write(path, "Whole");
+                BuildStrictly();
+                Directory.Delete(scratch.PathOf("Whole"), recursive: true);
+            }
+        );
 
     [Theory]
     [InlineData("V v <- f(m.n); seen[m.n] <- v;", "")]
@@ -128,6 +131,15 @@ public sealed class GeneratedCodeTests : IDisposable
         Assert.Equal(warning == "" ? 0 : 1, found.Count);
         Assert.All(found, d => Assert.Contains(warning, d.Message));
         Assert.All(found, d => Assert.Equal(17, d.Span.StartLine));
+    }
+
+    private void BuildStrictly()
+    {
+        scratch.Write("Library.csproj", Project.Replace("RUNTIME", typeof(Principal).Assembly.Location));
+        scratch.Write(".editorconfig", "root = true\n[*.cs]\ngenerated_code = false\n");
+        string[] build = ["build", "--nologo", "-v:q", "-tl:off", "-nodeReuse:false"];
+        var (code, output) = ExternalCommand.Run(scratch.Root, "dotnet", build);
+        Assert.True(code == 0, output);
     }
 
     private void Write(string path, string space, params string[] byHand)

@@ -72,6 +72,7 @@ public sealed class KeysUpdateTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void UNTIL_is_a_setting_and_the_stages_before_it_are_not()
     {
         var program = Repository.PathOf("specs", "Register", "RegisterMasking.mommie");

@@ -7,6 +7,7 @@ namespace Mommie.Cli.Tests.Commands.Emitting;
 public sealed class NewTests
 {
     [Fact]
+    [Integration]
     public void What_it_writes_verifies_and_is_formatted()
     {
         using var scratch = new Scratch();
@@ -28,6 +29,7 @@ public sealed class NewTests
     }
 
     [Fact]
+    [Long]
     public void What_its_readme_says_comes_true()
     {
         using var scratch = new Scratch();
@@ -80,6 +82,7 @@ public sealed class NewTests
     }
 
     [Fact]
+    [Integration]
     public void An_empty_folder_is_filled()
     {
         using var scratch = new Scratch();

@@ -69,12 +69,8 @@ public sealed class TextTests : IDisposable
 
     /// <summary>Each program has fifty strings.</summary>
     [Fact]
-    public void Random_texts_read_back_equal()
-    {
-        var programs = TestTier.Size(3, 200);
-        for (var seed = 0; seed < programs; seed++)
-            Check(new Random(seed), seed);
-    }
+    [Campaign(Campaigns.Fuzz)]
+    public void Random_texts_read_back_equal() => Seeded.Each(3, seed => Check(new Random(seed), seed));
 
     private void Check(Random random, int seed)
     {

@@ -4,6 +4,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Commands.Proving;
 
 /// <summary><c>bench check</c>: the two sides count alike, and what TLC did not finish is told as that.</summary>
+[Long]
 public sealed class BenchTests : IDisposable
 {
     private readonly Scratch scratch = new();

@@ -3,6 +3,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Commands.Proving;
 
 /// <summary>What <c>prove</c> says when a loop leaves a claim open.</summary>
+[Integration]
 public sealed class LoopAdviceTests : IDisposable
 {
     private const string Program = """

@@ -3,6 +3,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Commands.Proving;
 
+[Integration]
 public sealed class MechanismsTests
 {
     private const string Own = """
@@ -11,6 +12,7 @@ public sealed class MechanismsTests
         """;
 
     [Fact]
+    [Long]
     public void What_was_asked_is_written_with_its_list()
     {
         using var scratch = new Scratch();
@@ -87,6 +89,7 @@ public sealed class MechanismsTests
     }
 
     [Fact]
+    [Long]
     public void A_real_deployment_shows_its_own_mechanism()
     {
         var file = Repository.PathOf("specs", "PrimaryBackup", "refuted", "reflection.deploy");

@@ -130,11 +130,11 @@ public sealed class MutateTests
         AssertAgreement(program, Mutants(program));
 
     [Theory]
+    [Long]
     [InlineData("Paxos")]
     [InlineData("Bracha")]
     public void So_have_those_of_the_bundled_protocols(string name)
     {
-        TestTier.SkipUnlessLong("it verifies each mutant twice");
         var program = File.ReadAllText(Repository.PathOf($"specs/{name}/{name}.mommie"));
         AssertAgreement(program, Mutants(program));
     }

@@ -41,6 +41,7 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_false_lemma_is_refuted_by_verify_and_by_prove()
     {
         var program = Save("LEMMA Idle : FORALL w IN W : !w.done\n");
@@ -50,6 +51,7 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void Inferred_lemmas_are_written_as_a_proof_file_that_proves_the_program()
     {
         var program = scratch.Write("Reports.mommie", Programs.Reports(Programs.Truthful));
@@ -59,6 +61,7 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void Inferred_lemmas_about_a_pattern_over_several_types_can_be_adopted()
     {
         const string Text = """
@@ -90,6 +93,7 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void The_gate_rechecks_a_proof_file()
     {
         Save(Reported);

@@ -169,6 +169,7 @@ public sealed class ProveOverflowTests
     }
 
     [Fact]
+    [Long]
     public void Byzantine_values_are_followed_to_arithmetic_unless_a_guard_or_quorum_bounds_them()
     {
         var output = Tool.RunWith(

@@ -41,6 +41,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public async Task An_invariant_is_proved_with_derived_lemmas_and_other_solvers_accept_the_file()
     {
         var (code, report) = Json("prove", Save(Programs.Truthful), "--proofs", scratch.Root);
@@ -67,6 +68,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_written_lemma_serves_without_inference_and_is_explained()
     {
         var program = Save(Programs.Truthful, Programs.ReportsAreTrue);
@@ -80,6 +82,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_missing_lemma_gives_a_counterexample_to_induction()
     {
         var program = scratch.Write(
@@ -101,9 +104,9 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void A_counterexample_to_induction_is_in_every_format()
     {
-        TestTier.SkipUnlessLong("it waits twice for a search that finds nothing");
         string[] command = ["prove", Save(Programs.Truthful), .. Undecidable];
         var claim = Json(command).Report["invariants"]![0]!;
         Assert.Equal(("undecided", "MOM3201"), ((string?)claim["verdict"], (string?)claim["code"]));
@@ -128,6 +131,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_reachable_error_refutes_even_if_its_absence_was_not_asked_for()
     {
         var text = Programs
@@ -141,6 +145,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void Verify_adds_proofs_only_on_request_and_prints_a_run_once()
     {
         var program = Save(Programs.Truthful, Programs.Single, "MODEL two { W = {w1, w2}; M = {m1}; }");
@@ -180,9 +185,9 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void Contradictory_assumptions_prove_nothing()
     {
-        TestTier.SkipUnlessLong("it waits for a search that finds nothing");
         var program = Save("CONST Int f; ASSUME f > 0; ASSUME f < 0;", Programs.Truthful);
         var (code, report) = Json(["prove", program, .. Undecidable]);
         Assert.Equal((ExitCode.Undecided, "MOM3204"), (code, (string?)report["invariants"]![0]!["code"]));
@@ -213,6 +218,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData(
         "sat",
         3,
@@ -223,7 +229,6 @@ public sealed class ProveTests : IDisposable
     [InlineData(null, 0, "cvc5 is not installed")]
     public async Task A_second_solver_that_does_not_agree_is_reported(string? answer, int code, string message)
     {
-        TestTier.SkipUnlessLong("it starts the tool with another PATH");
         if (OperatingSystem.IsWindows())
             return;
         if (answer is not null)

@@ -2,6 +2,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Commands.Proving;
 
+[Integration]
 public sealed class StuckProofTests : IDisposable
 {
     private const string Sums = """
@@ -91,6 +92,7 @@ public sealed class StuckProofTests : IDisposable
         );
 
     [Fact]
+    [Long]
     public void A_search_that_gave_up_does_not_deny_the_claim()
     {
         const string Lemmas = """
@@ -104,6 +106,7 @@ public sealed class StuckProofTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("")]
     [InlineData("COROLLARY Truthful")]
     [InlineData("LEMMA Truthful\nCOROLLARY Weaker : FORALL m IN M, w IN W : !w.done => !(w IN m.finished)")]

@@ -144,6 +144,7 @@ public sealed class TlcTests
     }
 
     [Fact]
+    [Long]
     public void A_simulation_that_finds_nothing_ends_with_3()
     {
         NeedsTlc();
@@ -156,6 +157,7 @@ public sealed class TlcTests
     }
 
     [Fact]
+    [Long]
     public void Options_of_tlc_that_change_no_answer_are_passed_on()
     {
         NeedsTlc();

@@ -49,6 +49,7 @@ public sealed class VerifyTests
     }
 
     [Fact]
+    [Integration]
     public void The_breakdown_calls_a_bound_what_the_summary_calls_it()
     {
         var text = File.ReadAllText(Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie"));
@@ -304,6 +305,7 @@ public sealed class VerifyTests
     }
 
     [Fact]
+    [Integration]
     public void A_violated_temporal_property_ends_with_1_and_not_as_an_error_of_the_input()
     {
         var text = File.ReadAllText(Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie"));
@@ -335,6 +337,7 @@ public sealed class VerifyTests
     }
 
     [Fact]
+    [Integration]
     public void Findings_that_read_the_same_are_told_once_and_json_keeps_them_all()
     {
         var program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackupRepaired.mommie");

@@ -27,6 +27,7 @@ public sealed class CompanionTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
+    [Long]
     [InlineData(false)]
     [InlineData(true)]
     public void Tendermint_signs_companions_only_if_asked(bool asked)

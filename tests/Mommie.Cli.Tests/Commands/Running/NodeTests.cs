@@ -10,6 +10,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Commands.Running;
 
 /// <summary><c>mommie node</c>: nodes of a directory of keys, each a command of its own.</summary>
+[Integration]
 public sealed class NodeTests
 {
     private static readonly string Program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie");
@@ -114,6 +115,7 @@ public sealed class NodeTests
     }
 
     [Fact]
+    [Long]
     public async Task A_signal_ends_a_node_without_an_error()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no such signals.");

@@ -8,6 +8,7 @@ namespace Mommie.Cli.Tests.Commands.Running;
 
 /// <summary>Runs with real processes, connected over loopback.</summary>
 [Collection("runs")]
+[Integration]
 public sealed class RunTests
 {
     private static string Spec(params string[] parts) => Repository.PathOf(["specs", .. parts]);
@@ -69,6 +70,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void A_page_shows_the_run_with_its_failures_and_needs_nothing_else()
     {
         using var scratch = new Scratch();
@@ -96,6 +98,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void Without_the_primary_requests_are_lost()
     {
         var run = Tool.Run(
@@ -119,6 +122,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void Replicas_that_are_killed_under_load_go_on_from_their_logs()
     {
         var run = Tool.Run(
@@ -161,6 +165,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void A_file_of_calls_beside_the_program_is_played()
     {
         var run = Tool.Run("run", Spec("Paxos", "Paxos.mommie"), "--deployment", Spec("Paxos", "hmac.deploy"));
@@ -170,6 +175,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void What_does_not_come_true_is_told_with_its_line()
     {
         using var scratch = new Scratch();
@@ -187,6 +193,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void A_person_calls_and_sees_what_waits()
     {
         var input = "c1 submit a\nexpect c1 done a _\nc1 leave\nc9 submit a\nquit\n";
@@ -198,6 +205,7 @@ public sealed class RunTests
     }
 
     [Fact]
+    [Long]
     public void An_application_answers_instead_of_the_stand_in()
     {
         using var scratch = new Scratch();
@@ -283,6 +291,7 @@ public sealed class RunOptionTests
     }
 
     [Fact]
+    [Long]
     public void A_one_way_signature_connects_and_a_line_without_any_key_is_refused_before_any_node_starts()
     {
         using var scratch = new Scratch();

@@ -108,6 +108,7 @@ public sealed class TraceTests
 
     // The page adds up the changes of a run; that is the state only where none is missing.
     [Theory]
+    [Long]
     [InlineData("PrimaryBackup/PrimaryBackupByzantine", "one")]
     [InlineData("PrimaryBackup/PrimaryBackupUntil", "forgotten")]
     [InlineData("Pbft/PbftSmallQuorum", "one")]
