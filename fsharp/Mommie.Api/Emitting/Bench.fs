@@ -74,10 +74,7 @@ type Bench =
             | [], Error missing -> refused missing
             | [], Ok tools ->
                 match
-                    Work.Until(
-                        cancel,
-                        (fun () -> Mommie.Checking.Scenarios.Resolving.emit cancel program [ model ] source.Path)
-                    )
+                    Work.Until(cancel, (fun () -> Mommie.Checking.Tlc.Starts.emit cancel program [ model ] source.Path))
                 with
                 | Error problems -> refused problems
                 | Ok emitted when

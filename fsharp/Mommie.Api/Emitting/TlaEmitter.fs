@@ -17,7 +17,7 @@ type TlaEmitter =
             | Some program ->
                 match Load.unknownModels source program models with
                 | [] ->
-                    Mommie.Checking.Scenarios.Resolving.emit
+                    Mommie.Checking.Tlc.Starts.emit
                         System.Threading.CancellationToken.None
                         program
                         (List.ofSeq models)

@@ -42,6 +42,7 @@ let private build: string =
                 [
                     typeof<Mommie.Core.Text.Span>
                     typeof<Mommie.Checking.Result.Options>
+                    typeof<Mommie.Core.Tla.Emit.Emitted>
                     typeof<Mommie.Proof.Proof.Prover>
                     typeof<Mommie.Induction.Claims.Claim>
                     typeof<Shard>

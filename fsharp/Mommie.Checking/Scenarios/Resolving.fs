@@ -440,13 +440,3 @@ let resolveAll
             }
     else
         Error problems
-
-/// `Emit.emit`, after resolving the STARTs.
-let emit
-    (cancel: System.Threading.CancellationToken)
-    (program: Program)
-    (models: string list)
-    (file: string)
-    : Result<Mommie.Core.Tla.Emit.Emitted, Diagnostic list> =
-    resolveAll cancel program models
-    |> Result.bind (fun resolved -> Mommie.Core.Tla.Emit.emit resolved models file)

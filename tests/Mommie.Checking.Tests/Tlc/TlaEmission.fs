@@ -36,7 +36,7 @@ let isSampled (path: string) : bool =
     || List.contains (string (Path.GetFileNameWithoutExtension path)) [ "PrimaryBackupByzantine"; "TwoPhase" ]
 
 let private emitted (path: string) program =
-    match Mommie.Checking.Scenarios.Resolving.emit Threading.CancellationToken.None program [] path with
+    match Mommie.Checking.Tlc.Starts.emit Threading.CancellationToken.None program [] path with
     | Ok e -> e
     | Error ds -> failtestf "%s: %A" path ds
 
@@ -273,11 +273,7 @@ let tests =
 
                     for m in program.Models do
                         match
-                            Mommie.Checking.Scenarios.Resolving.emit
-                                Threading.CancellationToken.None
-                                program
-                                [ m.Name ]
-                                path
+                            Mommie.Checking.Tlc.Starts.emit Threading.CancellationToken.None program [ m.Name ] path
                         with
                         | Ok one ->
                             for file in one.Files do

@@ -30,7 +30,7 @@ let private most = Tier.size 2_500L 20_000L
 
 /// Compares the searches for the invariants of a MODEL.
 let agree (path: string) (program: Program) (model: string) =
-    match Mommie.Checking.Scenarios.Resolving.emit System.Threading.CancellationToken.None program [ model ] path with
+    match Mommie.Checking.Tlc.Starts.emit System.Threading.CancellationToken.None program [ model ] path with
     | Error ds -> failtestf "%A" ds
     | Ok emitted ->
         for m in emitted.Models |> List.filter _.Plan.Live.IsNone do

@@ -15,7 +15,7 @@ open Mommie.Seeding
 let private emissions text =
     let program = Programs.typed text
 
-    match Scenarios.Resolving.emit Threading.CancellationToken.None program [] "t.mommie" with
+    match Mommie.Checking.Tlc.Starts.emit Threading.CancellationToken.None program [] "t.mommie" with
     | Ok e -> program, e.Models |> List.filter _.Plan.Live.IsSome
     | Error ds -> failtestf "%A" ds
 

@@ -39,7 +39,7 @@ let tests: Test =
         use jvm = new ResidentTlc.Jvm(TlcAgreement.tools ())
 
         for path, program in Seeds.Sample(TlaEmission.programsIn "specs", 6) do
-            match Mommie.Checking.Scenarios.Resolving.emit Threading.CancellationToken.None program [] path with
+            match Starts.emit Threading.CancellationToken.None program [] path with
             | Ok emitted ->
                 for model in emitted.Models |> List.filter _.Plan.Live.IsNone do
                     Option.iter failtest (fault jvm model)

@@ -89,7 +89,7 @@ let files
     (models: string list)
     (sourceFile: string)
     : Result<(string * string) list * Diagnostic list, Diagnostic list> =
-    match Mommie.Checking.Scenarios.Resolving.emit cancel program models sourceFile with
+    match Starts.emit cancel program models sourceFile with
     | Error ds -> Error ds
     | Ok emitted ->
         // What is compared is the state space of the invariants.
