@@ -7,6 +7,9 @@ namespace Mommie.Cli.Tests.Packaging;
 /// <summary>The face of the core is C#-shaped.</summary>
 public sealed class ApiTests
 {
+    private static IEnumerable<Type> Exported =>
+        new[] { typeof(VerifyReport), typeof(Api.Editing.ProgramDraft) }.SelectMany(t => t.Assembly.GetExportedTypes());
+
     private static IEnumerable<Type> Parts(Type type) =>
         type.HasElementType ? Parts(type.GetElementType()!)
         : type.IsGenericType ? type.GetGenericArguments().SelectMany(Parts).Append(type.GetGenericTypeDefinition())
@@ -27,7 +30,7 @@ public sealed class ApiTests
     public void No_type_of_the_core_or_of_FSharp_shows()
     {
         var offenders =
-            from type in typeof(VerifyReport).Assembly.GetExportedTypes()
+            from type in Exported
             from mentioned in Mentioned(type)
             let name = mentioned.FullName ?? mentioned.Name
             where name.StartsWith("Microsoft.FSharp") || (name.StartsWith("Mommie.") && !name.StartsWith("Mommie.Api."))
@@ -36,6 +39,5 @@ public sealed class ApiTests
     }
 
     [Fact]
-    public void Every_type_is_sealed() =>
-        Assert.All(typeof(VerifyReport).Assembly.GetExportedTypes(), type => Assert.True(type.IsSealed, type.FullName));
+    public void Every_type_is_sealed() => Assert.All(Exported, type => Assert.True(type.IsSealed, type.FullName));
 }
