@@ -1,13 +1,12 @@
 /// Turns sites into edits of a program's text. A mutant is the edited text, so the checker sees exactly what a user can write out.
-module internal Mommie.Api.Mutating.Mutants
+module Mommie.Checking.Mutating.Mutants
 
 open System
 open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
-open Mommie.Api
-open Mommie.Api.Mutating.Sites
+open Mommie.Checking.Mutating.Sites
 
 [<NoEquality; NoComparison>]
 type Mutant =
@@ -20,13 +19,14 @@ type Mutant =
         /// the lines that it changes, and what they become
         Before: string list
         After: string list
-        Source: Lazy<SourceText>
+        /// the whole text of the file that `Span` is in, after the change
+        Edited: Lazy<string>
     }
 
 /// A file as words, so that comments and layout do not affect an edit.
 [<Sealed>]
-type private File(source: SourceText) =
-    let words: Drafts.Word[] = (Drafts.program source.Path source.Text).Words
+type private File(path: string, text: string) =
+    let words: Drafts.Word[] = (Drafts.program path text).Words
     let places: (int * int)[] = words |> Array.map (fun w -> w.Line, w.Column)
 
     let firstFrom (line: int, column: int) : int =
@@ -35,11 +35,11 @@ type private File(source: SourceText) =
 
         if found >= 0 then found else ~~~found
 
-    member _.Text: string = source.Text
+    member _.Text: string = text
     member _.Words: Drafts.Word[] = words
 
     member _.Spelling(index: int) : string =
-        source.Text[words[index].Start .. words[index].End - 1]
+        text[words[index].Start .. words[index].End - 1]
 
     /// The first and the last word of a span. That of `(a) + b` may begin inside the parentheses, so they are balanced.
     member this.Range(span: Span) : int * int =
@@ -188,7 +188,7 @@ let private editOf (file: File) (change: Change) : Edit =
             Subject = whole
         }
 
-let private mutantOf (source: SourceText) (path: string, file: File) (name: string) (edit: Edit) : Mutant =
+let private mutantOf (path: string, file: File) (name: string) (edit: Edit) : Mutant =
     let first, last = file.Words[fst edit.Range], file.Words[snd edit.Range]
     let before, after = file.Text[.. first.Start - 1], file.Text[last.End ..]
     let lineStart = before[before.LastIndexOf '\n' + 1 ..]
@@ -215,12 +215,13 @@ let private mutantOf (source: SourceText) (path: string, file: File) (name: stri
             }
         Before = lines file.Text[first.Start .. last.End - 1]
         After = lines edit.Text
-        Source = lazy source.WithFile(path, before + edit.Text + after)
+        Edited = lazy (before + edit.Text + after)
     }
 
-/// All mutants of a program, in the order of its declarations. `written` is its tree with the imports inserted.
-let ofProgram (source: SourceText) (written: Program) : Mutant list =
-    let files = Map [ for file in source.Files -> file.Path, File file ]
+/// All mutants of a program, in the order of its declarations. `texts` has the name and text of each of its files, and
+/// `written` is its tree with the imports inserted.
+let ofProgram (texts: (string * string) list) (written: Program) : Mutant list =
+    let files = Map [ for path, text in texts -> path, File(path, text) ]
     let seen = Dictionary<string, int>()
 
     let namesIn (span: Span) : Set<string> =
@@ -241,5 +242,5 @@ let ofProgram (source: SourceText) (written: Program) : Mutant list =
             let hash = Mommie.Core.Semantics.TraceFile.hash (edit.Subject.Replace(" ", ""))
             let name = $"{site.Owner}.{edit.Label}.{hash[..3]}"
             seen[name] <- 1 + (if seen.ContainsKey name then seen[name] else 0)
-            mutantOf source (path, files[path]) (if seen[name] = 1 then name else $"{name}.{seen[name]}") edit
+            mutantOf (path, files[path]) (if seen[name] = 1 then name else $"{name}.{seen[name]}") edit
     ]

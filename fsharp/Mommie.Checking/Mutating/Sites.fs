@@ -1,6 +1,6 @@
 /// The places at which a bug can be planted in a program. Claims, ASSERTs, GHOSTs and MODELs have none, and neither has a FUNCTION that
 /// one of those calls, since changing it would change what is claimed.
-module internal Mommie.Api.Mutating.Sites
+module internal Mommie.Checking.Mutating.Sites
 
 open System.Collections.Generic
 open Mommie.Core.Text

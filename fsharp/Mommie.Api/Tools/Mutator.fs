@@ -4,7 +4,7 @@ open System
 open System.Collections.Generic
 open System.Threading
 open Mommie.Core
-open Mommie.Api.Mutating
+open Mommie.Checking.Mutating
 open Mommie.Api.Sharding
 
 /// What the MODELs make of a mutant.
@@ -242,6 +242,12 @@ type Mutator =
             Findings = [||]
         }
 
+    static let mutantsOf (source: SourceText) (written: Syntax.Tree.Program) : Mutants.Mutant list =
+        Mutants.ofProgram [ for file in source.Files -> file.Path, file.Text ] written
+
+    static let sourceOf (original: SourceText) (mutant: Mutants.Mutant) : SourceText =
+        original.WithFile(mutant.Span.File, mutant.Edited.Value)
+
     static let isNamed (mutant: Mutants.Mutant) (name: string) : bool =
         mutant.Name = name
         || mutant.Name.StartsWith(name + ".", StringComparison.Ordinal)
@@ -280,14 +286,14 @@ type Mutator =
 
     /// `original` is needed only if the mutant is tried.
     static let judge
-        (trial: Trial)
+        (trial: Trial, source: SourceText)
         (original: Lazy<Result<ModelReport list, Text.Diagnostic list>>)
         (status: string)
         (mutant: Mutants.Mutant)
         : MutantReport =
         let result, model, reason =
             match original.Value with
-            | Ok models -> trial.Judge(status, mutant.Source.Value, models)
+            | Ok models -> trial.Judge(status, sourceOf source mutant, models)
             | Error _ -> MutantResult.Undecided, "", "its shard did not finish the check of the program itself"
 
         {
@@ -304,13 +310,14 @@ type Mutator =
         }
 
     static let declareAll
-        (units: Units.Units, trial: Trial, options: MutateOptions)
+        (units: Units.Units, trial: Trial, source: SourceText, options: MutateOptions)
         (original: Lazy<Result<ModelReport list, Text.Diagnostic list>>)
         (mutants: Mutants.Mutant list)
         : Lazy<MutantReport> list =
         let judged =
             mutants
-            |> List.mapi (fun i mutant -> lazy (judge trial original $"mutant {i + 1} of {mutants.Length}" mutant))
+            |> List.mapi (fun i mutant ->
+                lazy (judge (trial, source) original $"mutant {i + 1} of {mutants.Length}" mutant))
 
         let finish (mutant: Mutants.Mutant) (own: Lazy<MutantReport>) : MutantReport =
             // Proofs come last, so that a time limit takes the least from the MODELs.
@@ -319,7 +326,7 @@ type Mutator =
 
             if options.Prove && own.Value.Result = MutantResult.Survived then
                 { own.Value with
-                    Proof = trial.Prove($"proving {mutant.Name}", mutant.Source.Value)
+                    Proof = trial.Prove($"proving {mutant.Name}", sourceOf source mutant)
                 }
             else
                 own.Value
@@ -432,7 +439,7 @@ type Mutator =
                 fun () -> original.Value |> Result.map (List.map _.Name), limited.IsCancellationRequested
             )
 
-        let reports = declareAll (units, trial, options) original chosen
+        let reports = declareAll (units, trial, source, options) original chosen
 
         match (if units.OnlyDeclares then None else Some fitness.Value) with
         | None -> refused program.Name Verdict.Undecided []
@@ -457,7 +464,7 @@ type Mutator =
 
         match loaded.Written, loaded.Program with
         | Some written, Some program ->
-            let all = Mutants.ofProgram source written
+            let all = mutantsOf source written
 
             let chosen =
                 all
@@ -495,13 +502,13 @@ type Mutator =
 
         match loaded.Written, loaded.Program with
         | Some tree, Some _ ->
-            let all = Mutants.ofProgram source tree
+            let all = mutantsOf source tree
 
             match all |> List.tryFind (fun m -> m.Name = name) with
             | None -> failed [ unknownMutant source all name ]
-            | Some mutant when source.Files.Count = 1 -> written mutant.Source.Value.Text
+            | Some mutant when source.Files.Count = 1 -> written mutant.Edited.Value
             | Some mutant ->
-                match Load.flattened mutant.Source.Value with
+                match Load.flattened (sourceOf source mutant) with
                 | Some whole, _ -> written (Syntax.Printer.printProgram whole)
                 | None, problems -> failed problems
         | _ -> failed loaded.Diagnostics
