@@ -29,6 +29,12 @@ type Claim =
         | Claim.Invariant name -> name
         | Claim.NoErrors -> NoErrorsName
 
+    /// Its name in messages.
+    member this.Description: string =
+        match this with
+        | Claim.Invariant name -> name
+        | Claim.NoErrors -> "the absence of errors"
+
 /// An ASSUME, a FAULTS clause or a standing assumption that a proof uses.
 type Premise = { Text: string; Span: Span option }
 

@@ -29,12 +29,6 @@ let subject (source: SourceText) (program: Program) (claim: Claims.Claim) (time:
         Seconds = time.TotalSeconds
     }
 
-/// The claim as messages name it.
-let describe (claim: Claims.Claim) : string =
-    match claim with
-    | Claims.Claim.Invariant name -> name
-    | Claims.Claim.NoErrors -> "the absence of errors"
-
 let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
     {
         Invariant =
@@ -84,7 +78,7 @@ let refuted (subject: Subject) (run: RefutingRun) : ClaimReport =
     }
 
 let private warning (subject: Subject) (code: string) (reason: string) : Diagnostic =
-    Diagnostic.warning code subject.Place $"{describe subject.Claim} is undecided: {reason}"
+    Diagnostic.warning code subject.Place $"{subject.Claim.Description} is undecided: {reason}"
 
 /// A proof that the second solver rejects.
 let contradicted (subject: Subject) (first: string) (second: string) (question: Claims.Question) : ClaimReport =

@@ -1,19 +1,13 @@
-/// Decides claims for every size: a quick search for violations, the prover, a longer search for what it left open, and a second
-/// solver's check of the proofs.
+/// Has the prover decide claims, has a second solver check the proofs, and reports the outcome.
 module internal Mommie.Api.InvariantProofs
 
 open System
 open Mommie.Core
 open Mommie.Core.Text
-open Mommie.Checking
 open Mommie.Proof
 open Mommie.Induction
+open Mommie.Induction.ProofAttempts
 open Mommie.Api.ProofJobs
-open Mommie.Api.ProofAttempts
-
-// The last search for violations gets this part of the time limit: 10 s by default.
-[<Literal>]
-let private SearchShare = 60.0
 
 /// The claims that have a row whether or not they are proved: the program's own, and those that were named.
 let private isListed (job: Job) (claim: Claims.Claim) : bool =
@@ -27,121 +21,6 @@ let private isListed (job: Job) (claim: Claims.Claim) : bool =
         List.contains claim (requested job)
         && (not (isEverything job) || List.exists (isOwn name) job.Written.Declarations)
     | Claims.Claim.NoErrors -> false
-
-let private retire: Claims.Claim = Claims.Claim.Invariant Refutations.RetireName
-
-/// The first RETIRE of a record that a trigger of the same node uses.
-let private firstRetire (program: Model.Tree.Program) : Span option =
-    List.tryHead
-        [
-            for node in program.Nodes do
-                for statement in Model.Walk.nodeStatements node do
-                    match statement.Node with
-                    | Model.Tree.Retire retired when
-                        node.Transitions
-                        |> List.collect _.When
-                        |> List.exists (Model.Views.matches retired.Record)
-                        ->
-                        statement.Span
-                    | _ -> ()
-        ]
-
-/// The INVARIANTs that counterexamples to induction suggest as lemmas.
-let private suggested (result: Outcome.Result) : Claims.Claim list =
-    [
-        for _, failure in failuresOf result do
-            for suggestion in failure.Counterexample |> Option.toList |> List.collect _.Suggestions do
-                match suggestion with
-                | Outcome.Suggestion.Invariant name -> Claims.Claim.Invariant name
-                | Outcome.Suggestion.Lemma _ -> ()
-    ]
-
-/// Searches for violations of the open goals, and of the suggested INVARIANTs, which may not have been asked for.
-let private searchAgain
-    (job: Job)
-    (goals: Claims.Claim list)
-    (result: Outcome.Result)
-    (known: Refutations.Found list)
-    : Refutations.Found list =
-    show job "searching for violations of the undecided claims"
-
-    let unasked =
-        suggested result @ awaited result |> List.except goals |> without known
-
-    let refuted =
-        if unasked.IsEmpty then
-            known
-        else
-            known
-            @ fst (Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed unasked)
-
-    let rest =
-        without refuted (goals @ unasked)
-        |> List.except (proofsOf result |> List.map fst)
-
-    refuted
-    @ Refutations.thorough job.Cancel (job.Options.TimeLimit / SearchShare) job.Source job.Typed rest
-
-/// The prover's result, and the claims that runs refute. An error refutes even if its absence was not asked for.
-let private decide
-    (job: Job)
-    (solver: Solver.ISolver)
-    (known: Refutations.Found list)
-    : Outcome.Result * Refutations.Found list =
-    let claims = requested job
-
-    let goals =
-        List.distinct (
-            claims
-            @ [
-                Claims.Claim.NoErrors
-                if (firstRetire job.Typed).IsSome then
-                    retire
-            ]
-        )
-
-    if not (isNull job.Options.StoredLemmas) || not job.Options.Refute || isPartial job then
-        first job solver [] known, known
-    elif job.Typed.Proof.IsSome then
-        // A written proof usually holds, and then no run needs to be sought.
-        let result = first job solver [] known
-
-        let undecided = List.map fst (failuresOf result)
-
-        if undecided.IsEmpty || job.Cancel.IsCancellationRequested then
-            result, known
-        else
-            show job "searching for violations of the undecided claims"
-
-            result,
-            known
-            @ fst (
-                Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Typed undecided
-            )
-    else
-        show job "searching for violations"
-
-        let quick, samples =
-            Refutations.quick
-                job.Cancel
-                (Outcome.allowance job.Options.TimeLimit)
-                job.Source
-                job.Typed
-                (without known goals)
-
-        let refuted = known @ quick
-        let result = first job solver samples refuted
-
-        if
-            (proofsOf result).Length = result.Verdicts.Length
-            || job.Cancel.IsCancellationRequested
-        then
-            result, refuted
-        else
-            let found = searchAgain job goals result refuted
-            let isMisled = without found (awaited result) <> List.distinct (awaited result)
-
-            (if isMisled then first job solver samples found else result), found
 
 /// A proof establishes its written lemmas too. If a run violates one, the prover or the checker is unsound.
 let private ensureConsistent (proofs: (Claims.Claim * Outcome.Proof) list) (refuted: Refutations.Found list) : unit =
@@ -161,7 +40,7 @@ let private ensureConsistent (proofs: (Claims.Claim * Outcome.Proof) list) (refu
 
     for found in refuted do
         if List.contains found.Refutes established then
-            invalidOp $"{ClaimReports.describe found.Refutes} was proved, but MODEL {found.By.Model} violates it"
+            invalidOp $"{found.Refutes.Description} was proved, but MODEL {found.By.Model} violates it"
 
 /// None if the solver is not installed.
 let private secondOpinions
@@ -209,7 +88,7 @@ let private unconfirmed (job: Job) (second: string) (opinions: Map<Claims.Claim,
                 Diagnostic.info
                     "MOM8111"
                     (ClaimReports.subject job.Source job.Typed claim TimeSpan.Zero).Place
-                    $"{second} did not confirm the proof of {ClaimReports.describe claim}: {reason}"
+                    $"{second} did not confirm the proof of {claim.Description}: {reason}"
             | Confirmation.Opinion.Confirms
             | Confirmation.Opinion.Contradicts _ -> ()
     ]
@@ -226,10 +105,7 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Cla
         let scripts = proofs |> List.map (fun (claim, proof) -> claim, proof.Script)
 
         let proved =
-            proofs
-            |> List.map fst
-            |> List.filter (isListed job)
-            |> List.map ClaimReports.describe
+            proofs |> List.map fst |> List.filter (isListed job) |> List.map _.Description
 
         match job.Options.Proof with
         | null ->
@@ -334,10 +210,10 @@ let private conclude
             |> List.toArray
         NoErrors = Option.toObj (report Claims.Claim.NoErrors)
         Retire =
-            match report retire, firstRetire job.Typed with
+            match report Deciding.retire, Deciding.firstRetire job.Typed with
             | None, Some place when isEverything job ->
                 ClaimReports.retire
-                    { subject retire TimeSpan.Zero with
+                    { subject Deciding.retire TimeSpan.Zero with
                         Place = place
                     }
             | found, _ -> Option.toObj found
@@ -396,7 +272,10 @@ let run (job: Job) (known: Refutations.Found list) : InductionReport option * Di
     | Ok found ->
         use solver = found
 
+        let result, violations =
+            Deciding.decide (forProver job (known |> List.map _.Refutes)) solver
+
         let report, remarks =
-            decide job solver known |> Fallbacks.recover job solver |> conclude job solver
+            conclude job solver (result, known @ List.map (Refutations.ofSearch job.Source) violations)
 
         Some report, remarks

@@ -21,13 +21,6 @@ type Job =
         Cancel: CancellationToken
     }
 
-let private invariantNames (program: Model.Tree.Program) : string list =
-    program.Properties |> List.filter _.IsInvariant |> List.map _.Name
-
-/// The INVARIANTs, lemmas and loop invariants.
-let goalNames (program: Model.Tree.Program) : string list =
-    invariantNames program @ List.map fst (Model.Proofs.loops program)
-
 let private unknownStep (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
     let spelled (step: string, others: string list) : string =
         if options.Step.Contains '.' then
@@ -56,7 +49,7 @@ let private unknownStep (source: SourceText) (program: Model.Tree.Program) (opti
 
 /// One error for each name in the options that the program and its proof do not have.
 let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
-    let known = invariantNames program
+    let known = ProofAttempts.invariantNames program
 
     let hint (name: string) =
         match program.Properties |> List.exists (fun p -> p.Name = name), Typing.Suggest.nearest known name with
@@ -68,7 +61,13 @@ let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (option
         for name in Seq.distinct options.Invariants do
             for error in Load.unknown "MOM8016" "INVARIANT" source.Path known [ name ] do
                 error |> Diagnostic.withMend (hint name + defaultArg error.Mend "")
-        yield! Load.unknown "MOM8016" "lemma" source.Path (goalNames program @ [ Claims.NoErrorsName ]) options.Lemmas
+        yield!
+            Load.unknown
+                "MOM8016"
+                "lemma"
+                source.Path
+                (ProofAttempts.goalNames program @ [ Claims.NoErrorsName ])
+                options.Lemmas
         yield! unknownStep source program options
     ]
 
@@ -88,7 +87,7 @@ let requested (job: Job) : Claims.Claim list =
             job.Options.Invariants
 
     [
-        for name in goalNames job.Typed do
+        for name in ProofAttempts.goalNames job.Typed do
             if isEverything job || Seq.contains name selected then
                 Claims.Claim.Invariant name
         if isEverything job || Seq.contains Claims.NoErrorsName selected then
@@ -106,6 +105,25 @@ let workers (job: Job) : int =
 let show (job: Job) (status: string) : unit =
     job.Progress.Report(Mommie.Api.Progress.Status status)
 
-/// The claims that no run refutes.
-let without (refuted: Refutations.Found list) (claims: Claims.Claim list) : Claims.Claim list =
-    claims |> List.except (refuted |> List.map _.Refutes)
+/// The job as the prover takes it. `known` claims are refuted already.
+let forProver (job: Job) (known: Claims.Claim list) : ProofAttempts.Job =
+    {
+        Typed = job.Typed
+        Alone = job.Alone
+        WholeText = job.Source.WholeText
+        Requested = requested job
+        Known = known
+        IsPartial = isPartial job
+        IsEverything = isEverything job
+        Step = job.Options.Step
+        Infer = job.Options.Infer
+        Refute = job.Options.Refute
+        StoredLemmas = Option.ofObj job.Options.StoredLemmas
+        Uses = job.Options.Uses
+        Cache = job.Options.Cache
+        Seed = job.Options.Seed
+        TimeLimit = job.Options.TimeLimit
+        Workers = workers job
+        Show = show job
+        Cancel = job.Cancel
+    }

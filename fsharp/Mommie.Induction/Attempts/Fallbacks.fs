@@ -3,25 +3,23 @@
 /// A proof file changes the translation and replaces inference, so it could lose a proof that the program has without it. Written
 /// obligations and the scheduler instantiate in different orders, and inferred lemmas can distract, so each finds proofs that the
 /// others miss. Every attempt is a whole proof about the program alone, so a claim is proved if any of them proves it.
-module internal Mommie.Api.Fallbacks
+module internal Mommie.Induction.Fallbacks
 
 open System
 open System.Security.Cryptography
 open System.Text
 open Mommie.Proof
-open Mommie.Induction
-open Mommie.Api.ProofJobs
-open Mommie.Api.ProofAttempts
+open Mommie.Induction.ProofAttempts
 
 /// The parts of the time limit for an attempt that replaces the one which the program would get without its proof file, and for any
 /// other: a minute and ten seconds by default. The report on a stuck proof has to wait for them.
 let private mainShare, minorShare = 10.0, 60.0
 
 let private limitOf (job: Job) (share: float) : TimeSpan =
-    max (job.Options.TimeLimit / share) (min job.Options.TimeLimit (TimeSpan.FromSeconds 10.0))
+    max (job.TimeLimit / share) (min job.TimeLimit (TimeSpan.FromSeconds 10.0))
 
 /// A result, and the claims that runs refute.
-type private Findings = Outcome.Result * Refutations.Found list
+type private Findings = Outcome.Result * Violations.Found list
 
 /// The lemmas in a lemma file or a `.uses`, one per line.
 let private lemmasIn (text: string) : string list =
@@ -72,7 +70,7 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Claims.Claim l
             if List.contains claim own && not isFinal && not job.Cancel.IsCancellationRequested then
                 claim
     ]
-    |> without refuted
+    |> without job refuted
 
 /// The first result with the proofs that only the second has.
 let private merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Result =
@@ -139,22 +137,19 @@ let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Fin
     match openClaims job (result, refuted) with
     | [] -> result, refuted
     | claims ->
-        let found, samples =
-            Refutations.quick job.Cancel (Outcome.allowance job.Options.TimeLimit) job.Source job.Alone claims
+        let found, samples = quickSearch job job.Alone claims
 
-        let known = refuted @ (if job.Options.Refute then found else [])
+        let known = refuted @ (if job.Refute then found else [])
         again (job, solver) mainShare (Outcome.Lemmas.Inferred(fun () -> samples)) (result, known)
 
 /// Skips attempts that have failed for this very program, so that only the first run waits for them while a user edits the proof file.
 /// The note in the cache matches no obligation's key, so it can only cost a proof.
 let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) (before: Findings) : Findings =
     let noteOn (claim: Claims.Claim) : string =
-        let subject =
-            $"{salt} {job.Options.TimeLimit} {job.Options.Infer} {claim.Title}\n{job.Source.WholeText}"
-
+        let subject = $"{salt} {job.TimeLimit} {job.Infer} {claim.Title}\n{job.WholeText}"
         $"unproved {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes subject), 0, 16)};;;;\n"
 
-    if openClaims job before |> List.forall (noteOn >> job.Options.Cache.Contains) then
+    if openClaims job before |> List.forall (noteOn >> job.Cache.Contains) then
         before
     else
         let result, refuted = attempts before
@@ -223,14 +218,14 @@ let private resumed
 let recover
     (job: Job)
     (solver: Solver.ISolver)
-    (first: Outcome.Result, refuted: Refutations.Found list)
-    : Outcome.Result * Refutations.Found list =
-    let kept = lemmasIn job.Options.Uses
+    (first: Outcome.Result, refuted: Violations.Found list)
+    : Outcome.Result * Violations.Found list =
+    let kept = lemmasIn job.Uses
 
-    if isPartial job || (openClaims job (first, refuted)).IsEmpty then
+    if job.IsPartial || (openClaims job (first, refuted)).IsEmpty then
         // Only a run of all claims shows that the kept lemmas are needed no longer.
         withLemmas
-            (if isEverything job && (failuresOf first).IsEmpty then
+            (if job.IsEverything && (failuresOf first).IsEmpty then
                  []
              else
                  kept)
@@ -248,11 +243,11 @@ let recover
         let attempts: Findings -> Findings =
             match job.Typed.Proof with
             | None when isWritten job -> stored mainShare
-            | None when isNull job.Options.StoredLemmas -> stored minorShare >> alone minorShare
+            | None when job.StoredLemmas.IsNone -> stored minorShare >> alone minorShare
             | None -> alone mainShare
             | Some _ ->
                 let rest =
-                    if job.Options.Infer then
+                    if job.Infer then
                         alone minorShare >> inferring (job, solver)
                     else
                         alone mainShare
@@ -269,7 +264,7 @@ let recover
             |> List.filter (fun (claim, _) -> not (proofsOf first |> List.exists (fst >> (=) claim)))
 
         let used = lemmasIn last.StoredLemmas
-        let isComplete = isEverything job && (failuresOf last).IsEmpty
+        let isComplete = job.IsEverything && (failuresOf last).IsEmpty
 
         { resumed (job, solver) written recovered last with
             StoredLemmas = first.StoredLemmas

@@ -1,11 +1,10 @@
 /// Rechecks finished proofs with a second solver.
-module internal Mommie.Api.Confirmation
+module Mommie.Induction.Confirmation
 
 open System
 open System.Threading
 open System.Threading.Tasks
 open Mommie.Proof
-open Mommie.Induction
 
 /// The second solver's opinion of one proof.
 [<RequireQualifiedAccess>]

@@ -1,0 +1,110 @@
+/// Decides claims for every size: a quick search for violations, the prover, a longer search for what it left open, and further attempts.
+module Mommie.Induction.Deciding
+
+open Mommie.Core
+open Mommie.Core.Text
+open Mommie.Proof
+open Mommie.Induction.ProofAttempts
+
+// The last search for violations gets this part of the time limit: 10 s by default.
+[<Literal>]
+let private SearchShare = 60.0
+
+/// The claim that no trigger uses a retired statement.
+let retire: Claims.Claim = Claims.Claim.Invariant Violations.RetireName
+
+/// The first RETIRE of a record that a trigger of the same node uses.
+let firstRetire (program: Model.Tree.Program) : Span option =
+    List.tryHead
+        [
+            for node in program.Nodes do
+                for statement in Model.Walk.nodeStatements node do
+                    match statement.Node with
+                    | Model.Tree.Retire retired when
+                        node.Transitions
+                        |> List.collect _.When
+                        |> List.exists (Model.Views.matches retired.Record)
+                        ->
+                        statement.Span
+                    | _ -> ()
+        ]
+
+/// The INVARIANTs that counterexamples to induction suggest as lemmas.
+let private suggested (result: Outcome.Result) : Claims.Claim list =
+    [
+        for _, failure in failuresOf result do
+            for suggestion in failure.Counterexample |> Option.toList |> List.collect _.Suggestions do
+                match suggestion with
+                | Outcome.Suggestion.Invariant name -> Claims.Claim.Invariant name
+                | Outcome.Suggestion.Lemma _ -> ()
+    ]
+
+/// Searches for violations of the open goals, and of the suggested INVARIANTs, which may not have been asked for.
+let private searchAgain
+    (job: Job)
+    (goals: Claims.Claim list)
+    (result: Outcome.Result)
+    (known: Violations.Found list)
+    : Violations.Found list =
+    job.Show "searching for violations of the undecided claims"
+
+    let unasked =
+        suggested result @ awaited result |> List.except goals |> without job known
+
+    let refuted =
+        if unasked.IsEmpty then
+            known
+        else
+            known @ fst (quickSearch job job.Typed unasked)
+
+    let rest =
+        without job refuted (goals @ unasked)
+        |> List.except (proofsOf result |> List.map fst)
+
+    refuted
+    @ Violations.thorough job.Cancel (job.TimeLimit / SearchShare) job.Typed rest
+
+/// The first attempt's result, and the claims that runs refute. An error refutes even if its absence was not asked for.
+let private attempt (job: Job) (solver: Solver.ISolver) : Outcome.Result * Violations.Found list =
+    let goals =
+        List.distinct (
+            job.Requested
+            @ [
+                Claims.Claim.NoErrors
+                if (firstRetire job.Typed).IsSome then
+                    retire
+            ]
+        )
+
+    if job.StoredLemmas.IsSome || not job.Refute || job.IsPartial then
+        first job solver [] [], []
+    elif job.Typed.Proof.IsSome then
+        // A written proof usually holds, and then no run needs to be sought.
+        let result = first job solver [] []
+
+        let undecided = List.map fst (failuresOf result)
+
+        if undecided.IsEmpty || job.Cancel.IsCancellationRequested then
+            result, []
+        else
+            job.Show "searching for violations of the undecided claims"
+            result, fst (quickSearch job job.Typed undecided)
+    else
+        job.Show "searching for violations"
+        let refuted, samples = quickSearch job job.Typed (without job [] goals)
+        let result = first job solver samples refuted
+
+        if
+            (proofsOf result).Length = result.Verdicts.Length
+            || job.Cancel.IsCancellationRequested
+        then
+            result, refuted
+        else
+            let found = searchAgain job goals result refuted
+            let isMisled = without job found (awaited result) <> List.distinct (awaited result)
+
+            (if isMisled then first job solver samples found else result), found
+
+/// The prover's result, and the claims that runs refute besides `job.Known`.
+let decide (job: Job) (solver: Solver.ISolver) : Outcome.Result * Violations.Found list =
+    attempt job solver |> Fallbacks.recover job solver

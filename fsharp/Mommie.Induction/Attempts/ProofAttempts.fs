@@ -1,0 +1,147 @@
+/// Single runs of the prover.
+module Mommie.Induction.ProofAttempts
+
+open System
+open System.Threading
+open Mommie.Core
+open Mommie.Checking
+open Mommie.Proof
+
+/// The claims to decide, and the means to use.
+[<NoEquality; NoComparison>]
+type Job =
+    {
+        /// with its proof file, if it has one
+        Typed: Model.Tree.Program
+        /// without it
+        Alone: Model.Tree.Program
+        /// the text of all the program's files
+        WholeText: string
+        Requested: Claims.Claim list
+        /// the claims that a checked MODEL has refuted
+        Known: Claims.Claim list
+        /// whether only selected obligations are checked
+        IsPartial: bool
+        /// whether all claims are requested
+        IsEverything: bool
+        /// the steps whose obligations are checked; empty for all
+        Step: string
+        Infer: bool
+        Refute: bool
+        StoredLemmas: string option
+        Uses: string
+        Cache: string
+        Seed: uint32
+        TimeLimit: TimeSpan
+        Workers: int
+        /// reports progress
+        Show: string -> unit
+        Cancel: CancellationToken
+    }
+
+/// The INVARIANTs and lemmas.
+let invariantNames (program: Model.Tree.Program) : string list =
+    program.Properties |> List.filter _.IsInvariant |> List.map _.Name
+
+/// The INVARIANTs, lemmas and loop invariants.
+let goalNames (program: Model.Tree.Program) : string list =
+    invariantNames program @ List.map fst (Model.Proofs.loops program)
+
+let private refutedClaims (job: Job) (refuted: Violations.Found list) : Claims.Claim list =
+    job.Known @ (refuted |> List.map _.Refutes)
+
+/// The claims that no run refutes.
+let internal without (job: Job) (refuted: Violations.Found list) (claims: Claims.Claim list) : Claims.Claim list =
+    List.except (refutedClaims job refuted) claims
+
+/// A short search for violations of the claims, and the states that it visited.
+let internal quickSearch
+    (job: Job)
+    : Model.Tree.Program -> Claims.Claim list -> Violations.Found list * Sample.Sample list =
+    Violations.quick job.Cancel (Outcome.allowance job.TimeLimit)
+
+/// A cached obligation counts as confirmed, so the cache depends on the second solver.
+let internal aids (job: Job) (solver: Solver.ISolver) (refuted: Violations.Found list) : Outcome.Aids =
+    let second =
+        match Solver.find (Solver.Program(Confirmation.secondTo solver)) with
+        | Ok found ->
+            use installed = found
+            installed.Version
+        | Error _ -> ""
+
+    let isSelected (step: string) : bool =
+        job.Step = "" || List.contains step (StepNames.selectedBy job.Typed job.Step)
+
+    { Outcome.unaided with
+        Uses = job.Uses
+        Cache = job.Cache
+        Salt = $"{typeof<Outcome.Aids>.Module.ModuleVersionId} {solver.Name} {solver.Version} {second} {job.Seed}"
+        Only = Some isSelected |> Option.filter (fun _ -> job.IsPartial)
+        Seed = job.Seed
+        Refuted = [ for claim in refutedClaims job refuted -> claim.Description ]
+    }
+
+/// A request with the job's limits. `activity` begins its progress lines.
+let internal request
+    (job: Job)
+    (activity: string)
+    (claims: Claims.Claim list)
+    (lemmas: Outcome.Lemmas)
+    : Outcome.Request =
+    {
+        Claims = claims
+        Lemmas = lemmas
+        TimeLimit = job.TimeLimit
+        Workers = job.Workers
+        Explains = true
+        Cancel = job.Cancel
+        Report = fun p -> job.Show $"{activity} {p.Claim.Description}: {p.Lemmas} lemmas, {p.Queries} queries"
+    }
+
+/// Whether the first attempt checks written obligations one at a time.
+let internal isWritten (job: Job) : bool =
+    job.Typed.Proof.IsSome
+    || job.IsPartial
+    || job.StoredLemmas.IsNone && not job.Infer
+
+/// The attempt that the options ask for.
+let internal first
+    (job: Job)
+    (solver: Solver.ISolver)
+    (samples: Sample.Sample list)
+    (refuted: Violations.Found list)
+    : Outcome.Result =
+    job.Show "proving"
+
+    let lemmas =
+        match job.StoredLemmas with
+        | _ when isWritten job -> Outcome.Lemmas.Written(aids job solver refuted)
+        | Some text -> Outcome.Lemmas.Stored(text.Replace("\r\n", "\n"))
+        | None -> Outcome.Lemmas.Inferred(fun () -> samples)
+
+    Prover.prove solver job.Typed (request job "proving" (without job refuted job.Requested) lemmas)
+
+/// The claims that a result proves.
+let proofsOf (result: Outcome.Result) : (Claims.Claim * Outcome.Proof) list =
+    result.Verdicts
+    |> List.choose (fun (_, verdict, _) ->
+        match verdict with
+        | Outcome.Verdict.Proved proof -> Some(proof.Theorem.Claim, proof)
+        | Outcome.Verdict.Undecided _ -> None)
+
+/// The claims that it leaves undecided.
+let failuresOf (result: Outcome.Result) : (Claims.Claim * Outcome.Failure) list =
+    result.Verdicts
+    |> List.choose (fun (claim, verdict, _) ->
+        match verdict with
+        | Outcome.Verdict.Proved _ -> None
+        | Outcome.Verdict.Undecided failure -> Some(claim, failure))
+
+/// The lemmas with open obligations that other claims wait for.
+let internal awaited (result: Outcome.Result) : Claims.Claim list =
+    [
+        for _, failure in failuresOf result do
+            match failure.Obstacle with
+            | Outcome.Obstacle.Waiting names -> yield! List.map Claims.Claim.Invariant names
+            | _ -> ()
+    ]
