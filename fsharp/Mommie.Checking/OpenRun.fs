@@ -70,7 +70,7 @@ type private Telling(world: World) =
     member _.Answers(answers: Answer list) =
         answers
         |> List.choose (fun a ->
-            match world.Program.Externs |> List.tryFind (fun e -> e.Name = a.Extern) with
+            match world.Program.TryFindExtern a.Extern with
             | Some e when e.Parameters.Length = a.Arguments.Length ->
                 let arguments =
                     List.map2 (fun (b: Binder) d -> value b.Type d) e.Parameters a.Arguments

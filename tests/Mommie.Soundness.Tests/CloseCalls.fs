@@ -5,6 +5,7 @@ open System.Numerics
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Model.Editing
 open Mommie.Soundness.Tests.Exploration
 

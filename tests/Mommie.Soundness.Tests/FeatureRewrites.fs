@@ -9,6 +9,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Testing.Random
+open Mommie.Core.Model.Build
 open Mommie.Core.Model.Editing
 
 /// The typed program of a text that a rewrite has printed.

@@ -32,7 +32,7 @@ let private markOf (deadline: string) : string = deadline + "WasSet"
 /// The unordered program, in which each setting of a deadline leaves a mark. Setting one that is running may change nothing else.
 let marked (program: Program) : Program =
     let truth (value: bool) : Expr =
-        Editing.make Types.TBool (BoolLiteral value)
+        Build.make Types.TBool (BoolLiteral value)
 
     let inNode (node: Node) : Node =
         let names =

@@ -8,6 +8,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Testing.Random
+open Mommie.Core.Model.Build
 open Mommie.Core.Model.Editing
 open Mommie.Soundness.Tests.FeatureRewrites
 

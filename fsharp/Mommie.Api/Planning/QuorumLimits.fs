@@ -41,10 +41,7 @@ let private issuersOf (number: Expr -> int64 option) (plan: Plans.Plan) (set: Ex
             |> List.tryPick (fun (name, _, members) -> if name = role then Some(int64 members.Length) else None)
         | _ -> None
 
-    { set with
-        Node = BuiltinCall(Builtin.Count, [ set ])
-        Type = TInt
-    }
+    Build.at set.Span TInt (BuiltinCall(Builtin.Count, [ set ]))
     |> number
     |> Option.orElseWith (fun () -> Walk.all set |> Seq.tryPick ofRole)
     |> Option.defaultValue (int64 plan.Principals.Length)

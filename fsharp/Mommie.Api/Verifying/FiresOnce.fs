@@ -96,7 +96,7 @@ let private naming (text: string) (program: Program) (t: Transition) (cause: Res
 
         match pattern record isNameless, publisher with
         | Some p, Some node ->
-            let set = (program.Roles |> List.find (fun r -> r.Name = node.Role)).Set
+            let set = (program.FindRole node.Role).Set
             let m = Regex(@"\[\s*_").Match(text, start p.Span)
 
             if m.Success then
@@ -255,7 +255,7 @@ let warnings
     : Diagnostic list =
     OneShots.find program (List.map snd searches)
     |> List.map (fun s ->
-        let node = program.Nodes |> List.find (fun n -> n.Role = s.Role)
+        let node = program.FindNode s.Role
         let t = node.Transitions |> List.find (fun t -> t.Name = s.Transition)
         let shownBy = searches |> List.tryFind (fun (_, r) -> mentions s r.Spent)
         let warning = Diagnostic.warning "MOM4018" s.Span (message t s)

@@ -132,7 +132,7 @@ let private fewerPrincipals (search: Search) : Suggestion option =
     smallerSets search.Started.World model.Principals
     |> List.tryFind (shrunk >> search.IsViable)
     |> Option.map (fun (role, members) ->
-        let declared = search.Written.Roles |> List.find (fun r -> r.Name = role)
+        let declared = search.Written.FindRole role
         replacing $"{declared.Set} = {braces members};")
 
 /// One placement with the most faults, if the searched ones differ by more than symmetry.

@@ -3,6 +3,7 @@ module internal Mommie.Checking.Logs.Events
 
 open System.Collections.Generic
 open System.Text.Json
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
@@ -47,9 +48,7 @@ let asOutput (name: string) (given: Value[]) (result: Value) : string * Value =
     application, tuple [| ofString name; tuple given; result |]
 
 let kindOf (world: World) (name: string) : Mommie.Core.Syntax.Tree.ExternKind option =
-    world.Program.Externs
-    |> List.tryFind (fun e -> e.Name = name)
-    |> Option.map _.Kind
+    world.Program.TryFindExtern name |> Option.map _.Kind
 
 let changesApplication (kind: Mommie.Core.Syntax.Tree.ExternKind) : bool = kind.IsStateful || kind.IsRestores
 
@@ -122,15 +121,7 @@ let answer (world: World) (e: JsonElement) : Answer =
 
     let parameters, result =
         match TracedHashes.hashedType world.Program name with
-        | Some t ->
-            [
-                {
-                    Name = "of"
-                    Type = t
-                    Span = world.Model.Span
-                }
-            ],
-            Some(Mommie.Core.Model.Types.TDigest t)
+        | Some t -> [ Build.namedAt world.Model.Span "of" t ], Some(Types.TDigest t)
         | None ->
             let declared =
                 field "call" (pick "the program" "EXTERN" (fun (x: Extern) -> x.Name) world.Program.Externs) e

@@ -32,11 +32,6 @@ let private rightExprs (right: ConstraintRight) : Expr list =
     | UnivalentAny _
     | MultivalentAny _ -> []
 
-let rec private conjuncts (e: Expr) : Expr list =
-    match e.Node with
-    | Binary(BinaryOp.And, a, b) -> conjuncts a @ conjuncts b
-    | _ -> [ e ]
-
 let rec private inExpr (e: Expr) : Change list =
     let all: Expr list -> Change list = List.collect inExpr
 
@@ -87,13 +82,10 @@ let rec private inExpr (e: Expr) : Change list =
     | Identifier _ -> []
 
 and private inCondition (condition: Expr) : Change list =
-    [
-        for conjunct in conjuncts condition do
-            if conjunct.Node <> BoolLiteral true then
-                Change.Conjunct conjunct
-
-            yield! inExpr conjunct
-    ]
+    match condition.Node with
+    | Binary(BinaryOp.And, a, b) -> inCondition a @ inCondition b
+    | BoolLiteral true -> []
+    | _ -> Change.Conjunct condition :: inExpr condition
 
 and private inQualifier (q: Qualifier) : Change list =
     match q with

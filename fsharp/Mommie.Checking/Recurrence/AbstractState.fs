@@ -96,7 +96,7 @@ let rec evaluate (node: Node) (state: State) (e: Expr) : Abstract =
     | MapLiteral _
     | BuiltinCall((Builtin.Some | Builtin.Append), _) -> Abstract.Other
     | Variable v -> state.TryFind v |> Option.defaultValue Abstract.Unknown
-    | CallNodeFunction(_, name, _) -> value (node.Functions |> List.find (fun f -> f.Name = name)).Body
+    | CallNodeFunction(_, name, _) -> value (node.FindFunction name).Body
     | BuiltinCall(Builtin.Domain, [ map ]) -> value map
     | BuiltinCall((Builtin.Count | Builtin.Len), [ items ]) when value items = Abstract.Empty -> Abstract.Number 0L
     | Binary(BinaryOp.Equal,

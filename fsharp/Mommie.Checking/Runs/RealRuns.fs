@@ -20,7 +20,7 @@ let private unbounded (model: Model) : Model =
             Map
                 [
                     Mommie.Core.Syntax.Tree.RunBudget.Restarts,
-                    Mommie.Core.Model.Editing.make TInt (IntLiteral System.Int64.MaxValue)
+                    Mommie.Core.Model.Build.make TInt (IntLiteral System.Int64.MaxValue)
                 ]
         Opening = None
     }

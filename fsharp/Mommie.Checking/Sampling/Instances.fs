@@ -6,6 +6,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Typing
 open Mommie.Checking.Search.RandomWalk
 open Mommie.Checking.Literals
@@ -90,15 +91,12 @@ let private prefixes (program: Program) : Map<string, string> =
     |> fst
     |> Map.ofList
 
-let private fields (program: Program) (record: string) : Binder list =
-    (program.Records |> List.find (fun r -> r.Name = record)).Fields
-
 let private mentions (program: Program) (opaque: string) (t: Type) : bool =
     let rec search (path: string list) (t: Type) =
         match t with
         | TOpaque name -> name = opaque
         | TRecord name when not (List.contains name path) ->
-            fields program name |> List.exists (fun f -> search (name :: path) f.Type)
+            program.FieldsOf name |> List.exists (fun f -> search (name :: path) f.Type)
         | TSet element
         | TSeq element
         | TDigest element
@@ -149,7 +147,7 @@ let private universe (atoms: Atoms) (t: Type) : float =
         | TRole role -> count role atoms.Principals |> Option.defaultValue 0.0
         | TOpaque name -> count name atoms.Carriers |> Option.defaultValue 4.0
         | TRecord name when List.contains name path -> 2.0
-        | TRecord name -> product (name :: path) (fields atoms.Program name |> List.map _.Type)
+        | TRecord name -> product (name :: path) (atoms.Program.FieldsOf name |> List.map _.Type)
         | TTuple parts -> product path parts
         | TSet element -> 2.0 ** size path element
         | TSeq element -> 1.0 + size path element + size path element ** 2.0
@@ -198,23 +196,18 @@ let private smallSets (atoms: Atoms) : LieRestriction list =
     let name = "lie" |> fresh ((Typing.globalNames atoms.Program).Contains >> not)
 
     let restriction (record: Record) : LieRestriction =
-        let lie = typed (TRecord record.Name) (Local name)
+        let lie = make (TRecord record.Name) (Local name)
 
         {
             Record = record.Name
-            Binder =
-                {
-                    Name = name
-                    Type = lie.Type
-                    Span = Span.none
-                }
+            Binder = named name lie.Type
             Conditions =
                 [
                     for index, field in List.indexed record.Fields do
                         if field.Type.IsTSet && universe atoms field.Type > maxListed then
-                            let members = typed field.Type (Field(lie, field.Name, index))
-                            let count = typed TInt (BuiltinCall(Builtin.Count, [ members ]))
-                            typed TBool (Binary(BinaryOp.LessEqual, count, integer 1L))
+                            let members = make field.Type (Field(lie, field.Name, index))
+                            let count = make TInt (BuiltinCall(Builtin.Count, [ members ]))
+                            make TBool (Binary(BinaryOp.LessEqual, count, integer 1L))
                 ]
         }
 
@@ -291,7 +284,7 @@ type Synthesiser(program: Program) =
         match role.Parent with
         | None -> numbered role.Name size
         | Some parent ->
-            let all = members assignment (program.Roles |> List.find (fun r -> r.Name = parent))
+            let all = members assignment (program.FindRole parent)
 
             if (program.Roles |> List.findIndex (fun r -> r.Name = role.Name)) % 2 = 1 then
                 List.truncate size all
@@ -342,7 +335,7 @@ type Synthesiser(program: Program) =
                     Carriers = atoms.Carriers
                     Constants = constants
                     Faulty = None
-                    Ints = typed (TSet TInt) (SetLiteral(List.map integer atoms.Ints))
+                    Ints = make (TSet TInt) (SetLiteral(List.map integer atoms.Ints))
                     Inputs = calls program width.Calls
                     InputsOf = []
                     Longest = None

@@ -1,10 +1,10 @@
 /// Random closed expressions, for the constants and EXTERN definitions of synthesised MODELs.
 module internal Mommie.Checking.Literals
 
-open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics
 open Mommie.Checking.Search.RandomWalk
 
@@ -16,17 +16,6 @@ type Atoms =
         Carriers: (string * string list) list
         Ints: int64 list
     }
-
-/// An expression without a place in the source.
-let typed (t: Type) (node: ExprNode) : Expr =
-    {
-        Node = node
-        Type = t
-        Span = Span.none
-    }
-
-/// An integer literal.
-let integer (n: int64) : Expr = typed TInt (IntLiteral n)
 
 /// A random member of a non-empty list.
 let pick (dice: Dice) (items: 'a list) : 'a = items[dice.Below items.Length]
@@ -45,11 +34,11 @@ let private scalars (atoms: Atoms) (t: Type) : Expr list option =
         | TRole role -> Some(named role atoms.Principals |> List.map PrincipalAtom)
         | TOpaque name -> Some(named name atoms.Carriers |> List.map (fun value -> OpaqueAtom(name, value)))
         | TEnum name ->
-            let declared = atoms.Program.Enums |> List.find (fun e -> e.Name = name)
+            let declared = atoms.Program.FindEnum name
             Some(declared.Members |> List.map (fun value -> EnumMember(name, value)))
         | _ -> None
 
-    nodes |> Option.map (List.map (typed t))
+    nodes |> Option.map (List.map (make t))
 
 let private allOrNone (items: 'a option list) : 'a list option =
     if List.forall Option.isSome items then
@@ -102,12 +91,12 @@ let rec private generate (atoms: Atoms) (dice: Dice) (nesting: int) (t: Type) : 
         | TDigest named -> inner named |> Option.map (fun value -> BuiltinCall(Builtin.Digest, [ value ]))
         | TTuple parts -> parts |> List.map inner |> allOrNone |> Option.map Tuple
         | TRecord name ->
-            (atoms.Program.Records |> List.find (fun r -> r.Name = name)).Fields
+            atoms.Program.FieldsOf name
             |> List.map (fun field -> inner field.Type)
             |> allOrNone
             |> Option.map (fun fields -> MakeRecord(name, fields))
         | _ -> None
-        |> Option.map (typed t)
+        |> Option.map (make t)
 
 /// A random value of the type, if the atoms allow one.
 let value (atoms: Atoms) (dice: Dice) (t: Type) : Expr option = generate atoms dice 0 t
@@ -139,16 +128,16 @@ let weights (atoms: Atoms) (number: int64) (t: Type) : Expr option =
                 []
             else
                 List.zip keys (List.map integer (shares (int64 keys.Length))))
-        |> Option.map (MapLiteral >> typed t)
+        |> Option.map (MapLiteral >> make t)
     | _ -> None
 
 /// A random total function: a table of some arguments, and a default result for the others.
 let definition (atoms: Atoms) (dice: Dice) (declared: Extern) (result: Type) : ExternDefinition option =
     let key =
-        match declared.Parameters |> List.map (fun p -> typed p.Type (Local p.Name)) with
+        match declared.Parameters |> List.map (fun p -> make p.Type (Local p.Name)) with
         | [] -> None
         | [ single ] -> Some single
-        | several -> Some(typed (TTuple(several |> List.map _.Type)) (Tuple several))
+        | several -> Some(make (TTuple(several |> List.map _.Type)) (Tuple several))
 
     let table (key: Expr) =
         List.init 16 (fun _ -> value atoms dice key.Type)
@@ -160,8 +149,8 @@ let definition (atoms: Atoms) (dice: Dice) (declared: Extern) (result: Type) : E
     let body (fallback: Expr) =
         match key |> Option.map (fun k -> k, table k) with
         | Some(key, (_ :: _ as entries)) ->
-            let map = typed (TMap(key.Type, result)) (MapLiteral entries)
-            typed result (BuiltinCall(Builtin.Get, [ map; key; fallback ]))
+            let map = make (TMap(key.Type, result)) (MapLiteral entries)
+            make result (BuiltinCall(Builtin.Get, [ map; key; fallback ]))
         | _ -> fallback
 
     value atoms dice result

@@ -20,7 +20,7 @@ let print (program: Program) (model: Model) : string =
     let items =
         [
             for role, members in model.Principals do
-                $"{(program.Roles |> List.find (fun r -> r.Name = role)).Set} = {braces members};"
+                $"{(program.FindRole role).Set} = {braces members};"
             for name, values in model.Carriers do
                 $"{name} = {braces values};"
             for name, value in model.Constants do

@@ -5,6 +5,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Search.RandomWalk
@@ -86,7 +87,7 @@ let private boundOf (fault: Fault) : Expr option =
 /// What every instance satisfies: the ASSUMEs, fault bounds of at least 0, and constant quorum sizes of at least 1.
 let private premises (program: Program) : Expr list =
     let atLeast (least: int64) (e: Expr) =
-        typed TBool (Binary(BinaryOp.GreaterEqual, e, integer least))
+        make TBool (Binary(BinaryOp.GreaterEqual, e, integer least))
 
     (program.Assumptions |> List.collect Walk.conjuncts)
     @ (program.Faults @ program.Restarts
@@ -142,7 +143,7 @@ let private faultConstants (program: Program) : Set<string> =
 /// The roles whose size matters most, with the roles that they are subsets of.
 let private quorumRoles (program: Program) : string list =
     let rec withParents (name: string) =
-        match (program.Roles |> List.find (fun r -> r.Name = name)).Parent with
+        match (program.FindRole name).Parent with
         | Some parent -> name :: withParents parent
         | None -> [ name ]
 

@@ -120,7 +120,7 @@ let private focus (goal: Goal) (finding: Finding) : Model =
 
     let byzantine =
         [
-            for p in finding.Run.State[Place.byz].Items -> Literals.typed TPrincipal (PrincipalAtom p.Text)
+            for p in finding.Run.State[Place.byz].Items -> Build.make TPrincipal (PrincipalAtom p.Text)
         ]
 
     // Whether crashes are part of the state depends on the invariants that are checked.
@@ -130,7 +130,7 @@ let private focus (goal: Goal) (finding: Finding) : Model =
         { model with
             Faulty =
                 if finding.Plan.Byzantine then
-                    Some(Literals.typed (TSet TPrincipal) (SetLiteral byzantine))
+                    Some(Build.make (TSet TPrincipal) (SetLiteral byzantine))
                 else
                     None
             Check =

@@ -24,7 +24,7 @@ let private configuration (started: Started) (state: State) : Configuration =
     let world = started.World
 
     let answer (name: string) (arguments: Value list) : Value option =
-        let declared = world.Program.Externs |> List.find (fun e -> e.Name = name)
+        let declared = world.Program.FindExtern name
         let ctx = context started
         ctx.State <- View.Plain state
 

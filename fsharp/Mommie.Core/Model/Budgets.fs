@@ -8,12 +8,7 @@ open Mommie.Core.Model.Tree
 /// The limit that the MODEL states, or the default.
 let most (model: Model) (budget: RunBudget) : Expr =
     model.Budgets.TryFind budget
-    |> Option.defaultValue
-        {
-            Node = IntLiteral (RunBudgets.row budget).Default
-            Type = Types.TInt
-            Span = model.Span
-        }
+    |> Option.defaultValue (Build.at model.Span Types.TInt (IntLiteral (RunBudgets.row budget).Default))
 
 /// Whether the limit is the literal 0. A constant that is 0 still leaves a counter, which never moves.
 let isZero (model: Model) (budget: RunBudget) : bool =

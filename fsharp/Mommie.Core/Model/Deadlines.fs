@@ -41,7 +41,7 @@ let isShorter (assumed: DurationOrder list) (shorter: string) (longer: string) :
 
 /// A member of `Clock.States`.
 let state (states: Enum) (name: string) : Expr =
-    Editing.make (TEnum states.Name) (EnumMember(states.Name, name))
+    Build.make (TEnum states.Name) (EnumMember(states.Name, name))
 
 /// `PASSED(deadline)`
 let passed (states: Enum) (deadline: Expr) : Expr =
@@ -93,7 +93,7 @@ let private infix: string = " outlasts "
 /// `earlier` is running. No program can spell its name.
 let ghostOf (later: string * string) (earlier: string * string) : Expr =
     Variable $"{fst later}.{snd later}{infix}{fst earlier}.{snd earlier}"
-    |> Editing.make (TSet(TTuple [ TRole(fst later); TRole(fst earlier) ]))
+    |> Build.make (TSet(TTuple [ TRole(fst later); TRole(fst earlier) ]))
 
 /// Whether the variable is such a ghost.
 let isOrderGhost (variable: string) : bool = variable.Contains infix
@@ -113,30 +113,25 @@ let tryOrder (clock: Clock) (variable: string) : Order option =
     else
         None
 
-let private truth: ExprNode -> Expr = Editing.make TBool
+let private truth: ExprNode -> Expr = Build.make TBool
 
 /// The name must have a space. Ghost code shares the scope of the body around it, and would overwrite a name that the program can spell.
 let private binder (name: string) (t: Type) : Binder * Expr =
-    {
-        Name = name
-        Type = t
-        Span = Mommie.Core.Text.Span.none
-    },
-    Editing.make t (Local name)
+    Build.named name t, Build.make t (Local name)
 
 /// Ranges over the honest nodes that have the earlier deadline: the generator, the pair of ME and such a node, and its deadline.
 let private others (states: Enum) (order: Order) : Generator * Expr * Expr =
     let role = order.Earlier.Owner
     let other, named = binder "other node" (TRole role)
-    let everyone = Editing.make (TSet(TRole role)) (RoleSet role)
-    let me = Editing.make (TRole order.Later.Owner) Me
+    let everyone = Build.make (TSet(TRole role)) (RoleSet role)
+    let me = Build.make (TRole order.Later.Owner) Me
 
     {
         Binder = other
-        Source = Editing.make everyone.Type (BuiltinCall(Builtin.Honest, [ everyone ]))
+        Source = Build.make everyone.Type (BuiltinCall(Builtin.Honest, [ everyone ]))
     },
-    Editing.make (TTuple [ me.Type; named.Type ]) (Tuple [ me; named ]),
-    Editing.make (TEnum states.Name) (NodeVariable(named, role, order.Earlier.DeadlineName))
+    Build.make (TTuple [ me.Type; named.Type ]) (Tuple [ me; named ]),
+    Build.make (TEnum states.Name) (NodeVariable(named, role, order.Earlier.DeadlineName))
 
 /// The order without the pairs that have ME at this position.
 let private withoutMe (order: Order) (position: int) : Expr =
@@ -146,10 +141,10 @@ let private withoutMe (order: Order) (position: int) : Expr =
         binder "node pair" (TTuple [ TRole order.Later.Owner; TRole order.Earlier.Owner ])
 
     let isOthers =
-        truth (Binary(BinaryOp.NotEqual, Editing.make role (TupleItem(named, position)), Editing.make role Me))
+        Build.test BinaryOp.NotEqual (Build.make role (TupleItem(named, position))) (Build.make role Me)
 
     SetComprehension(named, [ Generate { Binder = pair; Source = ghost order }; Condition isOthers ])
-    |> Editing.make (ghost order).Type
+    |> Build.make (ghost order).Type
 
 /// The pairs of ME and the nodes whose earlier deadline is running with a duration shorter than this one.
 let private waitsFor (clock: Clock) (states: Enum) (order: Order) (duration: string) : Expr =
@@ -168,7 +163,7 @@ let private waitsFor (clock: Clock) (states: Enum) (order: Order) (duration: str
             for name in excluded -> Condition(truth (Binary(BinaryOp.NotEqual, theirs, state states name)))
         ]
 
-    Editing.make (ghost order).Type (SetComprehension(pair, Generate generator :: conditions))
+    Build.make (ghost order).Type (SetComprehension(pair, Generate generator :: conditions))
 
 /// What setting a deadline, or with None its passing, does to the orders. Either ends all that was known about it. Setting it loses
 /// nothing that followed by transitivity: if `a` had to pass before it and it before `c`, then `a` was running when `c` was set.
@@ -188,7 +183,7 @@ let private updates (clock: Clock) (states: Enum) (deadline: Deadline) (duration
                     ->
                     Assign(
                         nameOf order,
-                        Editing.make rest.Type (Binary(BinaryOp.Union, rest, waitsFor clock states order longer))
+                        Build.make rest.Type (Binary(BinaryOp.Union, rest, waitsFor clock states order longer))
                     )
                 | _ -> Assign(nameOf order, rest)
     ]
@@ -196,7 +191,7 @@ let private updates (clock: Clock) (states: Enum) (deadline: Deadline) (duration
 /// Whether every deadline that must pass before ME's has. A restart can end the earlier one without removing its pair.
 let private mayPass (states: Enum) (order: Order) : Expr =
     let generator, pair, theirs = others states order
-    let waits = truth (Binary(BinaryOp.In, pair, ghost order))
+    let waits = Build.test BinaryOp.In pair (ghost order)
     truth (Quantified(Quantifier.Forall, [ generator ], truth (Binary(BinaryOp.Implies, waits, passed states theirs))))
 
 let private orderNode (program: Program) (states: Enum) (node: Node) : Node =
@@ -253,7 +248,7 @@ let ordered (program: Program) : Program =
             {
                 Name = nameOf order
                 Type = (ghost order).Type
-                Initial = Editing.make (ghost order).Type (SetLiteral [])
+                Initial = Build.make (ghost order).Type (SetLiteral [])
                 Ghost = true
                 Stable = false
                 Doc = []

@@ -2,28 +2,16 @@
 /// error, so it has to test in advance.
 module internal Mommie.Core.Model.Definedness
 
-open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 
 /// The failures that a condition must exclude.
 type Counted = Expr -> ErrorKind -> bool
 
-let private typed (t: Type) (node: ExprNode) : Expr =
-    {
-        Node = node
-        Type = t
-        Span = Span.none
-    }
-
-let private yes: Expr = typed TBool (BoolLiteral true)
-let private no: Expr = typed TBool (BoolLiteral false)
-let private integer (n: int64) : Expr = typed TInt (IntLiteral n)
-let private test (op: BinaryOp) (a: Expr) (b: Expr) : Expr = typed TBool (Binary(op, a, b))
-
-let private count (set: Expr) : Expr =
-    typed TInt (BuiltinCall(Builtin.Count, [ set ]))
+let private yes: Expr = truth true
+let private no: Expr = truth false
 
 let private all (conditions: Expr list) : Expr =
     match conditions |> List.filter (fun c -> c.Node <> yes.Node) with
@@ -36,19 +24,17 @@ let private within (around: Expr -> ExprNode) (inner: Expr) : Expr =
     if inner.Node = yes.Node then
         yes
     else
-        typed TBool (around inner)
+        make TBool (around inner)
 
 let private implies (condition: Expr) : Expr -> Expr =
     within (fun inner -> Binary(BinaryOp.Implies, condition, inner))
 
-let private negation (e: Expr) : Expr = typed TBool (Unary(UnaryOp.Not, e))
-
 /// That a map has as many keys as entries.
 let private hasDistinctKeys (e: Expr) : Expr =
-    let entry (key: Expr, value: Expr) : Expr = typed TBottom (Tuple [ key; value ])
+    let entry (key: Expr, value: Expr) : Expr = make TBottom (Tuple [ key; value ])
 
     let sameCount (keys: ExprNode) (entries: ExprNode) : Expr =
-        test BinaryOp.Equal (count (typed (TSet TBottom) keys)) (count (typed (TSet TBottom) entries))
+        test BinaryOp.Equal (countOf (make (TSet TBottom) keys)) (countOf (make (TSet TBottom) entries))
 
     match e.Node with
     | MapLiteral pairs -> sameCount (SetLiteral(List.map fst pairs)) (SetLiteral(List.map entry pairs))
@@ -59,25 +45,17 @@ let private hasDistinctKeys (e: Expr) : Expr =
 let private hasOneCandidate (e: Expr) : Expr =
     match e.Node with
     | Choose(g, body) ->
-        let candidates =
-            SetComprehension(typed g.Binder.Type (Local g.Binder.Name), [ Generate g; Condition body ])
-
-        test BinaryOp.Equal (count (typed g.Source.Type candidates)) (integer 1L)
+        let candidates = SetComprehension(local g.Binder, [ Generate g; Condition body ])
+        test BinaryOp.Equal (countOf (make g.Source.Type candidates)) (integer 1L)
     | _ -> no
 
 /// That no two keys of a map have the same value.
 let private hasDistinctValues (map: Expr) : Expr =
-    let key: Binder =
-        {
-            Name = "sorted member"
-            Type = TBottom
-            Span = Span.none
-        }
-
-    let keys = typed (TSet TBottom) (BuiltinCall(Builtin.Domain, [ map ]))
-    let value = typed TBottom (MapAt(map, typed TBottom (Local key.Name)))
+    let key = named "sorted member" TBottom
+    let keys = make (TSet TBottom) (BuiltinCall(Builtin.Domain, [ map ]))
+    let value = make TBottom (MapAt(map, make TBottom (Local key.Name)))
     let values = SetComprehension(value, [ Generate { Binder = key; Source = keys } ])
-    test BinaryOp.Equal (count (typed (TSet TBottom) values)) (count keys)
+    test BinaryOp.Equal (countOf (make (TSet TBottom) values)) (countOf keys)
 
 /// That arithmetic stays within TLC's 32 bits, and so within 64.
 let private cannotOverflow (e: Expr) : Expr =
@@ -104,9 +82,9 @@ let private excludes (e: Expr) (kind: ErrorKind) : Expr =
     | ErrorKind.DivisionByZero -> test BinaryOp.NotEqual (operand 1) (integer 0L)
     | ErrorKind.MissingKey
     | ErrorKind.IndexOutOfRange ->
-        test BinaryOp.In (operand 1) (typed (TSet TBottom) (BuiltinCall(Builtin.Domain, [ operand 0 ])))
-    | ErrorKind.ValueOfNil -> test BinaryOp.NotEqual (operand 0) (typed TBottom Nil)
-    | ErrorKind.EmptyExtremum -> test BinaryOp.NotEqual (operand 0) (typed TBottom (SetLiteral []))
+        test BinaryOp.In (operand 1) (make (TSet TBottom) (BuiltinCall(Builtin.Domain, [ operand 0 ])))
+    | ErrorKind.ValueOfNil -> test BinaryOp.NotEqual (operand 0) (make TBottom Nil)
+    | ErrorKind.EmptyExtremum -> test BinaryOp.NotEqual (operand 0) (make TBottom (SetLiteral []))
     | ErrorKind.DuplicateKey -> hasDistinctKeys e
     | ErrorKind.ChooseNotUnique -> hasOneCandidate e
     | ErrorKind.EqualSortKeys -> hasDistinctValues (operand 0)
@@ -115,7 +93,7 @@ let private excludes (e: Expr) (kind: ErrorKind) : Expr =
         all
             [
                 cannotOverflow e
-                test BinaryOp.Less (typed TInt (Binary(BinaryOp.Subtract, operand 1, operand 0))) (integer 1000L)
+                test BinaryOp.Less (make TInt (Binary(BinaryOp.Subtract, operand 1, operand 0))) (integer 1000L)
             ]
     // No condition is known.
     | ErrorKind.UnrecordedResult
@@ -183,10 +161,11 @@ and private ofQualified (program: Program) (counts: Counted) (qualifiers: Qualif
 
 /// The body is renamed, since its names may occur at the call too.
 and private ofBody (program: Program) (counts: Counted) (args: Expr list) (f: Function) : Expr =
-    let rules = Rewrite.renaming (fun name -> $"{name} of {f.Name}")
+    let bindings, body = Inline.suffixed $" of {f.Name}" f args
 
-    condition program counts (Rewrite.expr rules f.Body)
-    |> List.foldBack2 (fun p arg -> within (fun inner -> Let(Rewrite.binder rules p, arg, inner))) f.Parameters args
+    match condition program counts body with
+    | { Node = BoolLiteral true } -> yes
+    | defined -> Inline.lets defined (bindings, defined)
 
 /// A weaker condition that cannot fail: true if the given one is true or undefined. None if only TRUE is known to be one.
 let unlessFalse (program: Program) (counts: Counted) (e: Expr) : Expr option =

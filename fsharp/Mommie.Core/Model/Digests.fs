@@ -68,15 +68,12 @@ let holdsRecursively (fields: Fields) (target: Type) (t: Type) : bool =
 
 /// `DIGEST(e)`
 let digestOf (e: Expr) : Expr =
-    { e with
-        Node = BuiltinCall(Builtin.Digest, [ e ])
-        Type = TDigest e.Type
-    }
+    Build.at e.Span (TDigest e.Type) (BuiltinCall(Builtin.Digest, [ e ]))
 
 /// `Builtin.Parts` in ordinary operators: the set of all values of the target type in `whole`, or None if its type has none. The
 /// expression is defined if `whole` is. It has `Builtin.Parts` only at records that contain themselves.
 let parts (fields: Fields) (target: Type) (whole: Expr) : Expr option =
-    let make (t: Type) (node: ExprNode) : Expr = { whole with Node = node; Type = t }
+    let make: Type -> ExprNode -> Expr = Build.at whole.Span
     let set: ExprNode -> Expr = make (TSet target)
 
     let union (sets: Expr option list) : Expr option =
@@ -86,12 +83,7 @@ let parts (fields: Fields) (target: Type) (whole: Expr) : Expr option =
 
     let rec within (depth: int) (e: Expr) : Expr option =
         let each (t: Type) (source: Expr) (item: Expr -> Expr option) : Expr option =
-            let outer: Binder =
-                {
-                    Name = $"x'part{depth}"
-                    Type = t
-                    Span = whole.Span
-                }
+            let outer: Binder = Build.namedAt whole.Span $"x'part{depth}" t
 
             let inner: Binder =
                 { outer with
@@ -145,11 +137,7 @@ let parents (program: Program) (record: Expr) : Expr =
     let digest = TDigest record.Type
 
     parts (fieldsIn program) digest record
-    |> Option.defaultValue
-        { record with
-            Node = SetLiteral []
-            Type = TSet digest
-        }
+    |> Option.defaultValue (Build.at record.Span (TSet digest) (SetLiteral []))
 
 /// Whether no value of the record type has two parents, so that its ancestors form a chain.
 let hasOneParent (program: Program) (record: string) : bool =

@@ -2,7 +2,6 @@
 module Mommie.Core.Model.Editing
 
 open Mommie.Core.Text
-open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
 /// What to change. Each function is applied after the parts of its argument have been changed.
@@ -21,14 +20,6 @@ let keep: Edit =
         Pattern = id
         Statement = List.singleton
         Transition = List.singleton
-    }
-
-/// An expression without a place in a text.
-let make (t: Type) (node: ExprNode) : Expr =
-    {
-        Node = node
-        Type = t
-        Span = Span.none
     }
 
 let rec private rules (edit: Edit) : Rewrite.Rules = Rewrite.replacing (expr edit >> Some)
@@ -58,41 +49,15 @@ let private pattern (edit: Edit) (p: Pattern) : Pattern =
     edit.Pattern(Rewrite.pattern (rules edit) p)
 
 /// Edits a citation.
-let rec citation (edit: Edit) (c: Citation) : Citation =
-    match c with
-    | CitePattern p -> CitePattern(pattern edit p)
-    | CiteForall(generators, inner) ->
-        CiteForall(List.map (Rewrite.generator (rules edit)) generators, citation edit inner)
+let citation (edit: Edit) (c: Citation) : Citation =
+    Rewrite.citation (rules edit) (pattern edit) c
 
 let rec private block (edit: Edit) (body: Statement list) : Statement list = List.collect (statement edit) body
 
 and private statement (edit: Edit) (s: Statement) : Statement list =
-    let one = expr edit
-
-    let node =
-        match s.Node with
-        | LocalValue(b, e) -> LocalValue(b, one e)
-        | LocalExtern(b, f, arguments) -> LocalExtern(b, f, List.map one arguments)
-        | CallExtern(f, arguments) -> CallExtern(f, List.map one arguments)
-        | Assign(x, e) -> Assign(x, one e)
-        | AssignAt(x, key, e) -> AssignAt(x, one key, one e)
-        | If(c, a, b) -> If(one c, block edit a, block edit b)
-        | ForEach(b, source, inner) -> ForEach(b, one source, block edit inner)
-        | PublishStatement p ->
-            PublishStatement
-                { p with
-                    Verifiers = one p.Verifiers
-                    Auditors = one p.Auditors
-                    Record = one p.Record
-                    Until = Option.map (pattern edit) p.Until
-                    Citing = List.map (citation edit) p.Citing
-                }
-        | Emit(output, arguments) -> Emit(output, List.map one arguments)
-        | Assert e -> Assert(one e)
-        | Retire p -> Retire(pattern edit p)
-        | Annotation _ -> s.Node
-
-    edit.Statement { s with Node = node }
+    match s.Node with
+    | Annotation _ -> edit.Statement s
+    | _ -> edit.Statement(Rewrite.statement (rules edit) (pattern edit) (block edit) s)
 
 let private transition (edit: Edit) (t: Transition) : Transition list =
     edit.Transition

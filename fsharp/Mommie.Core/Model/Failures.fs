@@ -164,14 +164,9 @@ let ofStatement (s: Statement) : ErrorKind list =
 
 /// The FUNCTION that the node calls.
 let callee (program: Program) (e: Expr) : Function option =
-    let named (name: string) : Function list -> Function option = List.tryFind (fun f -> f.Name = name)
-
     match e.Node with
-    | CallFunction(name, _) -> named name program.Functions
-    | CallNodeFunction(role, name, _) ->
-        program.Nodes
-        |> List.tryFind (fun n -> n.Role = role)
-        |> Option.bind (fun n -> named name n.Functions)
+    | CallFunction(name, _) -> program.TryFindFunction name
+    | CallNodeFunction(role, name, _) -> program.TryFindNode role |> Option.bind _.TryFindFunction(name)
     | _ -> None
 
 /// Whether the expression, or a FUNCTION that it reaches, has a failure condition that counts.

@@ -9,6 +9,7 @@ open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 
 /// No program can spell a name with a colon.
 let private ghostName (claim: Property) (part: string) : string = $"{claim.Name}:{part}"
@@ -26,7 +27,7 @@ let answered (claim: Property) : string = ghostName claim "answered"
 
 /// The NODE's INPUT and OUTPUT of an operation.
 let portsOf (program: Program) (operation: Operation) : Port * Port =
-    let node = program.Nodes |> List.find (fun n -> n.Role = operation.Caller)
+    let node = program.FindNode operation.Caller
 
     node.Inputs |> List.find (fun p -> p.Name = operation.Input),
     node.Outputs |> List.find (fun p -> p.Name = operation.Output)
@@ -37,11 +38,7 @@ let splitKey (monitor: Monitor) (port: Port) (arguments: 'a list) : 'a option * 
     | Some index -> Some arguments[index], List.removeAt index arguments
     | None -> None, arguments
 
-let private make: Type -> ExprNode -> Expr = Editing.make
-let private truth (value: bool) : Expr = make TBool (BoolLiteral value)
-let private number (n: int) : Expr = make TInt (IntLiteral(int64 n))
-let private negation (e: Expr) : Expr = make TBool (Unary(UnaryOp.Not, e))
-let private test (op: BinaryOp) (a: Expr) (b: Expr) : Expr = make TBool (Binary(op, a, b))
+let private number (n: int) : Expr = integer (int64 n)
 let private equal: Expr -> Expr -> Expr = test BinaryOp.Equal
 
 let private union (a: Expr) (b: Expr) : Expr =
@@ -68,12 +65,9 @@ let private part (n: int) (e: Expr) : Expr =
 
 /// The abstract state after an operation, and its result.
 let outcome (program: Program) (operation: Operation) (state: Expr) (arguments: Expr list) : Expr * Expr =
-    let f = program.Functions |> List.find (fun f -> f.Name = operation.Specification)
+    let f = program.FindFunction operation.Specification
 
-    let call =
-        { make f.Result (CallFunction(f.Name, state :: arguments)) with
-            Span = operation.Span
-        }
+    let call = at operation.Span f.Result (CallFunction(f.Name, state :: arguments))
 
     if operation.HasResult then
         part 1 call, part 2 call
@@ -83,15 +77,8 @@ let outcome (program: Program) (operation: Operation) (state: Expr) (arguments: 
 /// A generator over a set, and its member. The name has a space, so it hides none of the body's.
 let private each (name: string) (set: Expr) : Generator * Expr =
     let t = Digests.components (fun _ -> []) set.Type |> List.head
-
-    let binder: Binder =
-        {
-            Name = $"each {name}"
-            Type = t
-            Span = Span.none
-        }
-
-    { Binder = binder; Source = set }, make t (Local binder.Name)
+    let binder = named $"each {name}" t
+    { Binder = binder; Source = set }, local binder
 
 let private exists (name: string) (set: Expr) (condition: Expr -> Expr) : Expr =
     let generator, item = each name set

@@ -79,11 +79,7 @@ let observe (port: Port) (after: int -> Expr list -> Statement list) (node: Node
                     Span = at
                 }
             ],
-            {
-                Node = Local local.Name
-                Type = local.Type
-                Span = argument.Span
-            }
+            Build.at argument.Span local.Type (Local local.Name)
 
     let edit (statement: Statement) : Statement list =
         match statement.Node with
@@ -107,13 +103,7 @@ let private withVariable (node: Node) (name: string) : Node =
     let port = node.Outputs |> List.find (fun p -> p.Name = outputOf name)
     let item = itemType (List.map (fun (p: Binder) -> p.Type) port.Parameters)
     let whole = if isOrder name then TSeq item else TSet item
-
-    let make (t: Type) (form: ExprNode) : Expr =
-        {
-            Node = form
-            Type = t
-            Span = port.Span
-        }
+    let make: Type -> ExprNode -> Expr = Build.at port.Span
 
     let note (_: int) (arguments: Expr list) : Statement list =
         let emitted =

@@ -6,9 +6,7 @@ open Mommie.Core.Model.Tree
 
 /// The role and those of which it is a subset.
 let rec ancestry (program: Program) (role: string) : string list =
-    let parent =
-        program.Roles |> List.tryFind (fun r -> r.Name = role) |> Option.bind _.Parent
-
+    let parent = program.TryFindRole role |> Option.bind _.Parent
     role :: (Option.toList parent |> List.collect (ancestry program))
 
 /// Whether the roles may have a member in common. SUBSET roles of one parent may overlap.

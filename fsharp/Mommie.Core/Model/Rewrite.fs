@@ -1,4 +1,4 @@
-/// Top-down rewriting of expressions and patterns.
+/// Top-down rewriting of expressions, patterns and statements.
 module Mommie.Core.Model.Rewrite
 
 open Mommie.Core.Model.Tree
@@ -128,3 +128,51 @@ and pattern (f: Rules) (p: Pattern) : Pattern =
         Is = List.map (expr f) p.Is
         Where = List.map (expr f) p.Where
     }
+
+/// Rewrites a citation. `onPattern` rewrites its pattern.
+let rec citation (f: Rules) (onPattern: Pattern -> Pattern) (c: Citation) : Citation =
+    match c with
+    | CitePattern p -> CitePattern(onPattern p)
+    | CiteForall(gs, inner) -> CiteForall(List.map (generator f) gs, citation f onPattern inner)
+
+/// Rewrites a statement. `onPattern` rewrites its patterns, and `block` the statements inside it.
+let statement
+    (f: Rules)
+    (onPattern: Pattern -> Pattern)
+    (block: Statement list -> Statement list)
+    (s: Statement)
+    : Statement =
+    let one = expr f
+
+    let node =
+        match s.Node with
+        | LocalValue(b, e) -> LocalValue(binder f b, one e)
+        | LocalExtern(b, g, args) -> LocalExtern(binder f b, g, List.map one args)
+        | CallExtern(g, args) -> CallExtern(g, List.map one args)
+        | Assign(x, e) -> Assign(x, one e)
+        | AssignAt(x, k, e) -> AssignAt(x, one k, one e)
+        | If(c, a, b) -> If(one c, block a, block b)
+        | ForEach(b, set, body) -> ForEach(binder f b, one set, block body)
+        | PublishStatement p ->
+            PublishStatement
+                { p with
+                    Verifiers = one p.Verifiers
+                    Auditors = one p.Auditors
+                    Record = one p.Record
+                    Until = Option.map onPattern p.Until
+                    Citing = List.map (citation f onPattern) p.Citing
+                }
+        | Emit(o, args) -> Emit(o, List.map one args)
+        | Assert e -> Assert(one e)
+        | Retire p -> Retire(onPattern p)
+        | Annotation(GhostCode code) -> Annotation(GhostCode(block code))
+        | Annotation(Maintains invariant) ->
+            Annotation(
+                Maintains
+                    { invariant with
+                        Visited = binder f invariant.Visited
+                        Maintained = one invariant.Maintained
+                    }
+            )
+
+    { s with Node = node }

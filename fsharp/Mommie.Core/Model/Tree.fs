@@ -368,6 +368,12 @@ type Node =
         Span: Span
     }
 
+    member this.FindFunction(name: string) : Function =
+        this.Functions |> List.find (fun f -> f.Name = name)
+
+    member this.TryFindFunction(name: string) : Function option =
+        this.Functions |> List.tryFind (fun f -> f.Name = name)
+
 /// `ROLE T S;` `Parent` is the role type name after SUBSET OF.
 type Role =
     {
@@ -700,7 +706,7 @@ let noClock: Clock =
         Orders = []
     }
 
-/// A whole program.
+/// A whole program. Its `Find` members are for names that the type checker has resolved, and throw on any other.
 type Program =
     {
         Name: string
@@ -729,3 +735,41 @@ type Program =
         /// None unless a proof file was added
         Proof: ProofParts option
     }
+
+    member this.FindRecord(name: string) : Record =
+        this.Records |> List.find (fun r -> r.Name = name)
+
+    member this.TryFindRecord(name: string) : Record option =
+        this.Records |> List.tryFind (fun r -> r.Name = name)
+
+    member this.FindFunction(name: string) : Function =
+        this.Functions |> List.find (fun f -> f.Name = name)
+
+    member this.TryFindFunction(name: string) : Function option =
+        this.Functions |> List.tryFind (fun f -> f.Name = name)
+
+    member this.FindExtern(name: string) : Extern =
+        this.Externs |> List.find (fun e -> e.Name = name)
+
+    member this.TryFindExtern(name: string) : Extern option =
+        this.Externs |> List.tryFind (fun e -> e.Name = name)
+
+    member this.FindNode(role: string) : Node =
+        this.Nodes |> List.find (fun n -> n.Role = role)
+
+    member this.TryFindNode(role: string) : Node option =
+        this.Nodes |> List.tryFind (fun n -> n.Role = role)
+
+    member this.FindEnum(name: string) : Enum =
+        this.Enums |> List.find (fun e -> e.Name = name)
+
+    member this.TryFindEnum(name: string) : Enum option =
+        this.Enums |> List.tryFind (fun e -> e.Name = name)
+
+    member this.FindRole(name: string) : Role =
+        this.Roles |> List.find (fun r -> r.Name = name)
+
+    member this.TryFindRole(name: string) : Role option =
+        this.Roles |> List.tryFind (fun r -> r.Name = name)
+
+    member this.FieldsOf(record: string) : Binder list = (this.FindRecord record).Fields

@@ -2,7 +2,6 @@
 /// share (docs/adr/0078-views.md).
 module Mommie.Core.Model.Views
 
-open Mommie.Core.Text
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
@@ -54,20 +53,14 @@ let originals (fieldsOf: string -> string list) (enums: Enum seq) (record: Recor
                     Viewed = name
                     ViewedWidth = fields.Length
                     ViewedAt = [ for f in shared -> List.findIndex ((=) f.Name) fields ]
-                    ViewedKind =
-                        {
-                            Node = EnumMember(kinds.Name, kind)
-                            Type = last.Head.Type
-                            Span = Span.none
-                        }
+                    ViewedKind = Build.make last.Head.Type (EnumMember(kinds.Name, kind))
                 }
         ]
 
 /// Each record that stands for `(A | B)`, once with each of its types.
 let ofProgram (program: Program) : (Record * Original) list =
     let fieldsOf (name: string) : string list =
-        (program.Records |> List.find (fun r -> r.Name = name)).Fields
-        |> List.map _.Name
+        program.FieldsOf name |> List.map _.Name
 
     [
         for record in program.Records do
@@ -79,13 +72,9 @@ let seen (view: Record) (original: Original) (record: Expr) : Expr =
     let field (shared: int) (at: int) : Expr =
         match record.Node with
         | MakeRecord(_, items) -> items[at]
-        | _ ->
-            { record with
-                Node = Field(record, view.Fields[shared].Name, at)
-                Type = view.Fields[shared].Type
-            }
+        | _ -> Build.at record.Span view.Fields[shared].Type (Field(record, view.Fields[shared].Name, at))
 
-    { record with
-        Node = MakeRecord(view.Name, List.mapi field original.ViewedAt @ [ original.ViewedKind ])
-        Type = TRecord view.Name
-    }
+    Build.at
+        record.Span
+        (TRecord view.Name)
+        (MakeRecord(view.Name, List.mapi field original.ViewedAt @ [ original.ViewedKind ]))

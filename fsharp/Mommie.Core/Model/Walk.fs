@@ -404,14 +404,20 @@ let visited (walk: Visitor -> unit) : Expr list =
     walk { nothing with Expr = found.Add }
     List.ofSeq found
 
-/// The local names that a walk finds used but not bound. No name hides another.
-let freeNames (walk: Visitor -> unit) : Set<string> =
+/// The names that a walk finds bound, in its order, once for each binder.
+let boundNames (walk: Visitor -> unit) : string list =
     let bound = ResizeArray<string>()
 
     walk
         { nothing with
             Binder = _.Name >> bound.Add
         }
+
+    List.ofSeq bound
+
+/// The local names that a walk finds used but not bound. No name hides another.
+let freeNames (walk: Visitor -> unit) : Set<string> =
+    let bound = set (boundNames walk)
 
     set
         [

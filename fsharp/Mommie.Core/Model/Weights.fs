@@ -39,7 +39,7 @@ let ofProgram (program: Program) : Expr list =
 /// What the program assumes of one map: `FORALL p IN DOMAIN(w) : w[p] >= 0`, and `SUM(w) >= 0`, which is undefined on overflow.
 /// `name` is free to bind.
 let assumptions (name: string) (weights: Expr) : Expr list =
-    let make (t: Type) (node: ExprNode) : Expr = { weights with Node = node; Type = t }
+    let make: Type -> ExprNode -> Expr = Build.at weights.Span
 
     let isNatural (e: Expr) : Expr =
         make TBool (Binary(BinaryOp.GreaterEqual, e, make TInt (IntLiteral 0L)))
@@ -48,12 +48,7 @@ let assumptions (name: string) (weights: Expr) : Expr list =
     | TMap(key, _) ->
         let each: Generator =
             {
-                Binder =
-                    {
-                        Name = name
-                        Type = key
-                        Span = weights.Span
-                    }
+                Binder = Build.namedAt weights.Span name key
                 Source = make (TSet key) (BuiltinCall(Builtin.Domain, [ weights ]))
             }
 

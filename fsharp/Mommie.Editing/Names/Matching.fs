@@ -89,10 +89,7 @@ let tell (program: M.Program) (p: M.Pattern) : string list =
         |> List.map (fun f -> $"- any Byzantine {f.Role}")
 
     let fields =
-        program.Records
-        |> List.tryFind (fun r -> r.Name = p.Record)
-        |> Option.map _.Fields
-        |> Option.defaultValue []
+        program.TryFindRecord p.Record |> Option.map _.Fields |> Option.defaultValue []
 
     let openFields =
         if fields.Length <> p.Fields.Length || not p.Is.IsEmpty then

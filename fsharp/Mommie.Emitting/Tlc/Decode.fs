@@ -38,7 +38,7 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
         | _ -> strange v "a principal"
 
     let externNamed name =
-        match program.Externs |> List.tryFind (fun (x: Extern) -> x.Name = name) with
+        match program.TryFindExtern name with
         | Some x -> x
         | None -> raise (Strange $"no EXTERN {name}")
 

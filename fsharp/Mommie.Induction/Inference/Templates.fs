@@ -101,11 +101,11 @@ let private distinctTemplates (templates: Template list) : Template list =
 
 let private parameterNames (program: Program) (symbol: Symbol) : string list =
     match symbol.Meaning with
-    | Meaning.Published record -> "i" :: List.map (fun (field: Binder) -> field.Name) (fieldsOf program record)
+    | Meaning.Published record -> "i" :: List.map (fun (field: Binder) -> field.Name) (program.FieldsOf record)
     | Meaning.Addressed record ->
         "i"
         :: "to"
-        :: List.map (fun (field: Binder) -> field.Name) (fieldsOf program record)
+        :: List.map (fun (field: Binder) -> field.Name) (program.FieldsOf record)
     | Meaning.Outlasts _ -> [ "p"; "q" ]
     | _ -> symbol.Parameters |> List.mapi (fun index _ -> if index = 0 then "p" else "x")
 

@@ -15,17 +15,6 @@ let rec literal (e: Expr) : int64 option =
     | Unary(UnaryOp.Negate, operand) -> literal operand |> Option.filter ((<=) 0L) |> Option.map (~-)
     | _ -> None
 
-/// The FUNCTION that an expression calls, if it is such a call.
-let callee (program: Program) (e: Expr) : Function option =
-    match e.Node with
-    | CallFunction(name, _) -> program.Functions |> List.tryFind (fun f -> f.Name = name)
-    | CallNodeFunction(role, name, _) ->
-        program.Nodes
-        |> List.filter (fun node -> node.Role = role)
-        |> List.collect _.Functions
-        |> List.tryFind (fun f -> f.Name = name)
-    | _ -> None
-
 /// Every expression that a walk visits, and those of the FUNCTIONs that they call.
 let evaluatedBy (program: Program) (walk: Walk.Visitor -> unit) : Expr list =
     let found, entered = ResizeArray<Expr>(), HashSet<Function>(HashIdentity.Reference)
@@ -33,7 +22,7 @@ let evaluatedBy (program: Program) (walk: Walk.Visitor -> unit) : Expr list =
     let rec visit (e: Expr) : unit =
         found.Add e
 
-        for called in callee program e |> Option.filter entered.Add |> Option.toList do
+        for called in Failures.callee program e |> Option.filter entered.Add |> Option.toList do
             Walk.expr { Walk.nothing with Expr = visit } called.Body
 
     walk { Walk.nothing with Expr = visit }

@@ -141,13 +141,10 @@ let ofType (declared: Type) (taint: Taint) : Taint =
     else
         taint
 
-let fieldsOf (program: Program) (record: string) : Binder list =
-    (program.Records |> List.find (fun declared -> declared.Name = record)).Fields
-
 let rec private partsOf (program: Program) (declared: Type) : (Part * Type) list =
     match declared with
     | TRecord record
-    | TPart(record, _) -> [ for field in fieldsOf program record -> Part.Field field.Name, field.Type ]
+    | TPart(record, _) -> [ for field in program.FieldsOf record -> Part.Field field.Name, field.Type ]
     | TTuple items -> items |> List.mapi (fun index item -> Part.Component(index + 1), item)
     | TSet item
     | TSeq item -> [ Part.Item, item ]

@@ -11,18 +11,14 @@ open Mommie.Induction.TaintOperators
 open Mommie.Induction.TaintScopes
 
 let private local (binder: Binder) : Expr =
-    {
-        Node = Local binder.Name
-        Type = binder.Type
-        Span = binder.Span
-    }
+    Build.at binder.Span binder.Type (Local binder.Name)
 
 /// The taint of a record that the pattern matches, before its constraints.
 let private received (admitsLies: bool) (pattern: Pattern) (scope: Scope) : Taint =
     join (if admitsLies then lie pattern else clean) (scope.Summary.Of(Store.Published pattern.Record))
 
 let private constrainedFields (pattern: Pattern) (scope: Scope) : (Part * FieldConstraint) list =
-    List.zip [ for field in fieldsOf scope.Program pattern.Record -> Part.Field field.Name ] pattern.Fields
+    List.zip [ for field in scope.Program.FieldsOf pattern.Record -> Part.Field field.Name ] pattern.Fields
 
 let private bindRecord (pattern: Pattern) (record: Taint) (scope: Scope) : Scope =
     pattern.Binder
@@ -66,13 +62,13 @@ and private evalNode (scope: Scope) (e: Expr) : Taint =
     | NodeVariable(node, role, name) -> join (eval scope node) (scope.Summary.Of(Store.Variable(role, name)))
     | CallFunction(_, arguments)
     | CallNodeFunction(_, _, arguments) ->
-        let called = Option.get (IntegerLimits.callee scope.Program e)
+        let called = Option.get (Failures.callee scope.Program e)
         eval (enter (List.zip called.Parameters arguments) scope) called.Body
     | Let(binder, value, body) -> eval (enter [ (binder, value) ] scope) body
     | CallPure(_, arguments)
     | CallReads(_, arguments) -> externResult scope arguments
     | MakeRecord(record, values) ->
-        List.zip (fieldsOf scope.Program record) values
+        List.zip (scope.Program.FieldsOf record) values
         |> List.map (fun (field, value) -> Part.Field field.Name, eval scope value)
         |> compose
     | BuiltinCall((Builtin.Sum | Builtin.Weight) as name, arguments) ->
@@ -201,7 +197,7 @@ and private learn (isTrue: bool) (condition: Expr) (scope: Scope) : Scope =
     | IfThenElse(test, a, b), _ ->
         merge (scope |> learn true test |> learn isTrue a) (scope |> learn false test |> learn isTrue b)
     | (CallFunction(_, arguments) | CallNodeFunction(_, _, arguments)), _ ->
-        let called = Option.get (IntegerLimits.callee scope.Program condition)
+        let called = Option.get (Failures.callee scope.Program condition)
         learnInside (List.zip called.Parameters arguments) (learn isTrue called.Body) scope
     | Let(binder, value, body), _ -> learnInside [ (binder, value) ] (learn isTrue body) scope
     | Quantified(Quantifier.Forall, [ generator ], body), true

@@ -55,8 +55,7 @@ let private chain (level: int) (operator: string) (neutral: string) (phrases: Ph
             Level = level
         }
 
-let setName (program: Program) (role: string) : string =
-    (program.Roles |> List.find (fun declared -> declared.Name = role)).Set
+let setName (program: Program) (role: string) : string = (program.FindRole role).Set
 
 let private freshName (style: Style) (hint: string) : string =
     let program = style.Program
@@ -360,7 +359,7 @@ and private generateStatement (record: string) (fields: Term list) (statement: T
         ]
 
     let pattern = commas (slots @ List.replicate (3 - slots.Length) "_")
-    let declared = Vocabulary.fieldsOf bound.Inner.Program record
+    let declared = bound.Inner.Program.FieldsOf record
 
     let named =
         [

@@ -3,7 +3,7 @@
 /// A digest is a finite term that contains its parents, so no digest is above itself; `Background` has that fact.
 module internal Mommie.Induction.Ancestry
 
-open Mommie.Core.Text
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Induction.Symbols
@@ -15,13 +15,7 @@ open Mommie.Induction.Context
 
 /// The parents of the record that a digest names. Junk has none.
 let private parentsOf (top: Env) (record: string) (child: Term) : Lambda =
-    let name: Expr =
-        {
-            Node = Local "child"
-            Type = TRecord record
-            Span = Span.none
-        }
-
+    let name: Expr = Build.make (TRecord record) (Local "child")
     let named = digestOf (Sort.Record record)
 
     let env =

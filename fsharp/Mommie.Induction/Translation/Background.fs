@@ -26,7 +26,7 @@ let wellTyped (program: Program) (declared: Type) (value: Term) : Term =
         | TRole role -> inRole program role term
         | TPrincipal -> disj [ for role in rootRoles program -> hasRole role term ]
         | TRecord name when not (List.contains name unfolded) ->
-            fields (name :: unfolded) (fieldsOf program name |> List.map _.Type)
+            fields (name :: unfolded) (program.FieldsOf name |> List.map _.Type)
         | TPart(record, names) -> fields unfolded (partFields program record names |> List.map _.Type)
         | TTuple items -> fields unfolded items
         | TOption item ->
@@ -54,7 +54,7 @@ let private hasValues (program: Program) (declared: Type) : Term =
         | TRole role -> hasMembers role
         | TPrincipal -> disj (List.map hasMembers (rootRoles program))
         | TRecord name when not (List.contains name unfolded) ->
-            conj [ for field in fieldsOf program name -> check (name :: unfolded) field.Type ]
+            conj [ for field in program.FieldsOf name -> check (name :: unfolded) field.Type ]
         | TPart(record, names) -> conj [ for field in partFields program record names -> check unfolded field.Type ]
         | TTuple items -> conj (List.map (check unfolded) items)
         | _ -> yes

@@ -207,7 +207,7 @@ let private callsExtern (body: Statement list) : bool =
 /// The result of a call, and the position after it.
 let private call (at: Position) (span: Span) (name: string) (arguments: Expr list) : (Sort -> Value) * Position =
     let env = at.Env
-    let declared = env.Program.Externs |> List.find (fun x -> x.Name = name)
+    let declared = env.Program.FindExtern name
 
     match historyOf env with
     | None ->

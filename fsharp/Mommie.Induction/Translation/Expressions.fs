@@ -39,9 +39,6 @@ let private unpacked (env: Env) (name: string) (sort: Sort) : Var list * Term =
         let var = Var(name, sort)
         [ var ], variable var
 
-let private nodeOf (program: Program) (role: string) : Node =
-    program.Nodes |> List.find (fun node -> node.Role = role)
-
 /// The entries agree wherever their keys are equal.
 let requireFunctional
     (env: Env)
@@ -97,14 +94,12 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
             before
     | OpaqueAtom(Mommie.Core.Model.Proofs.History, _) when hasHistories env.Program -> Scalar emptyHistory
     | CallFunction(name, arguments) -> inlined env env.Program.Functions name arguments
-    | CallNodeFunction(role, name, arguments) -> inlined env (nodeOf env.Program role).Functions name arguments
+    | CallNodeFunction(role, name, arguments) -> inlined env (env.Program.FindNode role).Functions name arguments
     | CallPure(name, arguments) ->
-        let symbol =
-            pureSymbol env.Program (env.Program.Externs |> List.find (_.Name >> (=) name))
-
+        let symbol = pureSymbol env.Program (env.Program.FindExtern name)
         Scalar(apply symbol (List.map2 (termAt env) symbol.Parameters arguments))
     | CallReads(name, arguments) ->
-        let declared = env.Program.Externs |> List.find (_.Name >> (=) name)
+        let declared = env.Program.FindExtern name
 
         match arguments, historyOf env with
         | history :: rest, _ when rest.Length = declared.Parameters.Length ->

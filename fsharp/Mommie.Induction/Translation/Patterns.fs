@@ -78,7 +78,7 @@ let declare (program: Program) (pattern: Pattern) : Match =
         Issuer = Var("i", Sort.Principal)
         Fields =
             [
-                for field in fieldsOf program pattern.Record -> Var(field.Name, sortOf program field.Type)
+                for field in program.FieldsOf pattern.Record -> Var(field.Name, sortOf program field.Type)
             ]
         Quorum =
             if (quorumBinder pattern).IsSome || not maps.IsEmpty then
@@ -153,7 +153,7 @@ let private issuerSet (translate: Env -> Expr -> Value) (env: Env) (m: Match) : 
 let private typedFields (program: Program) (m: Match) (vars: Var list) : Term =
     conj
         [
-            for field, var in List.zip (fieldsOf program m.Pattern.Record) m.Fields do
+            for field, var in List.zip (program.FieldsOf m.Pattern.Record) m.Fields do
                 if List.contains var vars then
                     Background.wellTyped program field.Type (variable var)
         ]

@@ -49,7 +49,7 @@ type private Analysis(program: Program) =
     let statements (record: string) : string * string = "", record
 
     let fieldNames (record: string) : string list =
-        Vocabulary.fieldsOf program record |> List.map _.Name
+        program.FieldsOf record |> List.map _.Name
 
     let rec flowOf (node: Node) (locals: Locals) (e: Expr) : Flow =
         let flow = flowOf node locals
@@ -193,14 +193,11 @@ let private known =
 
 /// The pairs of a program. The READS returns the very type that the RESTORES takes.
 let pairsOf (program: Program) : Pair list =
-    let declared (name: string) : Extern =
-        program.Externs |> List.find (fun x -> x.Name = name)
-
     let find (_: Program) : Pair list =
         if Vocabulary.hasHistories program then
             Analysis(program).Pairs()
             |> List.filter (fun pair ->
-                (declared pair.Saves).Result = Some (declared pair.Restores).Parameters.Head.Type)
+                (program.FindExtern pair.Saves).Result = Some (program.FindExtern pair.Restores).Parameters.Head.Type)
         else
             []
 

@@ -46,7 +46,7 @@ let private faultAxiom (env: Env) (fault: Fault) (bound: Expr, weights: Expr opt
     let faulty =
         conj [ inRole env.Program fault.Role (variable p); isFaulty (variable p) ]
 
-    let set = (env.Program.Roles |> List.find (fun role -> role.Name = fault.Role)).Set
+    let set = (env.Program.FindRole fault.Role).Set
     let measure = Measures.ofClause env.Program weights
     let by = weights |> Option.fold (fun _ map -> " BY " + Show.expr env.Program map) ""
 

@@ -10,12 +10,9 @@ open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 
-let fieldsOf (program: Program) (record: string) : Binder list =
-    (program.Records |> List.find (fun declared -> declared.Name = record)).Fields
-
 /// The fields of a record that a binder keeps after a multivalent pattern.
 let partFields (program: Program) (record: string) (names: string list) : Binder list =
-    fieldsOf program record
+    program.FieldsOf record
     |> List.filter (fun field -> List.contains field.Name names)
 
 let rec sortOf (program: Program) (declared: Type) : Sort =
@@ -49,11 +46,9 @@ let constructorsOf (program: Program) (sort: Sort) : Constructor list =
     match sort with
     | Sort.Record name ->
         [
-            named [ for field in fieldsOf program name -> field.Name, sortOf program field.Type ] name
+            named [ for field in program.FieldsOf name -> field.Name, sortOf program field.Type ] name
         ]
-    | Sort.Enum name ->
-        (program.Enums |> List.find (fun enum -> enum.Name = name)).Members
-        |> List.map (named [])
+    | Sort.Enum name -> (program.FindEnum name).Members |> List.map (named [])
     | Sort.Tuple items -> [ tupleOf items ]
     | Sort.Option item -> [ nilOf item; someOf item ]
     | Sort.Digest item -> [ junkOf item; digestOf item ]
@@ -148,7 +143,7 @@ let lookup (collection: Term) (key: Term) : Term =
 
 /// The role and those of which it is a subset.
 let rec ancestry (program: Program) (role: string) : string list =
-    let declared = program.Roles |> List.find (fun candidate -> candidate.Name = role)
+    let declared = program.FindRole role
     role :: (declared.Parent |> Option.toList |> List.collect (ancestry program))
 
 /// Membership names the parent roles too, which is how the counting rules recognise subsets.
@@ -210,7 +205,7 @@ let variablesOf (program: Program) (role: string) : Variable list =
     if role = SharedRole then
         Proofs.shared program
     else
-        (program.Nodes |> List.find (fun node -> node.Role = role)).Variables
+        (program.FindNode role).Variables
 
 /// A relation for a SET, a function of the key for a MAP or a flat SEQ, and a function of the node alone otherwise. The ghost of an
 /// order of deadlines is a relation between two nodes.
@@ -272,7 +267,7 @@ let publishersOf (program: Program) (record: string) : (string * Publish) list =
     ]
 
 let publishedSymbol (program: Program) (record: string) : Symbol =
-    typed program (Meaning.Published record) (TPrincipal :: (fieldsOf program record |> List.map _.Type)) TBool
+    typed program (Meaning.Published record) (TPrincipal :: (program.FieldsOf record |> List.map _.Type)) TBool
 
 /// A set that includes the verifiers and is the same at every issuer in every state.
 let rec private fixedSuperset (verifiers: Expr) : Expr option =
@@ -317,7 +312,7 @@ let addressedSymbol (program: Program) (record: string) : Symbol option =
     if (audienceOf program record).IsSome || (publishersOf program record).IsEmpty then
         None
     else
-        let fields = fieldsOf program record |> List.map _.Type
+        let fields = program.FieldsOf record |> List.map _.Type
         Some(typed program (Meaning.Addressed record) (TPrincipal :: TPrincipal :: fields) TBool)
 
 /// Whether the record is that of a RELAY or GOSSIP. No trigger or formula can name one, so it is no part of the state.

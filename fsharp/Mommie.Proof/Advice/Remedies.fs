@@ -151,7 +151,7 @@ let private candidates
     let insert kind place line = insert file text tree kind place line
 
     let setOf role =
-        program.Roles |> List.tryFind (fun r -> r.Name = role) |> Option.map _.Set
+        program.TryFindRole role |> Option.map _.Set
 
     let site =
         Sites.ofProgram program |> List.tryFind (fun s -> Span.same s.Span o.Site)

@@ -140,16 +140,13 @@ let Outsider = "outsider"
 
 /// The role without a parent above a role.
 let rec root (program: Program) (role: string) =
-    match program.Roles |> List.tryFind (fun r -> r.Name = role) with
+    match program.TryFindRole role with
     | Some { Parent = Some p } when p <> role -> root program p
     | _ -> role
 
 /// The set's name of a role, which is how people call its members.
 let setName (program: Program) (role: string) =
-    program.Roles
-    |> List.tryFind (fun r -> r.Name = role)
-    |> Option.map _.Set
-    |> Option.defaultValue role
+    program.TryFindRole role |> Option.map _.Set |> Option.defaultValue role
 
 let private all (f: Term -> Formula) = ForAll([ "p", Principal ], f "p")
 

@@ -235,7 +235,7 @@ let private slotsIn
     (known: Set<string>)
     (everybody: string list)
     : Formula list =
-    let make = Mommie.Core.Model.Editing.make
+    let make = Mommie.Core.Model.Build.make
 
     [
         for slot in site.Symbols |> List.filter (fun s -> known.Contains s.Symbol) do

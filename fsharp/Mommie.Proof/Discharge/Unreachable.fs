@@ -39,8 +39,7 @@ let private reach (ctx: Context) (regions: Regions.Regions) (l: Line) (earlier: 
 
     let rec isBelow (role: string) (other: string) =
         role = other
-        || program.Roles
-           |> List.tryFind (fun r -> r.Name = role)
+        || program.TryFindRole role
            |> Option.bind _.Parent
            |> Option.exists (fun p -> isBelow p other)
 

@@ -46,7 +46,7 @@ let private machineOf (program: Program) : Start.Started option =
                 Map
                     [
                         Mommie.Core.Syntax.Tree.RunBudget.Restarts,
-                        Mommie.Core.Model.Editing.make Mommie.Core.Model.Types.TInt (IntLiteral 3L)
+                        Mommie.Core.Model.Build.make Mommie.Core.Model.Types.TInt (IntLiteral 3L)
                     ]
             Inputs =
                 [
@@ -54,7 +54,7 @@ let private machineOf (program: Program) : Start.Started option =
                         for port in node.Inputs ->
                             node.Role,
                             port.Name,
-                            Mommie.Core.Model.Editing.make Mommie.Core.Model.Types.TInt (IntLiteral 4L)
+                            Mommie.Core.Model.Build.make Mommie.Core.Model.Types.TInt (IntLiteral 4L)
                 ]
             InputsOf = []
             Opening = None

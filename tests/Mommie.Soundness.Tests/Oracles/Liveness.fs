@@ -185,7 +185,7 @@ let private invariantAsProperty (subject: Subject) : Outcome =
     let compare (claim: CloseCalls.Claim) : Outcome =
         let always =
             { subject.Temporal.Value with
-                Formula = Editing.make TBool (Always claim.Formula)
+                Formula = Build.make TBool (Always claim.Formula)
                 Timely = []
             }
 
@@ -219,7 +219,7 @@ let private invariantAsProperty (subject: Subject) : Outcome =
 
 /// `EVENTUALLY FALSE` holds only if there is no fair run, and then so does every property.
 let private hasFairRun (applies: Model -> bool) (subject: Subject) : Outcome =
-    let never = Editing.make TBool (Eventually(Editing.make TBool (BoolLiteral false)))
+    let never = Build.make TBool (Eventually(Build.make TBool (BoolLiteral false)))
 
     if subject.Space.Ending.IsExhausted && applies subject.Model then
         expect "EVENTUALLY FALSE" false (verify (withTemporal never subject.Program)).Verdict

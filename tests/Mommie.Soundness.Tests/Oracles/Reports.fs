@@ -12,7 +12,7 @@ open Mommie.Soundness.Tests
 open Mommie.Soundness.Tests.Oracles.Subject
 
 let private negation (e: Expr) : Expr =
-    Editing.make TBool (Unary(UnaryOp.Not, e))
+    Build.make TBool (Unary(UnaryOp.Not, e))
 
 let private safetyOf (program: Program) : ModelResult =
     budgeted (fun options -> Checker.check { options with SafetyOnly = true } program program.Models.Head)
@@ -55,7 +55,7 @@ let private reported (line: string) (prefix: string) (report: ModelResult) : int
 /// The program with the limits that the report gives for a check. Without a line, any value must do: `unreported` is taken.
 let private withReported (unreported: int64) (prefix: string) (report: ModelResult) (program: Program) : Program =
     let limit (line: string) : Expr option =
-        Some(Editing.make TInt (IntLiteral(defaultArg (reported line prefix report) unreported)))
+        Some(Build.make TInt (IntLiteral(defaultArg (reported line prefix report) unreported)))
 
     { program with
         Models =
@@ -97,7 +97,7 @@ let private reportIsTrue (subject: Subject) : Outcome =
     let model = subject.Written.Models.Head
 
     let sharpened (closed: Expr) : Program =
-        { withTemporal (Editing.make TBool (Always closed)) subject.Written with
+        { withTemporal (Build.make TBool (Always closed)) subject.Written with
             Reachables = []
         }
 
@@ -130,7 +130,7 @@ let private negatedGoal (subject: Subject) (goal: Reachable) : Outcome =
 let private consistentGoal (subject: Subject) (goal: Reachable) (invariant: Expr) : Outcome =
     let beyond =
         { goal with
-            Condition = Editing.make TBool (Binary(BinaryOp.And, negation invariant, goal.Condition))
+            Condition = Build.make TBool (Binary(BinaryOp.And, negation invariant, goal.Condition))
         }
 
     let program =

@@ -18,7 +18,7 @@ open Mommie.Soundness.Tests.Oracles.Subject
 /// claim with RESTARTING, whether it is a restart.
 type private Observation = bool list
 
-let private make: Type -> ExprNode -> Expr = Editing.make
+let private make: Type -> ExprNode -> Expr = Build.make
 
 let private old (e: Expr) : Expr =
     make e.Type (BuiltinCall(Builtin.Old, [ e ]))

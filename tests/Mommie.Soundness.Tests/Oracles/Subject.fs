@@ -178,7 +178,7 @@ let private withLimits (program: Program) : Program =
 
     let stating (sizes: Settings.Sizes) : Program =
         let limit (value: int) : Expr option =
-            Some(Editing.make Types.TInt (IntLiteral(int64 value)))
+            Some(Build.make Types.TInt (IntLiteral(int64 value)))
 
         let stated =
             { model with

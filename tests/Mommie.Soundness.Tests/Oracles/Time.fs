@@ -82,7 +82,7 @@ let private withLosses (most: int64 option) (subject: Subject) : Subject =
             Budgets =
                 subject.Model.Budgets.Change(
                     Mommie.Core.Syntax.Tree.RunBudget.Losses,
-                    fun _ -> most |> Option.map (IntLiteral >> Editing.make Types.TInt)
+                    fun _ -> most |> Option.map (IntLiteral >> Build.make Types.TInt)
                 )
         }
 

@@ -44,7 +44,7 @@ let private planOf (program: Program) (model: Model) : Plan.Plan =
             if program.Restarts.IsEmpty then
                 budgets
             else
-                budgets.Add(RunBudget.Restarts, Editing.make Types.TInt (IntLiteral 2L))
+                budgets.Add(RunBudget.Restarts, Build.make Types.TInt (IntLiteral 2L))
     }
     |> ResolvedModel.planOf ResolvedModel.Check.Runs (Set [ Plan.Deliver; Plan.Lies ]) (Lowering.observingAll program)
 

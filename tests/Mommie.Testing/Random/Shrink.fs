@@ -5,6 +5,7 @@ open System.Threading
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Model.Editing
 
 let private omissions (items: 'a list) : 'a list list =

@@ -75,7 +75,7 @@ let private variants (vary: Model -> (string * Model) list) (models: Model list)
 /// node, whose lies would be too many to deliver.
 let private plans (program: Program) (model: Model) (seed: int64) : Plan.Plan list =
     let usual = Swarm.plan program model seed
-    let nobody = Literals.typed (Types.TSet Types.TPrincipal) (SetLiteral [])
+    let nobody = Build.make (Types.TSet Types.TPrincipal) (SetLiteral [])
 
     [
         usual
@@ -196,7 +196,7 @@ let collect (percent: int) (cancel: CancellationToken) (program: Program) : Samp
 let warnings (program: Program) (bodies: SampledFirings.Body list) : Diagnostic list =
     [
         for body in bodies do
-            let node = program.Nodes |> List.find (fun n -> n.Role = body.Role)
+            let node = program.FindNode body.Role
             let name = $"""{body.Role}.{defaultArg body.Transition "INIT"}"""
 
             if body.Firings.IsEmpty then

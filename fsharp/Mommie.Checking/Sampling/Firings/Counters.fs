@@ -74,7 +74,7 @@ let rec private isInfinite (program: Program) (path: string list) (t: Type) : bo
     | TRole _
     | TEnum _ -> false
     | TRecord name when not (List.contains name path) ->
-        (program.Records |> List.find (fun r -> r.Name = name)).Fields
+        program.FieldsOf name
         |> List.exists (_.Type >> isInfinite program (name :: path))
     | _ -> true
 
@@ -106,7 +106,7 @@ let private withHeadStart (headStart: Expr) (counters: (string * string) list) (
     let advance (role: string) (v: Variable) : Variable =
         if List.contains (role, v.Name) counters then
             { v with
-                Initial = Literals.typed TInt (Binary(BinaryOp.Add, v.Initial, headStart))
+                Initial = Build.make TInt (Binary(BinaryOp.Add, v.Initial, headStart))
             }
         else
             v
@@ -135,13 +135,13 @@ let private leaderOf (program: Program) (model: Model) (role: string) : string o
 
 /// One counter advanced at one node. The others receive its numbers, and are otherwise in a reachable state.
 let private atOneNode (program: Program) (amount: int64) (role: string, name: string) (principal: string) : Advance =
-    let atom (node: ExprNode) : Expr = Literals.typed (TRole role) node
+    let atom (node: ExprNode) : Expr = Build.make (TRole role) node
 
     let isIt =
-        Literals.typed TBool (Binary(BinaryOp.Equal, atom Me, atom (PrincipalAtom principal)))
+        Build.make TBool (Binary(BinaryOp.Equal, atom Me, atom (PrincipalAtom principal)))
 
     let headStart =
-        Literals.typed TInt (IfThenElse(isIt, Literals.integer amount, Literals.integer 0L))
+        Build.make TInt (IfThenElse(isIt, Build.integer amount, Build.integer 0L))
 
     {
         Advanced = withHeadStart headStart [ role, name ] program
@@ -152,7 +152,7 @@ let private atOneNode (program: Program) (amount: int64) (role: string, name: st
 /// Every counter advanced at every node, for receivers that accept only the next number.
 let private everywhere (program: Program) (amount: int64) (counters: (string * string) list) : Advance =
     {
-        Advanced = withHeadStart (Literals.integer amount) counters program
+        Advanced = withHeadStart (Build.integer amount) counters program
         Difference = $"every counter has grown by {amount}"
         Affects = fun role _ -> List.exists (fst >> (=) role) counters
     }

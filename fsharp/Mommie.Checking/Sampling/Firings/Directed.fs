@@ -3,6 +3,7 @@ module internal Mommie.Checking.Firings.Directed
 
 open System.Threading
 open Mommie.Core.Text
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -23,13 +24,7 @@ let private maxDepth: int = 500
 let private trap (span: Span) : Statement list =
     [
         {
-            Node =
-                Assert
-                    {
-                        Node = BoolLiteral false
-                        Type = TBool
-                        Span = span
-                    }
+            Node = Assert(Build.at span TBool (BoolLiteral false))
             Span = span
         }
     ]

@@ -135,7 +135,7 @@ let private shifted (program: Program) (model: Model) : Model =
         | Some value when c.Type.IsTInt ->
             [ for step in [ 1L; 2L; 3L; 4L; 5L; -1L; -2L ] -> value.Number + step ]
             |> Seq.except (integers values)
-            |> Seq.map Literals.integer
+            |> Seq.map Build.integer
         | _ -> drawn program [ 2L; 3L; 5L ] index c current
 
     reassign program candidates model
@@ -144,7 +144,7 @@ let private shifted (program: Program) (model: Model) : Model =
 let private enlarged (program: Program) (least: int64) (model: Model) : Model =
     let candidates (index: int) (c: Constant) (current: Model) : Expr seq =
         if c.Type.IsTInt then
-            [ Literals.integer (least + 4L * int64 index) ]
+            [ Build.integer (least + 4L * int64 index) ]
         else
             drawn program [ least + 1L; least + 3L ] index c current
 
@@ -154,7 +154,7 @@ let private enlarged (program: Program) (least: int64) (model: Model) : Model =
 let ofModel (program: Program) (model: Model) : (string * Model) list =
     let withInts (variant: Model) (ints: int64 list) : Model =
         { variant with
-            Ints = Literals.typed (TSet TInt) (SetLiteral(List.map Literals.integer (List.sort ints)))
+            Ints = Build.make (TSet TInt) (SetLiteral(List.map Build.integer (List.sort ints)))
         }
 
     let nearConstants (variant: Model) : Model list =

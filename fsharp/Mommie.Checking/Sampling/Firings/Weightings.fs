@@ -23,10 +23,10 @@ let private literal (weights: Constant) (entries: Entries) : Expr =
         | _ -> TPrincipal
 
     [
-        for name, weight in entries -> Literals.typed key (PrincipalAtom name), Literals.integer weight
+        for name, weight in entries -> Build.make key (PrincipalAtom name), Build.integer weight
     ]
     |> MapLiteral
-    |> Literals.typed weights.Type
+    |> Build.make weights.Type
 
 let private withConstants (model: Model) (changes: (string * Expr) list) : Model =
     let changed = Map changes
@@ -52,7 +52,7 @@ let rec private growths (step: int64) (constants: (string * int64) list) : (stri
     | (name, value) :: rest ->
         [
             for others in growths step rest do
-                for multiple in [ 1L; 2L; 3L; 0L ] -> (name, Literals.integer (value + multiple * step)) :: others
+                for multiple in [ 1L; 2L; 3L; 0L ] -> (name, Build.integer (value + multiple * step)) :: others
         ]
 
 /// The Int constants that the ASSUMEs mention, directly or in a FUNCTION, with their values.

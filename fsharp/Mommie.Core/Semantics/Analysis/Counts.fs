@@ -40,15 +40,12 @@ let count (universes: Universes) (longest: int, deepest: int) (t: Type) : float 
         | TString -> float universes.Sized.Strings
         | TPrincipal -> float (model.Principals |> List.collect snd |> List.distinct).Length
         | TRole role -> defaultArg (members role model.Principals) 0.0
-        | TEnum name -> float (program.Enums |> List.find (fun e -> e.Name = name)).Members.Length
+        | TEnum name -> float (program.FindEnum name).Members.Length
         | TOpaque name -> defaultArg (members name model.Carriers) 2.0
         | TRecord name
         | TPart(name, _) when (List.filter ((=) name) path).Length > deepest -> 0.0
         | TRecord name
-        | TPart(name, _) ->
-            (program.Records |> List.find (fun r -> r.Name = name)).Fields
-            |> List.map (_.Type >> go (name :: path))
-            |> product
+        | TPart(name, _) -> program.FieldsOf name |> List.map (_.Type >> go (name :: path)) |> product
         | TSet item -> cap (2.0 ** go path item)
         | TDigest item
         | TOption item -> cap (1.0 + go path item)

@@ -7,7 +7,7 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
-let private principals (node: ExprNode) : Expr = Editing.make (TSet TPrincipal) node
+let private principals (node: ExprNode) : Expr = Build.make (TSet TPrincipal) node
 
 let private asSet (e: Expr) : Expr =
     if e.Type.IsTSet then e else principals (SetLiteral [ e ])
@@ -16,7 +16,7 @@ let private combined (op: BinaryOp) (a: Expr) (b: Expr) : Expr =
     principals (Binary(op, asSet a, asSet b))
 
 let private members (role: string) : Expr =
-    Editing.make (TSet(TRole role)) (RoleSet role)
+    Build.make (TSet(TRole role)) (RoleSet role)
 
 /// Whether an auditor slot may be ANYONE.
 let mayBeAnyone (slot: Expr) : bool = Walk.exists _.Node.IsAnyoneSet slot

@@ -9,6 +9,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 
 let private issuerSet (p: Pattern) : Binder option =
     match p.Issuer with
@@ -26,11 +27,9 @@ let private mentions (p: Pattern) (e: Expr) : bool =
 let isUsedIn (p: Pattern) : bool =
     Walk.patternExprs p |> List.exists (mentions p)
 
-let private at (span: Span) (t: Type) (node: ExprNode) : Expr = { Node = node; Type = t; Span = span }
-
 /// The pattern without the equalities that need its issuer set, followed by those as conditions.
 let private split (program: Program) (rebuild: Pattern -> Qualifier) (p: Pattern) : Qualifier list =
-    let declared = (program.Records |> List.find (fun r -> r.Name = p.Record)).Fields
+    let declared = program.FieldsOf p.Record
 
     let agreed =
         List.zip declared p.Fields

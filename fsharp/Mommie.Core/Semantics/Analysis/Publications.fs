@@ -64,11 +64,7 @@ let private issuersOf (patterns: Pattern list) : (string * bool) list =
         | AllOf _ -> None)
 
 let private negation (e: Expr) : Expr =
-    {
-        Node = Unary(UnaryOp.Not, e)
-        Type = TBool
-        Span = e.Span
-    }
+    Build.at e.Span TBool (Unary(UnaryOp.Not, e))
 
 let rec private ofBody
     (names: Map<string, bool>)
@@ -157,8 +153,7 @@ let isFixed (program: Program) (e: Expr) : bool =
             | CallReads _
             | Choose _ -> true
             | CallFunction(name, _) ->
-                program.Functions
-                |> List.tryFind (fun f -> f.Name = name)
+                program.TryFindFunction name
                 |> Option.forall (fun f -> not (isClosed f.Parameters false f.Body))
             | _ -> false
 

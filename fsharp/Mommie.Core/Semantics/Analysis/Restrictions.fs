@@ -17,9 +17,7 @@ let typesIn (program: Program) (t: Type) : Type list =
         if found.Add t then
             t
             :: (match t with
-                | TRecord name ->
-                    (program.Records |> List.find (fun r -> r.Name = name)).Fields
-                    |> List.collect (_.Type >> visit)
+                | TRecord name -> program.FieldsOf name |> List.collect (_.Type >> visit)
                 | TPart(name, _) -> visit (TRecord name)
                 | TSet item
                 | TSeq item
@@ -35,7 +33,7 @@ let typesIn (program: Program) (t: Type) : Type list =
 
 /// Whether a record of the type can hold another.
 let isRecursive (program: Program) (record: string) : bool =
-    (program.Records |> List.find (fun r -> r.Name = record)).Fields
+    program.FieldsOf record
     |> List.exists (_.Type >> typesIn program >> List.contains (TRecord record))
 
 let private hasInt (program: Program) : Type -> bool = typesIn program >> List.contains TInt

@@ -288,11 +288,7 @@ let private strengthen (retire: Pattern) (p: Pattern) : Pattern =
             | slot, NoAuditor -> slot
             | AllAuditors a, AllAuditors b when a = b -> p.Auditor
             | AllAuditors a, AllAuditors b ->
-                AllAuditors
-                    { a with
-                        Node = Binary(BinaryOp.Union, a, b)
-                        Type = TSet TPrincipal
-                    }
+                AllAuditors(Build.at a.Span (TSet TPrincipal) (Binary(BinaryOp.Union, a, b)))
             | _ -> UniversallyAuditable
     }
 

@@ -32,15 +32,12 @@ type Site =
         Watch: Result<Watch, string>
     }
 
-let private functionOf (node: Node) (name: string) : Function =
-    node.Functions |> List.find (fun f -> f.Name = name)
-
 /// `Walk.exists`, also inside the node FUNCTIONs that are called.
 let rec private reaches (node: Node) (condition: Expr -> bool) (e: Expr) : bool =
     e
     |> Walk.exists (fun part ->
         match part.Node with
-        | CallNodeFunction(_, name, _) -> reaches node condition (functionOf node name).Body
+        | CallNodeFunction(_, name, _) -> reaches node condition (node.FindFunction name).Body
         | _ -> condition part)
 
 let private isVariable (e: Expr) : bool = e.Node.IsVariable
@@ -54,19 +51,7 @@ let private queriesPool (e: Expr) : bool =
 
 /// The names that a pattern or an expression inside it binds.
 let private innerNames (p: Pattern) : Set<string> =
-    let names = ResizeArray<string>()
-
-    let rules: Rewrite.Rules =
-        {
-            Rename =
-                fun name ->
-                    names.Add name
-                    name
-            Replace = fun e -> if e.Node.IsLocal then Some e else None
-        }
-
-    Rewrite.pattern rules p |> ignore
-    Set.ofSeq names
+    set (Walk.boundNames (fun v -> Walk.pattern v p))
 
 /// Inlines the node FUNCTIONs that read variables, so that those can be captured.
 let private inlineFunctions (node: Node) (p: Pattern) : Pattern =
@@ -86,19 +71,11 @@ let private inlineFunctions (node: Node) (p: Pattern) : Pattern =
 
     let rec inlineCall (e: Expr) : Expr option =
         match e.Node with
-        | CallNodeFunction(_, name, arguments) when reaches node isVariable (functionOf node name).Body ->
-            let callee = functionOf node name
+        | CallNodeFunction(_, name, arguments) when reaches node isVariable (node.FindFunction name).Body ->
             calls.Value <- calls.Value + 1
-            let suffix = unused "_" + string<int> calls.Value
-            let fresh = Rewrite.renaming (fun local -> local + suffix)
 
-            let bind (parameter: Binder) (argument: Expr) (body: Expr) =
-                { e with
-                    Node = Let(Rewrite.binder fresh parameter, argument, body)
-                }
-
-            Rewrite.expr fresh callee.Body
-            |> List.foldBack2 bind callee.Parameters arguments
+            Inline.suffixed (unused "_" + string<int> calls.Value) (node.FindFunction name) arguments
+            |> Inline.lets e
             |> Rewrite.expr (Rewrite.replacing inlineCall)
             |> Some
         | _ -> None
@@ -152,22 +129,15 @@ let rec private pathOf (p: Pattern) (e: Expr) : Expr option =
 
     match e.Node with
     | Local name when p.Binder |> Option.exists (fun b -> b.Name = name) ->
-        Some
-            { e with
-                Node = Local AwaitedRecord
-                Type = TRecord p.Record
-            }
+        Some(Build.at e.Span (TRecord p.Record) (Local AwaitedRecord))
     | Field(whole, name, index) -> within whole (fun path -> Field(path, name, index))
     | TupleItem(whole, index) -> within whole (fun path -> TupleItem(path, index))
     | _ -> None
 
 /// What the record's constraints equate: the whole of it, or its fields.
 let private constraints (program: Program) (p: Pattern) : (Expr * Expr) list =
-    let fields = (program.Records |> List.find (fun r -> r.Name = p.Record)).Fields
-
-    let typed (t: Type) (form: ExprNode) : Expr =
-        { Node = form; Type = t; Span = p.Span }
-
+    let fields = program.FieldsOf p.Record
+    let typed: Type -> ExprNode -> Expr = Build.at p.Span
     let record = typed (TRecord p.Record) (Local AwaitedRecord)
 
     let ofField (index: int, (field: Binder, value: FieldConstraint)) =

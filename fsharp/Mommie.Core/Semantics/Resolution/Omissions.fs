@@ -99,7 +99,7 @@ let private ofLateTests (resolved: ResolvedModel) (placements: Value.Value list)
                 $"this compares a received value with a result of {name} that depends on a stateful call of the same step, which the search lets no lie predict"
             |> Diagnostic.warning "MOM4033" test.At
             |> Diagnostic.withMend (
-                match program.Externs |> List.find (fun e -> e.Name = name) with
+                match program.FindExtern name with
                 | e when e.Kind.IsStateful ->
                     $"Write {show e.Result.Value} = {{x, y, z}}; in the MODEL, so that a lie can hold any result."
                 | e when e.Kind.IsReads ->

@@ -7,8 +7,7 @@ open Mommie.Core.Semantics.TraceValue
 
 /// The names of a record's fields, in order.
 let fields (program: Program) (name: string) : string list =
-    program.Records
-    |> List.tryFind (fun (r: Record) -> r.Name = name)
+    program.TryFindRecord name
     |> Option.map (fun r -> r.Fields |> List.map _.Name)
     |> Option.defaultValue []
 

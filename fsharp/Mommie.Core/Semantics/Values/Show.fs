@@ -33,8 +33,7 @@ let rec value (program: Program) (v: Value) : string =
     | Kind.Record -> v.Text + "(" + all v.Items + ")"
     | Kind.Part ->
         let names =
-            program.Records
-            |> List.tryFind (fun (r: Record) -> r.Name = v.Text)
+            program.TryFindRecord v.Text
             |> Option.map (fun r ->
                 r.Fields
                 |> List.indexed
@@ -108,11 +107,7 @@ and private at (program: Program) (level: int) (e: Expr) : string =
     | Issuer -> "ISSUER"
     | NoOneSet -> "NOONE"
     | AnyoneSet -> "ANYONE"
-    | RoleSet role ->
-        program.Roles
-        |> List.tryFind (fun (r: Role) -> r.Name = role)
-        |> Option.map _.Set
-        |> Option.defaultValue role
+    | RoleSet role -> program.TryFindRole role |> Option.map _.Set |> Option.defaultValue role
     | Constant n
     | PrincipalAtom n
     | OpaqueAtom(_, n)
@@ -241,8 +236,7 @@ and private patternWith (noone: string) (program: Program) (p: Pattern) : string
         | AllAuditors e -> show e
         | UniversallyAuditable -> "ANYONE"
 
-    let declared: Record option =
-        program.Records |> List.tryFind (fun r -> r.Name = p.Record)
+    let declared: Record option = program.TryFindRecord p.Record
 
     let names: string list =
         [

@@ -156,7 +156,7 @@ let private shapeOf (ctx: Context) (p: Pattern) : Pattern =
 
     let blank (wanted: FieldConstraint) : FieldConstraint =
         match wanted with
-        | Equals e when p.Is.IsEmpty && List.contains e given -> Equals(Editing.make TBottom Nil)
+        | Equals e when p.Is.IsEmpty && List.contains e given -> Equals(Build.make TBottom Nil)
         | _ -> wanted
 
     { p with

@@ -61,15 +61,7 @@ let among (functions: Function list) : Function list =
     functions |> List.filter (_.Name >> found.Contains)
 
 let private bindersIn (e: Expr) : string list =
-    let found = ResizeArray<string>()
-
-    Walk.expr
-        { Walk.nothing with
-            Binder = _.Name >> found.Add
-        }
-        e
-
-    List.ofSeq found
+    Walk.boundNames (fun v -> Walk.expr v e)
 
 /// A new name for each of `own` that is taken. No name may hide another.
 let private apart (taken: Set<string>) (own: string list) : Map<string, string> =
@@ -87,30 +79,22 @@ let private apart (taken: Set<string>) (own: string list) : Map<string, string> 
 
 /// The body with the arguments of a call. A name is substituted; any other argument is evaluated once, by a LET.
 let applied (taken: Set<string>) (f: Function) (arguments: Expr list) (call: Expr) : Expr =
-    let substituted, bound =
+    let passing (p: Binder) (a: Expr) : Inline.Passing =
+        if a.Node.IsLocal && a.Type = p.Type then
+            Inline.Passing.ByName
+        else
+            Inline.Passing.ByLet
+
+    let bound =
         List.zip f.Parameters arguments
-        |> List.partition (fun (p, a) -> a.Node.IsLocal && a.Type = p.Type)
+        |> List.filter (fun (p, a) -> (passing p a).IsByLet)
 
     let names =
         (bound |> List.map (fst >> _.Name)) @ bindersIn f.Body
         |> apart (taken + set (List.collect bindersIn arguments))
 
-    let rules: Rewrite.Rules =
-        {
-            Rename = fun name -> names.TryFind name |> Option.defaultValue name
-            Replace =
-                fun e ->
-                    substituted
-                    |> List.tryFind (fun (p, _) -> e.Node = Local p.Name)
-                    |> Option.map (fun (_, a) -> { e with Node = a.Node })
-        }
-
-    (bound, Rewrite.expr rules f.Body)
-    ||> List.foldBack (fun (p, a) body ->
-        { body with
-            Node = Let(Rewrite.binder rules p, a, body)
-            Span = call.Span
-        })
+    Inline.call (fun name -> defaultArg (names.TryFind name) name) passing f arguments
+    |> Inline.lets { f.Body with Span = call.Span }
 
 /// The expression without calls of `conditions`, or None if there are more than `MostCalls`. `visible` are the names in its scope.
 let expand (conditions: Map<string, Function>) (visible: Set<string>) (root: Expr) : Expr option =

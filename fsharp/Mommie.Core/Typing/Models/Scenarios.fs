@@ -41,11 +41,7 @@ let scopeOf (model: M.Model) (binders: M.Binder list) : Scope =
     }
 
 let private bool (span: Span) (op: S.BinaryOp) (a: M.Expr) (b: M.Expr) : M.Expr =
-    {
-        Node = M.Binary(op, a, b)
-        Type = TBool
-        Span = span
-    }
+    Build.at span TBool (M.Binary(op, a, b))
 
 /// Renames the binders of a closed expression that would hide a name of the trigger. Later stages rely on no name hiding another.
 let private avoiding (trigger: M.Binder list) (e: M.Expr) : M.Expr =
@@ -94,11 +90,7 @@ type private Typer(ctx: Context, program: M.Program, model: M.Model, atoms: Map<
             bool
                 e.Span
                 S.BinaryOp.Equal
-                {
-                    Node = M.Local b.Name
-                    Type = b.Type
-                    Span = e.Span
-                }
+                (Build.at e.Span b.Type (M.Local b.Name))
                 (expect [] b.Type $" for {b.Name}" e |> avoiding names)
 
         [

@@ -370,16 +370,9 @@ let expand (procedures: Map<string, Procedure>) (isTaken: string -> bool) (body:
         free
 
     let binders (p: Procedure) =
-        let found = ResizeArray(p.Parameters |> List.map _.Name)
-
-        for s in p.Body do
-            Walk.statement
-                { Walk.nothing with
-                    Binder = fun b -> found.Add b.Name
-                }
-                s
-
-        found |> Seq.distinct |> List.ofSeq
+        (p.Parameters |> List.map _.Name)
+        @ Walk.boundNames (fun v -> List.iter (Walk.statement v) p.Body)
+        |> List.distinct
 
     let rec block (s: M.Statement) : M.Statement list =
         match s.Node with

@@ -22,7 +22,7 @@ let private forgetsEverything (program: Program) (node: Node) : Diagnostic list 
     ]
 
 let private neverRestarts (program: Program) (node: Node) : Diagnostic list =
-    let members = (program.Roles |> List.find (fun r -> r.Name = node.Role)).Set
+    let members = (program.FindRole node.Role).Set
 
     [
         if not (Restarts.mayRestart program node.Role) then

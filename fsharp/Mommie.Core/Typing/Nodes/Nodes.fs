@@ -91,15 +91,7 @@ let private ports (members: S.Member list) (node: NodeSymbols) =
 
 /// Every name that a transition binds.
 let private namesOf (t: M.Transition) : Set<string> =
-    let found = ResizeArray()
-
-    Walk.transition
-        { Walk.nothing with
-            Binder = fun b -> found.Add b.Name
-        }
-        t
-
-    Set.ofSeq found
+    set (Walk.boundNames (fun v -> Walk.transition v t))
 
 /// Types a NODE.
 let node (ctx: Context) (n: S.NodeDeclaration) (symbols: NodeSymbols) : M.Node =
@@ -263,16 +255,7 @@ let node (ctx: Context) (n: S.NodeDeclaration) (symbols: NodeSymbols) : M.Node =
                 init
                 |> Option.map (fun body ->
                     let names () =
-                        let found = ResizeArray()
-
-                        for s in body do
-                            Walk.statement
-                                { Walk.nothing with
-                                    Binder = fun b -> found.Add b.Name
-                                }
-                                s
-
-                        Set.ofSeq found
+                        set (Walk.boundNames (fun v -> List.iter (Walk.statement v) body))
 
                     expand names body)
             Functions = functions |> Seq.map snd |> List.ofSeq

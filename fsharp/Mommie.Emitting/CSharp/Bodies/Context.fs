@@ -389,12 +389,7 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
 
     /// The role set's name among the constants.
     member this.RoleSetName(role: string) =
-        let set =
-            program.Roles
-            |> List.tryFind (fun r -> r.Name = role)
-            |> Option.map _.Set
-            |> Option.defaultValue role
-
+        let set = program.TryFindRole role |> Option.map _.Set |> Option.defaultValue role
         this.Members("constants").Get("set " + set, pascal set)
 
     /// An EXTERN.

@@ -2,6 +2,7 @@
 /// and C# does not. The scope is never evaluated, so it is left out.
 module internal Mommie.Core.CSharp.DeadScopes
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
@@ -15,13 +16,7 @@ let private upToDead (binderOf: 'a -> Binder option) (items: 'a list) : ('a list
     |> List.tryPick (fun (i, item) ->
         binderOf item
         |> Option.filter isDead
-        |> Option.map (fun b ->
-            List.take (i + 1) items,
-            {
-                Node = Local b.Name
-                Type = TBottom
-                Span = b.Span
-            }))
+        |> Option.map (fun b -> List.take (i + 1) items, Build.at b.Span TBottom (Local b.Name)))
 
 let private generated (qualifier: Qualifier) : Binder option =
     match qualifier with
@@ -30,11 +25,7 @@ let private generated (qualifier: Qualifier) : Binder option =
 
 /// The expression without the scope of such a name, if its outermost form binds one.
 let prune (e: Expr) : Expr =
-    let anything: Expr =
-        { e with
-            Node = BoolLiteral true
-            Type = TBool
-        }
+    let anything: Expr = Build.at e.Span TBool (BoolLiteral true)
 
     let pruned: ExprNode option =
         match e.Node with

@@ -150,19 +150,14 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
                 now
         | None -> cx.Unsupported(e.Span, "the variable " + name + " of another node")
     | CallFunction(name, args) ->
-        match cx.Program.Functions |> List.tryFind (fun f -> f.Name = name) with
+        match cx.Program.TryFindFunction name with
         | Some f ->
             let args = List.map2 (fun (p: Binder) a -> translate env p.Type a) f.Parameters args
 
             call (cx.Helper cx.FunctionsType) (cx.Members("functions").Member name) (env.Scope :: args)
         | None -> cx.Unsupported(e.Span, "the unknown function " + name)
     | CallNodeFunction(role, name, args) ->
-        let f =
-            cx.Program.Nodes
-            |> List.tryFind (fun n -> n.Role = role)
-            |> Option.bind (fun n -> n.Functions |> List.tryFind (fun f -> f.Name = name))
-
-        match f with
+        match cx.Program.TryFindNode role |> Option.bind _.TryFindFunction(name) with
         | Some f ->
             let args = List.map2 (fun (p: Binder) a -> translate env p.Type a) f.Parameters args
 
@@ -340,7 +335,7 @@ and private quantified (env: Env) (q: Quantifier) (generators: Generator list) (
 
 /// The arguments of an EXTERN.
 and arguments env name (args: Expr list) =
-    match env.Context.Program.Externs |> List.tryFind (fun x -> x.Name = name) with
+    match env.Context.Program.TryFindExtern name with
     | Some x -> List.map2 (fun (p: Binder) a -> translate env p.Type a) x.Parameters args
     | None -> args |> List.map (fun a -> translate env a.Type a)
 

@@ -182,8 +182,7 @@ let internal publishArguments (env: Env) (p: Publish) : CsExpr list =
 /// The arguments of an EMIT.
 let internal emitArguments (env: Env) (output: string) (args: Expr list) : CsExpr list =
     let parameters =
-        env.Context.Program.Nodes
-        |> List.tryFind (fun n -> n.Role = env.Role)
+        env.Context.Program.TryFindNode env.Role
         |> Option.bind (fun n -> n.Outputs |> List.tryFind (fun o -> o.Name = output))
         |> Option.map _.Parameters
         |> Option.defaultValue []
@@ -208,8 +207,7 @@ let internal statementWith
         Member(node, cx.VariableName(env.Role, name))
 
     let typeOf name =
-        cx.Program.Nodes
-        |> List.tryFind (fun n -> n.Role = env.Role)
+        cx.Program.TryFindNode env.Role
         |> Option.bind (fun n -> n.Variables |> List.tryFind (fun v -> v.Name = name))
         |> Option.map _.Type
         |> Option.defaultValue TBottom

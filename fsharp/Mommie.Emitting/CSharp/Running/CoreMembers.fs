@@ -62,7 +62,7 @@ let private deadlineArguments (cx: Context) (v: Variable) (deadline: Deadline) :
         translate (environment cx deadline.Owner "this") v.Type (Deadlines.state cx.Program.Clock.States.Value name)
 
     let passing (duration: string) : Transition =
-        (cx.Program.Nodes |> List.find (fun n -> n.Role = deadline.Owner)).Transitions
+        (cx.Program.FindNode deadline.Owner).Transitions
         |> List.find (fun t ->
             t.Passes = Some v.Name
             && t.Delay |> Option.exists (fun d -> d.Duration = duration))

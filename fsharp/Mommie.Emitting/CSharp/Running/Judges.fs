@@ -18,7 +18,7 @@ open Mommie.Core.CSharp.Records
 /// What the truth of a formula depends on: variables as `Replica.log`, and the record types of statements.
 let private readsOf (program: Program) (e: Expr) =
     let typesOf (record: string) : string list =
-        match (program.Records |> List.find (fun r -> r.Name = record)).Origin with
+        match (program.FindRecord record).Origin with
         | Origin.Union members
         | Origin.Companion members -> members
         | Origin.Declared
@@ -71,7 +71,7 @@ let private monitoring (env: Env) (claim: Property) (monitor: Monitor) : CsState
             List.indexed (snd (Monitors.splitKey monitor input input.Parameters))
 
         let results = snd (Monitors.splitKey monitor output output.Parameters)
-        let local (name: string) (t: Type) : Expr = Editing.make t (Local $"#{name}")
+        let local (name: string) (t: Type) : Expr = Build.make t (Local $"#{name}")
 
         let unboxed (t: Type) (boxed: CsExpr) : CsExpr =
             Invoke(Word "Unbox", [ cx.Type t ], [ boxed ])
@@ -92,7 +92,7 @@ let private monitoring (env: Env) (claim: Property) (monitor: Monitor) : CsState
 
         let parts =
             match results, result.Type with
-            | _ :: _ :: _, TTuple types -> types |> List.mapi (fun i t -> Editing.make t (TupleItem(result, i + 1)))
+            | _ :: _ :: _, TTuple types -> types |> List.mapi (fun i t -> Build.make t (TupleItem(result, i + 1)))
             | [], _ -> []
             | _ -> [ result ]
 

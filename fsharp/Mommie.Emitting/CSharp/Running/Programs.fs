@@ -11,7 +11,7 @@ open Mommie.Core.CSharp.Records
 
 /// How many roles a role is a subset of, one inside the other.
 let rec private depth (p: Program) (role: string) =
-    match p.Roles |> List.tryFind (fun r -> r.Name = role) with
+    match p.TryFindRole role with
     | Some { Parent = Some parent } -> 1 + depth p parent
     | _ -> 0
 
@@ -50,8 +50,7 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) (hasHandWrit
     let texts items =
         CollectionOf(items |> List.map (quote >> Word >> One))
 
-    let setOf (role: string) =
-        p.Roles |> List.find (fun r -> r.Name = role) |> _.Set
+    let setOf (role: string) = (p.FindRole role).Set
 
     let port (x: Port) =
         New(Named(cx.Runtime "NodePort", []), [ Word(quote x.Name); texts (x.Parameters |> List.map _.Name) ])

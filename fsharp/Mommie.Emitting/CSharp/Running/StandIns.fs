@@ -57,7 +57,7 @@ let rec sampleOf (cx: Context) (constants: CsExpr) (inside: Set<string>) (sample
         New(cx.Type t, fields |> List.mapi (fun i f -> sampleOf cx constants within (part i) f.Type))
     | TPart(r, _) -> sub 0 (TRecord r)
     | TEnum e ->
-        let members = cx.Program.Enums |> List.find (fun x -> x.Name = e) |> _.Members
+        let members = (cx.Program.FindEnum e).Members
 
         Invoke(
             Member(sample, "Of"),

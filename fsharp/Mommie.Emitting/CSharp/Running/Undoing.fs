@@ -108,7 +108,7 @@ type private Finder(program: Program, node: Node) =
         }
 
     let ofPattern (known: Known) (p: Pattern) =
-        let fields = program.Records |> List.find (fun r -> r.Name = p.Record) |> _.Fields
+        let fields = program.FieldsOf p.Record
 
         let known =
             match p.Binder with

@@ -1,6 +1,7 @@
 /// The members with which a core evaluates the UNTIL clauses of its node.
 module internal Mommie.Core.CSharp.Running.UntilSites
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -35,14 +36,7 @@ let private capturedFormat (cx: Context) (watch: Untils.Watch) : CsExpr =
     let item (index: int) (name: string, e: Expr) : Formats.CompositeMember =
         {
             Type = cx.Type e.Type
-            Format =
-                Snapshots.binderFormat
-                    cx
-                    {
-                        Name = name
-                        Type = e.Type
-                        Span = e.Span
-                    }
+            Format = Snapshots.binderFormat cx (Build.namedAt e.Span name e.Type)
             Read = itemOf watch.Captured.Length index
         }
 

@@ -22,7 +22,7 @@ let ofTriggers (cx: Context) (n: Node) : (Record * Original) list =
 let private projection (cx: Context) (view: Record, original: Original) : CsExpr =
     let whole = cx.Fresh("whole", 0)
     let env = environment cx "" "this" |> bind original.Viewed (Value(Word whole))
-    let record = Editing.make (TRecord original.Viewed) (Local original.Viewed)
+    let record = Build.make (TRecord original.Viewed) (Local original.Viewed)
     Lambda([ whole ], translate env (TRecord view.Name) (Views.seen view original record))
 
 /// Statements for the core's constructor, after its tables exist.

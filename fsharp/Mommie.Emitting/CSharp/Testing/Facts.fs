@@ -44,7 +44,7 @@ let private constants (cx: Context) (writer: Writer) (name: string) (instance: I
 
 let private application (cx: Context) (writer: Writer) (firing: Firing) : CsExpr =
     let entry (r: ExternResult) : CsExpr option =
-        let declared = cx.Program.Externs |> List.find (fun x -> x.Name = r.Extern)
+        let declared = cx.Program.FindExtern r.Extern
 
         let arguments =
             List.map2 (fun (b: Binder) value -> One(writer.Value b.Type value)) declared.Parameters r.Arguments
@@ -67,7 +67,7 @@ let private classOf (cx: Context) (body: Body) : string =
     | None -> cx.InitType body.Role
 
 let private transitionOf (cx: Context) (body: Body) : Transition option =
-    (cx.Program.Nodes |> List.find (fun n -> n.Role = body.Role)).Transitions
+    (cx.Program.FindNode body.Role).Transitions
     |> List.tryFind (fun t -> Some t.Name = body.Transition)
 
 let private bindersOf (cx: Context) (body: Body) : Binder list =
@@ -119,7 +119,7 @@ let private repeat
     (body: Body)
     (firing: Firing)
     : CsStatement =
-    let node = cx.Program.Nodes |> List.find (fun n -> n.Role = body.Role)
+    let node = cx.Program.FindNode body.Role
 
     let state =
         [

@@ -55,7 +55,7 @@ let rec arbitrary (cx: Context) (name: CsExpr) (t: Type) : CsExpr =
     | TRole _ -> New(cx.Type TPrincipal, [ Word(Names.quote "nobody") ])
     | TRecord record -> ofFields (cx.Record record).Fields
     | TPart(record, kept) -> ofFields (cx.Record(record).Fields |> List.filter (fun f -> List.contains f.Name kept))
-    | TEnum enum -> enumMember cx enum (cx.Program.Enums |> List.find (fun e -> e.Name = enum)).Members.Head
+    | TEnum enum -> enumMember cx enum (cx.Program.FindEnum enum).Members.Head
     | TOpaque opaque -> named cx opaque name
     | TDigest _ -> junk cx t
     | TOption _ -> Member(TypeWord(cx.Type t), "Nil")

@@ -106,7 +106,7 @@ let builtinCall (em: Emission) builtin (result: Type) (args: MExpr list) (transl
     | Builtin.Some, _, [ a ] -> Tuple [ a ]
     | Builtin.Value, _, [ a ] -> At(a, Int 1L)
     | Builtin.Order, [ { Node = RoleSet role } ], _ ->
-        Name(em.Demand("order " + role, "Order" + (em.Program.Roles |> List.find (fun r -> r.Name = role)).Set))
+        Name(em.Demand("order " + role, "Order" + (em.Program.FindRole role).Set))
     | Builtin.Order, _, [ a ] ->
         let name = em.Names.Fresh "p"
 

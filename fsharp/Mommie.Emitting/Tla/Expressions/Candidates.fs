@@ -54,9 +54,7 @@ let private isLarge (program: Program) (record: string) : bool =
         | TRecord r
         | TPart(r, _) when List.contains r around -> many
         | TRecord r
-        | TPart(r, _) ->
-            (recordOf program r).Fields
-            |> List.sumBy (fun f -> scalars (r :: around) f.Type)
+        | TPart(r, _) -> program.FieldsOf r |> List.sumBy (fun f -> scalars (r :: around) f.Type)
         | TDigest inner
         | TOption inner -> scalars around inner
         | TTuple items -> List.sumBy (scalars around) items
@@ -85,12 +83,9 @@ let rec private simplest (e: Emission) (path: string list) (t: Type) : Expr =
     | TRecord r when
         not (List.contains r path || e.Restricted.Contains r)
         && (published e r).IsNone
-        && not (recordOf e.Program r).Fields.IsEmpty
+        && not (e.Program.FindRecord r).Fields.IsEmpty
         ->
-        RecordSet
-            [
-                for f in (recordOf e.Program r).Fields -> field f.Name, simplest e (r :: path) f.Type
-            ]
+        RecordSet [ for f in e.Program.FieldsOf r -> field f.Name, simplest e (r :: path) f.Type ]
     | _ -> anyOne e (ofType e Liars path t)
 
 let private admission (slot: Slot) : Expr list =
@@ -230,7 +225,7 @@ let private built
     let prefix = p.Binder |> Option.map _.Name |> Option.defaultValue "lie"
 
     let slots =
-        (recordOf e.Program p.Record).Fields
+        e.Program.FieldsOf p.Record
         |> List.mapi (fun i f ->
             {
                 Index = i

@@ -68,7 +68,7 @@ let private relaxed (t: Translator) (s: Scope) (e: MExpr) (name: string) : Expr 
 /// The FUNCTION that the expression calls, with the arguments.
 let private callee (s: Scope) (e: MExpr) : (Mommie.Core.Model.Tree.Function * MExpr list) option =
     match e.Node with
-    | CallFunction(name, args) -> Some(s.Emission.Program.Functions |> List.find (fun f -> f.Name = name), args)
+    | CallFunction(name, args) -> Some(s.Emission.Program.FindFunction name, args)
     // An assigned variable stands for an expression, whose names the body might capture.
     | CallNodeFunction(role, name, args) when s.Assigned.IsEmpty && not s.Called ->
         Some(nodeFunction s.Emission role name, args)

@@ -21,7 +21,7 @@ type Conjunct =
 
 /// The conjuncts by which the MODELs restrict lies of a record type.
 let conjuncts (program: Program) (models: Model list) (record: string) : Conjunct list =
-    let indices = [ 0 .. (recordOf program record).Fields.Length - 1 ]
+    let indices = [ 0 .. (program.FindRecord record).Fields.Length - 1 ]
 
     [
         for restriction in models |> List.collect _.Lies |> List.filter (fun l -> l.Record = record) do

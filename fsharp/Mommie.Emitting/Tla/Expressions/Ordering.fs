@@ -63,14 +63,14 @@ let rec private key (em: Emission) (around: string list) (t: Type) (value: Expr)
     let fields (record: string) (isPresent: string -> bool) : Expr =
         Tuple
             [
-                for f in (recordOf em.Program record).Fields do
+                for f in em.Program.FieldsOf record do
                     if isPresent f.Name then
                         key em (record :: around) f.Type (Field(value, Names.field f.Name))
             ]
 
     match t with
     | TString -> rank em (strings em.Plan) value
-    | TEnum name -> rank em (em.Program.Enums |> List.find (fun x -> x.Name = name)).Members value
+    | TEnum name -> rank em (em.Program.FindEnum name).Members value
     | TRecord record when not (List.contains record around) -> fields record (fun _ -> true)
     | TPart(record, present) -> fields record (fun name -> List.contains name present)
     | TDigest named ->

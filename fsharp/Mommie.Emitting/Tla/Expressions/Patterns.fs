@@ -61,7 +61,7 @@ let private asked (m: Matching) (p: Pattern) : MExpr list =
 
 let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pattern) : RecordReader =
     let em = s.Emission
-    let record = recordOf em.Program p.Record
+    let record = em.Program.FindRecord p.Record
     let fields = List.zip record.Fields p.Fields |> List.indexed
 
     let auditors =

@@ -112,20 +112,16 @@ let emptyRecord (name: string) = Record [ "empty", String name ]
 
 /// `[f |-> a, ...]` of a record type
 let makeRecord (program: Program) (name: string) (values: Expr list) =
-    let record = program.Records |> List.find (fun (r: Record) -> r.Name = name)
+    let record = program.FindRecord name
 
     if record.Fields.IsEmpty then
         emptyRecord name
     else
         Record(List.map2 (fun (f: Binder) v -> field f.Name, v) record.Fields values)
 
-/// The declaration of a record type.
-let recordOf (program: Program) (name: string) =
-    program.Records |> List.find (fun (r: Record) -> r.Name = name)
-
 /// The role that a NODE runs in, as the TLA+ set of its principals.
 let roleSet (e: Emission) (role: string) =
-    let declared = e.Program.Roles |> List.find (fun (r: Role) -> r.Name = role)
+    let declared = e.Program.FindRole role
     Name(e.Names.Global(Key.roleSet role, declared.Set))
 
 /// The set of all principals: the roles that are not part of another.
@@ -277,7 +273,7 @@ let rec usedLater (name: string) (rest: Clause list) (after: Set<string>) =
 
 /// The declaration of a FUNCTION of a node.
 let nodeFunction (em: Emission) (role: string) (name: string) : Mommie.Core.Model.Tree.Function =
-    (Plan.nodeOf em.Plan role).Node.Functions |> List.find (fun f -> f.Name = name)
+    (Plan.nodeOf em.Plan role).Node.FindFunction name
 
 /// The tracked record types among what is read at a node.
 let trackedIn (em: Emission) (role: string) (reads: Mommie.Core.Model.Reads.Reads) : string list =

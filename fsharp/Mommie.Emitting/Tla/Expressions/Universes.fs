@@ -49,7 +49,7 @@ let private reachable (program: Program) (t: Type) =
             if seen.Contains r then
                 seen
             else
-                (recordOf program r).Fields
+                program.FieldsOf r
                 |> List.fold (fun seen (f: Binder) -> go seen f.Type) (seen.Add r)
         | TSet t
         | TSeq t
@@ -89,12 +89,7 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
     | TString -> Set(e.Plan.Strings |> List.map String)
     | TPrincipal -> principals e
     | TRole r -> roleSet e r
-    | TEnum name ->
-        Set(
-            e.Program.Enums
-            |> List.find (fun (d: Enum) -> d.Name = name)
-            |> fun d -> d.Members |> List.map String
-        )
+    | TEnum name -> Set(e.Program.FindEnum name |> fun d -> d.Members |> List.map String)
     | TOpaque o ->
         match whose with
         | Liars when not (isBound e o && (recorders e (Learnable.variableFor (TOpaque o))).IsEmpty) ->
@@ -174,7 +169,7 @@ let liesAmong (e: Emission) (record: string) (records: Expr) : Expr =
 
 /// The definition that a demand `lies X in ...` or `inputs X in ...` asks for.
 let recordDefinition (e: Emission) (whose: Whose) (record: string) (around: string list) (name: string) : Definition =
-    let declared = recordOf e.Program record
+    let declared = e.Program.FindRecord record
 
     let all =
         if declared.Fields.IsEmpty then

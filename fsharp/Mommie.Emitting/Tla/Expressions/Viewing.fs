@@ -23,7 +23,7 @@ type Types
         uses: string -> Expr -> Expr -> Expr
     ) =
     let em = s.Emission
-    let view = recordOf em.Program p.Record
+    let view = em.Program.FindRecord p.Record
 
     let kind: string =
         view.Fields |> List.tryLast |> Option.fold (fun _ f -> field f.Name) ""

@@ -78,7 +78,7 @@ let private sort (e: Emission) (l: Letters) : Definition =
 let private ofRecord (e: Emission) (record: string) (value: Expr) (build: MExpr -> MExpr) : Expr =
     let name = "the record"
 
-    Editing.make (TRecord record) (ExprNode.Local name)
+    Build.make (TRecord record) (ExprNode.Local name)
     |> build
     |> Expressions.expr
         { outside e with
@@ -108,8 +108,8 @@ let private parts (e: Emission) (l: Letters) (record: string) (targetName: strin
 
     let inField (index: int) (name: string, t: Type) : Expr =
         ofRecord e record (Name l.X) (fun whole ->
-            Digests.parts fields target (Editing.make t (ExprNode.Field(whole, name, index)))
-            |> Option.defaultValue (Editing.make (TSet target) (SetLiteral [])))
+            Digests.parts fields target (Build.make t (ExprNode.Field(whole, name, index)))
+            |> Option.defaultValue (Build.make (TSet target) (SetLiteral [])))
 
     List.mapi inField (fields record)
     |> List.fold

@@ -255,12 +255,7 @@ let evaluate (p: Pattern) (r: Run) : Run =
         | AtLeast(_, issuers, _)
         | ExactlyMany(_, issuers, _)
         | AllOf issuers ->
-            let issuer: Binder =
-                {
-                    Name = "retired issuer"
-                    Type = Types.TPrincipal
-                    Span = p.Span
-                }
+            let issuer: Binder = Build.namedAt p.Span "retired issuer" Types.TPrincipal
 
             { p with
                 Issuer = OneOf(issuer, issuers)

@@ -38,17 +38,8 @@ type Run =
 
 /// The start of a body.
 let start (body: Statement list) (scope: Scope) : Run =
-    let bound = ResizeArray<string>()
-
-    List.iter
-        (Walk.statement
-            { Walk.nothing with
-                Binder = fun b -> bound.Add b.Name
-            })
-        body
-
     let reused =
-        bound
+        Walk.boundNames (fun v -> List.iter (Walk.statement v) body)
         |> Seq.countBy id
         |> Seq.filter (fun (_, n) -> n > 1)
         |> Seq.map fst

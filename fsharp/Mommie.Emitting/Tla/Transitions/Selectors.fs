@@ -57,7 +57,7 @@ let matches (outer: Scope) (p: Pattern) (statement: Expr) (mine: Expr) (passes: 
             | NoAuditor -> ()
             | UniversallyAuditable -> covers (Set [ Name "ANYONE" ])
             | AllAuditors e -> covers (value e)
-            for declared, wanted in List.zip (recordOf em.Program p.Record).Fields p.Fields do
+            for declared, wanted in List.zip (em.Program.FieldsOf p.Record) p.Fields do
                 match wanted with
                 | Equals e -> equal (Field(record, field declared.Name)) (value e)
                 | MultivalentSame e ->

@@ -74,7 +74,7 @@ let matched
 
                         match d.Field with
                         | Some i ->
-                            let f = (recordOf e.Program patterns[d.Pattern].Record).Fields[i]
+                            let f = (e.Program.FindRecord patterns[d.Pattern].Record).Fields[i]
                             Guard(equal (Field(x, field f.Name)) (expr place d.Value))
                         | None -> Guard(equal x (expr place d.Value)))
 

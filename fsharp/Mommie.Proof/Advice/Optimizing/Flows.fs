@@ -18,7 +18,7 @@ type Flow =
 /// The set of the top-level role that a role is part of.
 let setOf (program: Program) (role: string) : string =
     let top = Cluster.root program role
-    (program.Roles |> List.find (fun r -> r.Name = top)).Set
+    (program.FindRole top).Set
 
 /// The sets of all top-level roles.
 let roleSets (program: Program) : string list =

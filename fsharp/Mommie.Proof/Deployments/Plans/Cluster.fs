@@ -28,7 +28,7 @@ let mostTried = 20_000
 let mostAdded = 1_000
 
 let rec internal root (program: Program) role =
-    match program.Roles |> List.tryFind (fun r -> r.Name = role) with
+    match program.TryFindRole role with
     | Some { Parent = Some p } -> root program p
     | _ -> role
 

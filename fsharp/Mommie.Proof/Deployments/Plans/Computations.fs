@@ -119,13 +119,11 @@ let compute (program: Program) (d: Deployment) (cluster: Cluster) (e: Expr) : Co
                     Arguments = members |> List.map (leaf "principal")
                 })
         | CallFunction(name, arguments) ->
-            program.Functions
-            |> List.tryFind (fun f -> f.Name = name)
+            program.TryFindFunction name
             |> Option.bind (fun f -> call name f.Parameters f.Body arguments)
         | CallNodeFunction(role, name, arguments) ->
-            program.Nodes
-            |> List.tryFind (fun n -> n.Role = role)
-            |> Option.bind (fun n -> n.Functions |> List.tryFind (fun f -> f.Name = name))
+            program.TryFindNode role
+            |> Option.bind _.TryFindFunction(name)
             |> Option.bind (fun f -> call (role + "." + name) f.Parameters f.Body arguments)
         | Let(b, value, body) ->
             sub value

@@ -26,10 +26,7 @@ let limits (program: Program) (deployment: Deployment.Deployment) (cluster: Clus
         Given.start program (given deployment cluster.Members) |> Result.toOption
 
     let setOf role =
-        program.Roles
-        |> List.tryFind (fun r -> r.Name = role)
-        |> Option.map _.Set
-        |> Option.defaultValue role
+        program.TryFindRole role |> Option.map _.Set |> Option.defaultValue role
 
     program.Faults
     |> List.map (fun fault ->

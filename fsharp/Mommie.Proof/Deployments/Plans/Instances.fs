@@ -3,7 +3,6 @@
 module internal Mommie.Proof.Instances
 
 open Mommie.Core.Syntax.Tree
-open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
@@ -48,24 +47,15 @@ type private Open =
     | OpenConstant of Constant
     | SizeOf of Role
 
-let private expr t node : Expr =
-    {
-        Node = node
-        Type = t
-        Span = Span.none
-    }
-
-let private integer n = expr TInt (IntLiteral n)
-
 /// The sets of some principals that are tried for a constant: none, the first ones, all.
 let private prefixes (t: Type) (members: string list) : Expr list =
     [
         for n in members.Length .. -1 .. 0 ->
             members
             |> List.truncate n
-            |> List.map (fun p -> expr TPrincipal (PrincipalAtom p))
+            |> List.map (fun p -> Build.make TPrincipal (PrincipalAtom p))
             |> SetLiteral
-            |> expr t
+            |> Build.make t
     ]
 
 /// The totals that are tried for weights if no equation fixes theirs.
@@ -89,9 +79,9 @@ let private sharings (t: Type) (members: string list) (total: int64) : Expr list
     |> List.filter (List.forall (fun weight -> weight >= 0L))
     |> List.distinct
     |> List.map (fun weights ->
-        List.map2 (fun p weight -> expr TPrincipal (PrincipalAtom p), integer weight) members weights
+        List.map2 (fun p weight -> Build.make TPrincipal (PrincipalAtom p), Build.integer weight) members weights
         |> MapLiteral
-        |> expr t)
+        |> Build.make t)
 
 type private Finder(program: Program, deployment: Deployment, overlap: Overlap option, isMinimal: bool) =
     let names = Cluster.Names(program, deployment)
@@ -142,10 +132,7 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
     let counted = Set.intersect needed (program.Roles |> List.map _.Name |> Set.ofList)
 
     let rec depth (r: Role) =
-        match
-            r.Parent
-            |> Option.bind (fun p -> program.Roles |> List.tryFind (fun x -> x.Name = p))
-        with
+        match r.Parent |> Option.bind program.TryFindRole with
         | Some p -> 1 + depth p
         | None -> 0
 
@@ -163,7 +150,7 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
         | None -> Cluster.members program deployment names choice.Added
         | Some o ->
             // The shared members are added to the root, and from there to each role on the way down.
-            let top = program.Roles |> List.find (fun r -> r.Name = root o.Between.Head)
+            let top = program.FindRole(root o.Between.Head)
             let shared = names.Of(top, o.Shared)
             let added = o.Shared + (choice.Added.TryFind top.Name |> Option.defaultValue 0)
 
@@ -237,36 +224,36 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
 
             let others () =
                 match c.Type with
-                | TBool -> [ true; false ] |> List.map (BoolLiteral >> expr TBool)
+                | TBool -> [ true; false ] |> List.map (BoolLiteral >> Build.make TBool)
                 | TEnum e ->
                     program.Enums
                     |> List.filter (fun x -> x.Name = e)
                     |> List.collect _.Members
-                    |> List.map (fun m -> expr c.Type (EnumMember(e, m)))
-                | TRole r -> members (Some r) |> List.map (PrincipalAtom >> expr c.Type)
-                | TPrincipal -> members None |> List.map (PrincipalAtom >> expr c.Type)
+                    |> List.map (fun m -> Build.make c.Type (EnumMember(e, m)))
+                | TRole r -> members (Some r) |> List.map (PrincipalAtom >> Build.make c.Type)
+                | TPrincipal -> members None |> List.map (PrincipalAtom >> Build.make c.Type)
                 | TSet(TRole r) -> members (Some r) |> prefixes c.Type
                 | TSet TPrincipal -> members None |> prefixes c.Type
                 | TSeq(TRole r as item) ->
                     // A schedule in which everybody has one turn.
                     [
                         members (Some r)
-                        |> List.map (PrincipalAtom >> expr item)
+                        |> List.map (PrincipalAtom >> Build.make item)
                         |> SeqLiteral
-                        |> expr c.Type
+                        |> Build.make c.Type
                     ]
                 | TSet(TSet(TRole r) as inner) ->
                     // One quorum of everybody, and none.
                     let everybody = members (Some r) |> prefixes inner |> List.truncate 1
-                    [ everybody; [] ] |> List.map (SetLiteral >> expr c.Type)
+                    [ everybody; [] ] |> List.map (SetLiteral >> Build.make c.Type)
                 | _ -> []
 
             match c.Type, solved choice assigned isIt with
-            | TInt, Some n -> Seq.singleton (set c (integer n))
+            | TInt, Some n -> Seq.singleton (set c (Build.integer n))
             | TInt, None ->
                 seq { 0L .. level }
                 |> Seq.map (fun n ->
-                    { set c (integer n) with
+                    { set c (Build.integer n) with
                         Largest = max n choice.Largest
                     })
             | TMap(TRole r, _), _ when List.contains (Constant c.Name) weights -> weighings (Some r) |> Seq.map (set c)

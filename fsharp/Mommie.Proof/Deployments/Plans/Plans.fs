@@ -265,23 +265,16 @@ let rec private example (program: Program) (inside: string list) (t: Type) : str
     | TBool -> "TRUE"
     | TInt -> "1"
     | TString -> "\"text\""
-    | TRole r ->
-        program.Roles
-        |> List.tryFind (fun x -> x.Name = r)
-        |> Option.map _.Set
-        |> Option.defaultValue r
-        |> lower
+    | TRole r -> program.TryFindRole r |> Option.map _.Set |> Option.defaultValue r |> lower
     | TOpaque name -> lower name
     | TPrincipal -> "p1"
     | TEnum e ->
-        program.Enums
-        |> List.tryFind (fun x -> x.Name = e)
+        program.TryFindEnum e
         |> Option.bind (fun x -> List.tryHead x.Members)
         |> Option.defaultValue e
     | TRecord r
     | TPart(r, _) ->
-        program.Records
-        |> List.tryFind (fun x -> x.Name = r)
+        program.TryFindRecord r
         |> Option.map (fun x ->
             x.Fields
             |> List.map (fun f -> example program (r :: inside) f.Type)
@@ -382,7 +375,7 @@ let rec private running (program: Program) (own: string) (role: string) =
     if program.Nodes |> List.exists (fun n -> n.Role = role) then
         role
     else
-        match program.Roles |> List.tryFind (fun r -> r.Name = role) with
+        match program.TryFindRole role with
         | Some { Parent = Some p } -> running program own p
         | _ -> own
 
@@ -592,7 +585,7 @@ let plan
         Digests =
             [
                 for r in d.Digests do
-                    let record = program.Records |> List.find (fun x -> x.Name = r.Record)
+                    let record = program.FindRecord r.Record
                     let field = record.Fields |> List.findIndex (fun f -> f.Name = r.Field)
 
                     {

@@ -127,10 +127,7 @@ let sizes (program: Program) (atoms: Atom list) (bindings: Binding list) (evalua
     fixedSizes program evaluator
     |> List.choose (fun s ->
         let set =
-            program.Roles
-            |> List.tryFind (fun r -> r.Name = s.Role)
-            |> Option.map _.Set
-            |> Option.defaultValue s.Role
+            program.TryFindRole s.Role |> Option.map _.Set |> Option.defaultValue s.Role
 
         let there = named program atoms s.Role
         let count = there |> List.length |> int64

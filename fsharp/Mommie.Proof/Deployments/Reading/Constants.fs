@@ -28,10 +28,7 @@ let rec private introduce (scope: Scope) (program: Program) (taken: Set<string>)
     let inside t e = introduce scope program taken named t e
 
     let fields record =
-        program.Records
-        |> List.tryFind (fun r -> r.Name = record)
-        |> Option.map _.Fields
-        |> Option.defaultValue []
+        program.TryFindRecord record |> Option.map _.Fields |> Option.defaultValue []
 
     match t, e.Node with
     | TRole r, Identifier n when program.Constants |> List.forall (fun c -> c.Name <> n) ->
@@ -71,10 +68,7 @@ let internal needs (program: Program) (e: M.Expr) : Set<string> * Set<string> =
             match e.Node with
             | M.Constant c -> constants.Add c |> ignore
             | M.RoleSet r -> roles.Add r |> ignore
-            | M.CallFunction(f, _) when seen.Add f ->
-                program.Functions
-                |> List.tryFind (fun x -> x.Name = f)
-                |> Option.iter (fun f -> visit f.Body)
+            | M.CallFunction(f, _) when seen.Add f -> program.TryFindFunction f |> Option.iter (fun f -> visit f.Body)
             | _ -> ()
 
     visit e

@@ -63,13 +63,6 @@ let private declarations (program: Program) : Program =
     }
 
 let private model (given: Given) : Model =
-    let integer n : Expr =
-        {
-            Node = IntLiteral n
-            Type = TInt
-            Span = Span.none
-        }
-
     {
         Name = ""
         // A role's name is an identifier, so that the trusted ones are under none.
@@ -77,12 +70,7 @@ let private model (given: Given) : Model =
         Carriers = given.Values
         Constants = given.Constants
         Faulty = None
-        Ints =
-            {
-                Node = SetLiteral [ integer 0L ]
-                Type = TSet TInt
-                Span = Span.none
-            }
+        Ints = Build.make (TSet TInt) (SetLiteral [ Build.integer 0L ])
         Inputs = []
         InputsOf = []
         Longest = None

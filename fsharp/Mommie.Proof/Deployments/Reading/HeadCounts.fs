@@ -3,22 +3,18 @@
 module Mommie.Proof.HeadCounts
 
 open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
 let private weightOf (number: Expr -> int64 option) (weights: Expr) (principal: string) : int64 option =
-    let make (t: Type) (node: ExprNode) : Expr = { weights with Node = node; Type = t }
+    let make: Type -> ExprNode -> Expr = Build.at weights.Span
     let alone = SetLiteral [ make TPrincipal (PrincipalAtom principal) ]
     number (make TInt (BuiltinCall(Builtin.Weight, [ make (TSet TPrincipal) alone; weights ])))
 
 /// The members' weights, the lightest first.
 let private ascending (number: Expr -> int64 option) (weights: Expr) (members: string list) : int64 list option =
-    let total =
-        { weights with
-            Node = BuiltinCall(Builtin.Sum, [ weights ])
-            Type = TInt
-        }
-
+    let total = Build.at weights.Span TInt (BuiltinCall(Builtin.Sum, [ weights ]))
     let each = members |> List.choose (weightOf number weights)
 
     if (number total).IsSome && each.Length = members.Length then

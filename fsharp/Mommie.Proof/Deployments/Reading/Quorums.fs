@@ -12,7 +12,7 @@ let rec private resolved (node: Node) (locals: Map<string, Expr>) (e: Expr) : Ex
         match part.Node with
         | Local name -> locals.TryFind name |> Option.defaultValue part
         | CallNodeFunction(_, name, arguments) ->
-            let f = node.Functions |> List.find (fun f -> f.Name = name)
+            let f = node.FindFunction name
 
             (resolved node Map.empty f.Body, f.Parameters, arguments)
             |||> List.fold2 (fun body parameter argument ->

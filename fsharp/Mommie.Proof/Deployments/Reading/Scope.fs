@@ -115,7 +115,7 @@ type internal Scope(program: Program, problems: List<Diagnostic>) =
     member this.IsSubRole(sub: string option, role: string option) =
         match sub, role with
         | Some s, Some r when s <> r ->
-            match program.Roles |> List.tryFind (fun x -> x.Name = s) with
+            match program.TryFindRole s with
             | Some { Parent = Some p } -> this.IsSubRole(Some p, role)
             | _ -> false
         | a, b -> a = b
@@ -157,7 +157,7 @@ type internal Scope(program: Program, problems: List<Diagnostic>) =
 
     member this.Who(n: Name) : Who option =
         let roleBySet = program.Roles |> List.tryFind (fun r -> r.Set = n.Text)
-        let roleByType = program.Roles |> List.tryFind (fun r -> r.Name = n.Text)
+        let roleByType = program.TryFindRole n.Text
         let constant = program.Constants |> List.tryFind (fun c -> c.Name = n.Text)
 
         match roleBySet, constant, this.TryAtom n.Text with

@@ -77,7 +77,7 @@ let rec private bound (r: Reading) (upper: bool) (e: Expr) : Formula =
     | Binary(BinaryOp.NotEqual, a, b) -> equal a b |> Option.map neg |> Option.defaultWith unknown
     | Binary(BinaryOp.In, a, set) -> principal r a |> Option.bind (isIn r set) |> Option.defaultWith unknown
     | CallFunction(name, arguments) ->
-        let f = r.Program.Functions |> List.tryFind (fun f -> f.Name = name)
+        let f = r.Program.TryFindFunction name
 
         match f, r.Decide e with
         | _, Some known -> known

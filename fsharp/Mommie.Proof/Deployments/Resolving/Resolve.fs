@@ -229,7 +229,7 @@ let private declarePrincipal (scope: Scope) (program: Mommie.Core.Model.Tree.Pro
         match role with
         | None -> scope.Declare(name, None, true)
         | Some r ->
-            match program.Roles |> List.tryFind (fun x -> x.Name = r.Text) with
+            match program.TryFindRole r.Text with
             | Some x -> scope.Declare(name, Some x.Name, true)
             | None ->
                 scope.Error(
@@ -256,9 +256,7 @@ let private checkDigestField (scope: Scope) (field: string) (kind: ReferenceKind
 let private digestOf (scope: Scope) (program: Mommie.Core.Model.Tree.Program) (e: Entry) =
     match e with
     | Reference(record, field, kind, span) ->
-        let known =
-            scope.Record record
-            |> Option.bind (fun r -> program.Records |> List.tryFind (fun x -> x.Name = r))
+        let known = scope.Record record |> Option.bind program.TryFindRecord
 
         match
             known

@@ -252,7 +252,7 @@ let private withSlots (program: Program) (publication: Publications.Publication)
 let private site (program: Program) (publication: Publications.Publication) : Site =
     let widened (name: string) (slot: Expr) : Expr =
         Intake.bound program publication slot
-        |> Option.defaultValue (Mommie.Core.Model.Editing.make (TSet TPrincipal) (Local name))
+        |> Option.defaultValue (Mommie.Core.Model.Build.make (TSet TPrincipal) (Local name))
 
     let p = publication.Publish
 
@@ -286,8 +286,7 @@ let ofProgram (program: Program) : Site list =
     known.GetValue(program, fun p -> Publications.ofProgram p |> List.map (site p))
 
 /// The declaration of the record that a site publishes.
-let recordOf (program: Program) (site: Site) : Record =
-    program.Records |> List.find (fun r -> r.Name = site.Record)
+let recordOf (program: Program) (site: Site) : Record = program.FindRecord site.Record
 
 /// The sites whose CITING names a record type.
 let citing (program: Program) (record: string) : Site list =

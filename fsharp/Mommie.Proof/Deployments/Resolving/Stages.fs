@@ -14,7 +14,7 @@ let private stagesThereAre =
     "Write OPTIMISTIC(principal), OPTIMISTIC(QUORUM), FLOOD, PULL or PULL(principal); unicast is always the last stage. A line may end with UNTIL."
 
 let rec private rootRole (program: Program) (role: string) =
-    match program.Roles |> List.tryFind (fun r -> r.Name = role) with
+    match program.TryFindRole role with
     | Some { Parent = Some p } when p <> role -> rootRole program p
     | _ -> role
 

@@ -4,6 +4,7 @@ module Mommie.Proof.Tests.Induction.ProbeClaims
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Model.Editing
 
 let private generatorOf (qualifier: Qualifier) : Generator option =

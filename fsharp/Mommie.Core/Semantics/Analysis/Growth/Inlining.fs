@@ -2,11 +2,11 @@
 /// reason about becomes an unknown, a local name that no program can spell.
 module internal Mommie.Core.Semantics.Growth.Inlining
 
-open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 
 /// What names stand for. One that is not listed stands for itself.
 type Scope =
@@ -34,15 +34,6 @@ let topLevel: Scope =
         Depth = 0
     }
 
-let make (typ: Type) (node: ExprNode) : Expr =
-    {
-        Node = node
-        Type = typ
-        Span = Span.none
-    }
-
-let test (op: BinaryOp) (a: Expr) (b: Expr) : Expr = make TBool (Binary(op, a, b))
-
 /// The negation of a condition, with a comparison flipped.
 let negate (e: Expr) : Expr =
     match e.Node with
@@ -53,7 +44,7 @@ let negate (e: Expr) : Expr =
     | Binary(BinaryOp.LessEqual, a, b) -> test BinaryOp.Greater a b
     | Binary(BinaryOp.Greater, a, b) -> test BinaryOp.LessEqual a b
     | Binary(BinaryOp.GreaterEqual, a, b) -> test BinaryOp.Less a b
-    | _ -> make TBool (Unary(UnaryOp.Not, e))
+    | _ -> negation e
 
 /// The node's variables that an expression in normal form reads.
 let variablesOf (e: Expr) : Set<string> =
@@ -125,13 +116,10 @@ type Inliner(program: Program, node: Node) =
     let limited (e: Expr) : Expr =
         if spend maxSize e > 0 then e else unknown e.Type
 
-    let fieldsOf (record: string) : Binder list =
-        (program.Records |> List.find (fun r -> r.Name = record)).Fields
-
     let field (record: Expr) (name: string) (typ: Type) : Expr =
         let names =
             match record.Type with
-            | TRecord r -> fieldsOf r |> List.map _.Name
+            | TRecord r -> program.FieldsOf r |> List.map _.Name
             | TPart(_, fields) -> fields
             | _ -> []
 
@@ -192,7 +180,7 @@ type Inliner(program: Program, node: Node) =
 
     and filter (scope: Scope) (g: Generator) (conditions: Expr list) (value: Expr option) : ExprNode =
         let binder = { g.Binder with Name = unknownName () }
-        let key = make binder.Type (Local binder.Name)
+        let key = local binder
 
         let inside (part: Expr) : Expr =
             enclosingFilters <- enclosingFilters + 1
@@ -213,8 +201,6 @@ type Inliner(program: Program, node: Node) =
     member _.Program: Program = program
 
     member _.Node: Node = node
-
-    member _.FieldsOf(record: string) : Binder list = fieldsOf record
 
     /// A field of a record, or of its univalent part, in normal form.
     member _.Field(record: Expr, f: Binder) : Expr = field record f.Name f.Type

@@ -220,8 +220,7 @@ let private declaredFix (analysis: Analysis) (issuer: string) (record: string) :
 
 /// A program cannot name a carrier. That goes with the RETIREs of its originals, if they test only the fields that it has.
 let private retireFix (analysis: Analysis) (issuer: string) (record: string) : string =
-    let declared: Record =
-        analysis.Program.Records |> List.find (fun r -> r.Name = record)
+    let declared: Record = analysis.Program.FindRecord record
 
     let testing (fields: string list) : string =
         if fields.IsEmpty then

@@ -67,7 +67,7 @@ let ofReceived (program: Program) (node: Node) (record: string) : Pattern list =
 
 /// The role that is a subset of no other, and of which this one is a subset.
 let rec rootRole (program: Program) (role: string) : string =
-    match program.Roles |> List.tryFind (fun r -> r.Name = role) with
+    match program.TryFindRole role with
     | Some { Parent = Some parent } -> rootRole program parent
     | _ -> role
 

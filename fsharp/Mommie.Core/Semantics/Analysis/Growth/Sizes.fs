@@ -8,14 +8,11 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Growth.Inlining
 
-let private fieldsOf (program: Program) (record: string) : Binder list =
-    (program.Records |> List.find (fun r -> r.Name = record)).Fields
-
 /// The fields of a record type or of its univalent part.
 let fields (program: Program) (t: Type) : Binder list =
     match t with
-    | TRecord record -> fieldsOf program record
-    | TPart(record, names) -> fieldsOf program record |> List.filter (fun f -> List.contains f.Name names)
+    | TRecord record -> program.FieldsOf record
+    | TPart(record, names) -> program.FieldsOf record |> List.filter (fun f -> List.contains f.Name names)
     | _ -> []
 
 let private partsOf (program: Program) (t: Type) : Type list =
@@ -197,7 +194,7 @@ let rec private truncates (variable: string) (e: Expr) : bool =
 
 /// The transition and the statement that truncate a variable, or else reset it.
 let private truncation (program: Program) (role: string) (variable: string) : (Transition * Span) option =
-    let node = program.Nodes |> List.find (fun n -> n.Role = role)
+    let node = program.FindNode role
 
     let assignments =
         [

@@ -5,6 +5,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Growth.Inlining
 
 /// Whether generated code can evaluate an expression from these names, ISSUER and the node's variables.
@@ -56,7 +57,7 @@ and private components (inliner: Inliner) (built: Expr) (other: Expr) : Expr lis
     | MakeRecord(record, parts), _ when other.Type = built.Type ->
         Some
             [
-                for f, part in List.zip (inliner.FieldsOf record) parts -> equate part (inliner.Field(other, f))
+                for f, part in List.zip (inliner.Program.FieldsOf record) parts -> equate part (inliner.Field(other, f))
             ]
     | Tuple left, Tuple right when built.Type = other.Type -> Some(List.map2 equate left right)
     | BuiltinCall(Builtin.Some, [ a ]), BuiltinCall(Builtin.Some, [ b ]) -> Some [ equate a b ]

@@ -7,6 +7,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Growth.Logic
 open Mommie.Core.Semantics.Growth.Inlining
 open Mommie.Core.Semantics.Growth.Symbolic

@@ -153,7 +153,7 @@ type Evaluator(inliner: Inliner, prover: Prover) =
         match e.Node with
         | IntLiteral n -> Number(bigint n)
         | EnumMember(enum, name) ->
-            let members = (inliner.Program.Enums |> List.find (fun x -> x.Name = enum)).Members
+            let members = (inliner.Program.FindEnum enum).Members
             number (List.findIndex ((=) name) members)
         | StringLiteral text -> Symbol("string " + text)
         | Constant name -> Symbol("constant " + name)
@@ -168,7 +168,7 @@ type Evaluator(inliner: Inliner, prover: Prover) =
         | TupleItem(tuple, n) -> select (string<int> n) (one tuple)
         | Tuple items -> Compound(items |> List.mapi (fun i item -> string<int>(i + 1), one item))
         | MakeRecord(name, args) ->
-            Compound(List.map2 (fun (f: Binder) arg -> f.Name, one arg) (inliner.FieldsOf name) args)
+            Compound(List.map2 (fun (f: Binder) arg -> f.Name, one arg) (inliner.Program.FieldsOf name) args)
         | MapAt(map, key) -> (value state map).At(one key)
         | SeqAt(items, index) -> Apply("element", [ one items; one index ])
         | BuiltinCall(builtin, args) -> call state builtin args

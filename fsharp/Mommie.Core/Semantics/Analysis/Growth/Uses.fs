@@ -6,6 +6,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Growth.Inlining
 
 /// WHEN, ANDWHEN, UNLESS, KNOWN or CITING. The conditions are in normal form and concern the state before the firing. In them, the
@@ -77,7 +78,7 @@ let private matched (inliner: Inliner) (p: Pattern) : Matched =
     {
         Pattern = p
         Issuer = inliner.Unknown TPrincipal
-        Fields = [ for f in inliner.FieldsOf p.Record -> f, inliner.Unknown f.Type ]
+        Fields = [ for f in inliner.Program.FieldsOf p.Record -> f, inliner.Unknown f.Type ]
     }
 
 let private bindPattern (cx: Context) (m: Matched) : Context =
@@ -153,7 +154,7 @@ let rec private inExpr (cx: Context) (e: Expr) : Use list =
     | SetComprehension(item, qualifiers) -> inQualifiers cx qualifiers [ item ]
     | MapComprehension(key, value, qualifiers) -> inQualifiers cx qualifiers [ key; value ]
     | CallNodeFunction(_, name, args) ->
-        let f = cx.Inliner.Node.Functions |> List.find (fun f -> f.Name = name)
+        let f = cx.Inliner.Node.FindFunction name
         let scope = cx.Inliner.Enter(cx.Scope, f, args)
         List.collect (inExpr cx) args @ inExpr { cx with Scope = scope } f.Body
     | _ -> List.collect (inExpr cx) (Walk.children e)

@@ -5,12 +5,13 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Terms
 
-let private count: Expr = Editing.make TInt (Variable Learnable.acceptedLies)
+let private count: Expr = make TInt (Variable Learnable.acceptedLies)
 
 let private call (builtin: Builtin) (t: Type) (arguments: Expr list) : Expr =
-    Editing.make t (BuiltinCall(builtin, arguments))
+    make t (BuiltinCall(builtin, arguments))
 
 let private byzantineAmong (principals: Expr) : Expr =
     { principals with
@@ -24,7 +25,7 @@ let private someoneLies (program: Program) : Expr list =
     [
         for fault in program.Faults do
             if fault.Kind.IsByzantine then
-                hasByzantine (Editing.make (TSet(TRole fault.Role)) (RoleSet fault.Role))
+                hasByzantine (make (TSet(TRole fault.Role)) (RoleSet fault.Role))
     ]
 
 /// A condition that is true whenever the pattern may have matched a lie. It evaluates only the slots that `isUsable` allows.
@@ -168,11 +169,11 @@ let counting (program: Program) (learned: Type list) (most: int) (limited: Expr 
             let counts =
                 test BinaryOp.And (isWithin most) (List.fold (test BinaryOp.Or) first others)
 
-            let next = Editing.make TInt (Binary(BinaryOp.Add, count, integer 1L))
+            let next = make TInt (Binary(BinaryOp.Add, count, integer 1L))
 
             let step: Statement =
                 {
-                    Node = Assign(Learnable.acceptedLies, Editing.make TInt (IfThenElse(counts, next, count)))
+                    Node = Assign(Learnable.acceptedLies, make TInt (IfThenElse(counts, next, count)))
                     Span = t.Span
                 }
 

@@ -7,6 +7,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Terms
 open Mommie.Core.Semantics.Tested
 
@@ -89,10 +90,10 @@ type private Solver(universes: Counts.Universes, node: Node, trigger: Trigger, t
         | TRecord name ->
             let fields =
                 Digests.fieldsIn program name
-                |> List.mapi (fun i (field, t) -> Editing.make t (Field(part, field, i)))
+                |> List.mapi (fun i (field, t) -> make t (Field(part, field, i)))
 
-            [ singleton (Editing.make part.Type (MakeRecord(name, fields))) ]
-        | t when (fixedCount universes t).IsSome -> [ Editing.make (TSet t) (BuiltinCall(Builtin.Universe, [])) ]
+            [ singleton (make part.Type (MakeRecord(name, fields))) ]
+        | t when (fixedCount universes t).IsSome -> [ make (TSet t) (BuiltinCall(Builtin.Universe, [])) ]
         | _ -> []
 
     /// Extends the qualifiers so that they bind the unknowns of the expression and make it defined. `pending` are being bound already.
@@ -154,7 +155,7 @@ type private Solver(universes: Counts.Universes, node: Node, trigger: Trigger, t
         | TPart(name, _) ->
             let index = Digests.fieldsIn program name |> List.findIndex (fst >> (=) field)
             let record = local (named (snd (pathOf whole).Value) (TRecord name))
-            let value = Editing.make part.Type (Field(record, field, index))
+            let value = make part.Type (Field(record, field, index))
 
             draw pending { whole with Type = record.Type } qualifiers
             |> Option.map (fun bound -> bound @ [ bindTo part.Name part.Type (singleton value) ])
@@ -164,18 +165,12 @@ type private Solver(universes: Counts.Universes, node: Node, trigger: Trigger, t
 
 /// Numbers the set's own names in order, so that equal sets look equal and no name hides one of the program's.
 let private canonical (e: Expr) : Expr =
-    let own = ResizeArray<string>()
-
-    Walk.expr
-        { Walk.nothing with
-            Binder = _.Name >> own.Add
-        }
-        e
+    let own = Walk.boundNames (fun v -> Walk.expr v e)
 
     let rename (name: string) : string =
-        match own.IndexOf name with
-        | -1 -> name
-        | index -> $"tested'{index + 1}"
+        match List.tryFindIndex ((=) name) own with
+        | None -> name
+        | Some index -> $"tested'{index + 1}"
 
     Rename.expr rename e
 

@@ -7,10 +7,10 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Terms
 
-let private unless (condition: Expr) : Expr list -> Expr list =
-    onlyIf (Editing.make TBool (Unary(UnaryOp.Not, condition)))
+let private unless (condition: Expr) : Expr list -> Expr list = onlyIf (negation condition)
 
 let private given (name: Binder) (value: Expr) (sets: Expr list) : Expr list =
     [
@@ -35,13 +35,7 @@ type Builder(program: Program, finder: Tested.Finder, isSought: Expr -> bool, te
 
     /// A call of a FUNCTION as LETs around its body, with names that hide none of the caller's.
     let inlined (f: Function) (arguments: Expr list) : Expr =
-        let suffix = fresh ""
-
-        (List.zip f.Parameters arguments, Rename.expr (fun name -> name + suffix) f.Body)
-        ||> List.foldBack (fun (p, value) body ->
-            { body with
-                Node = Let({ p with Name = p.Name + suffix }, value, body)
-            })
+        Inline.lets f.Body (Inline.suffixed (fresh "") f arguments)
 
     // A quantifier or KNOWN stops at its first witness, in an order that TLC does not share. No result leaves them.
     let rec evaluated (e: Expr) : Expr list =
@@ -66,7 +60,7 @@ type Builder(program: Program, finder: Tested.Finder, isSought: Expr -> bool, te
             | Generate { Source = e }
             | Condition e -> evaluated e
             | FromKnown p
-            | FromPublished p -> tested (Editing.make TBool (Known p))
+            | FromPublished p -> tested (make TBool (Known p))
             |> over (List.take index qualifiers)
 
         List.concat (List.mapi ofQualifier qualifiers)
@@ -75,10 +69,10 @@ type Builder(program: Program, finder: Tested.Finder, isSought: Expr -> bool, te
     /// The results of the calls that a statement makes itself, and those that its UNTIL, CITING or RETIRE may test for.
     member _.OfStatement(s: Statement) : Expr list =
         let ofPattern (generators: Generator list, p: Pattern) : Expr list =
-            tested (Editing.make TBool (Quantified(Quantifier.Forall, generators, Editing.make TBool (Known p))))
+            tested (make TBool (Quantified(Quantifier.Forall, generators, make TBool (Known p))))
 
         match s.Node with
-        | LocalExtern(b, name, arguments) -> evaluated (Editing.make b.Type (Learnable.callOf program name arguments))
+        | LocalExtern(b, name, arguments) -> evaluated (make b.Type (Learnable.callOf program name arguments))
         | PublishStatement p ->
             List.collect evaluated (Walk.statementExprs s)
             @ List.collect

@@ -326,7 +326,7 @@ type private Flow
         bind name origins scope
 
     let current (scope: Scope) (name: string) : Set<Origin> =
-        computed scope (Editing.make TBottom (Variable name))
+        computed scope (Build.make TBottom (Variable name))
 
     /// The scope after the statement, given those at the ends of the ways through it.
     let join (scope: Scope) (s: Statement) (ends: Scope list) : Scope =
@@ -340,7 +340,7 @@ type private Flow
         match s.Node with
         | LocalValue(b, e) -> rebind b.Name (value scope e) scope
         | LocalExtern(b, name, arguments) ->
-            let call = Editing.make b.Type (Learnable.callOf program name arguments)
+            let call = Build.make b.Type (Learnable.callOf program name arguments)
 
             if Learnable.isStatefulCall program call then
                 store (Place.History scope.Role) (values scope arguments)

@@ -120,12 +120,9 @@ let internal types (program: Program) (model: Model) : Type list =
     List.distinct [ for _, opaque in unlisted program model -> TOpaque opaque ]
     @ List.filter ofRecord (digestsInLies program)
 
-let private declared (program: Program) (name: string) : Extern =
-    program.Externs |> List.find (fun e -> e.Name = name)
-
 /// The call in a statement `T x <- f(arguments);`, as an expression. That of a stateful EXTERN must not be evaluated.
 let internal callOf (program: Program) (name: string) (arguments: Expr list) : ExprNode =
-    if (declared program name).Kind.IsPure then
+    if (program.FindExtern name).Kind.IsPure then
         CallPure(name, arguments)
     else
         CallReads(name, arguments)
@@ -133,7 +130,7 @@ let internal callOf (program: Program) (name: string) (arguments: Expr list) : E
 /// Whether `callOf` has made the expression for a stateful EXTERN.
 let internal isStatefulCall (program: Program) (e: Expr) : bool =
     match e.Node with
-    | CallReads(name, _) -> (declared program name).Kind.IsStateful
+    | CallReads(name, _) -> (program.FindExtern name).Kind.IsStateful
     | _ -> false
 
 /// The code that a call runs: a FUNCTION, or the MODEL's definition of an EXTERN. A test in the one counts like a test in the other.

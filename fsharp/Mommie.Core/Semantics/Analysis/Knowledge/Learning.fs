@@ -10,6 +10,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Terms
 open Mommie.Core.Semantics.Awaited
 
@@ -75,7 +76,7 @@ let private contents (program: Program) (t: Type) (value: Expr) : Expr list =
 
 /// A set in terms of the pattern's record, restated for each type of statement that the pattern matches.
 let private forEachType (program: Program) (p: Pattern) (set: Expr) : (string * Expr) list =
-    let view = program.Records |> List.find (fun r -> r.Name = p.Record)
+    let view = program.FindRecord p.Record
     let viewed = named "viewed'" (TRecord view.Name)
 
     let ofView =
@@ -163,13 +164,13 @@ let private disclosure
                 [
                     for v in node.Variables do
                         if not v.Ghost then
-                            yield! contents program t (Editing.make v.Type (Variable v.Name))
+                            yield! contents program t (make v.Type (Variable v.Name))
                     yield! solved Trigger.Any tests
                 ]
             Initially =
                 [
                     for c in program.Constants do
-                        yield! contents program t (Editing.make c.Type (Constant c.Name))
+                        yield! contents program t (make c.Type (Constant c.Name))
                 ]
             OnFiring = fun _ -> []
             Before = ofPublication
@@ -207,11 +208,7 @@ let private addTo (t: Type) (span: Span) (sets: Expr list) : Statement list =
     [
         for added in Option.toList (unionOf sets) do
             {
-                Node =
-                    Assign(
-                        name,
-                        Editing.make (TSet t) (Binary(BinaryOp.Union, Editing.make (TSet t) (Variable name), added))
-                    )
+                Node = Assign(name, make (TSet t) (Binary(BinaryOp.Union, make (TSet t) (Variable name), added)))
                 Span = span
             }
     ]

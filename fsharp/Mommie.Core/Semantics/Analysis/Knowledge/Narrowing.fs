@@ -9,6 +9,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Terms
 
 let private isDigests (t: Type) : bool =
@@ -52,14 +53,10 @@ let rec private conjuncts (program: Program) (record: Binder) (condition: Expr) 
     Walk.conjuncts condition
     |> List.collect (fun conjunct ->
         match Walk.children conjunct, Failures.callee program conjunct with
-        | [ { Node = Local name } ], Some f when name = record.Name ->
-            let apart (other: string) : string =
-                if other = f.Parameters.Head.Name then
-                    name
-                else
-                    $"{other}'{f.Name}"
-
-            conjuncts program record (Rename.expr apart f.Body)
+        | [ { Node = Local name } as argument ], Some f when name = record.Name ->
+            Inline.call (fun own -> $"{own}'{f.Name}") (fun _ _ -> Inline.Passing.ByName) f [ argument ]
+            |> snd
+            |> conjuncts program record
         | _ -> [ conjunct ])
 
 let private narrowed

@@ -1,33 +1,16 @@
 /// Builds the expressions that the analyses of lies add to a program.
 module internal Mommie.Core.Semantics.Terms
 
-open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 
-let named (name: string) (t: Type) : Binder =
-    {
-        Name = name
-        Type = t
-        Span = Span.none
-    }
-
-let local (b: Binder) : Expr = Editing.make b.Type (Local b.Name)
-
-let integer (n: int64) : Expr = Editing.make TInt (IntLiteral n)
-
-let test (op: BinaryOp) (a: Expr) (b: Expr) : Expr = Editing.make TBool (Binary(op, a, b))
-
-let empty (item: Type) : Expr =
-    Editing.make (TSet item) (SetLiteral [])
+let empty (item: Type) : Expr = make (TSet item) (SetLiteral [])
 
 let singleton (e: Expr) : Expr =
-    { e with
-        Node = SetLiteral [ e ]
-        Type = TSet e.Type
-    }
+    at e.Span (TSet e.Type) (SetLiteral [ e ])
 
 /// The union of sets of one type, if there are any.
 let unionOf (sets: Expr list) : Expr option =
@@ -58,10 +41,7 @@ let setOf (item: Expr) (qualifiers: Qualifier list) : Expr =
     if qualifiers.IsEmpty then
         singleton item
     else
-        { item with
-            Node = SetComprehension(item, qualifiers)
-            Type = TSet item.Type
-        }
+        at item.Span (TSet item.Type) (SetComprehension(item, qualifiers))
 
 /// Whether a failure can happen in some states and not in others. Arithmetic on constants is left out, such as a quorum's size.
 let isOccasional (program: Program) (model: Model) (e: Expr) (kind: ErrorKind) : bool =

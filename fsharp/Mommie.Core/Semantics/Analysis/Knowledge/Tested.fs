@@ -9,6 +9,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics.Terms
 
 /// A name that the code binds.
@@ -64,8 +65,8 @@ let private outermost: Scope =
 let private membersOf (index: Binder) (source: Expr) : Expr =
     match source.Type with
     | TSeq item ->
-        let indices = Editing.make (TSet TInt) (BuiltinCall(Builtin.Domain, [ source ]))
-        setOf (Editing.make item (SeqAt(source, local index))) [ Generate { Binder = index; Source = indices } ]
+        let indices = make (TSet TInt) (BuiltinCall(Builtin.Domain, [ source ]))
+        setOf (make item (SeqAt(source, local index))) [ Generate { Binder = index; Source = indices } ]
     | _ -> source
 
 /// The variables that the statements assign.
@@ -129,7 +130,7 @@ type private Execution(program: Program, model: Model, node: Node, isSought: Exp
             e
 
     let follow (value: ExprNode option) : unit =
-        for root, _ in value |> Option.bind (Editing.make TBottom >> pathOf) |> Option.toList do
+        for root, _ in value |> Option.bind (make TBottom >> pathOf) |> Option.toList do
             match unknowns.TryGetValue root with
             | true, found when followed.Add root -> found.Inflow()
             | _ -> ()
@@ -168,7 +169,7 @@ type private Execution(program: Program, model: Model, node: Node, isSought: Exp
                     for i, ((field, t), condition) in
                         List.indexed (List.zip (Digests.fieldsIn program p.Record) p.Fields) do
                         match condition with
-                        | Equals e -> yield Editing.make t (Field(record, field, i)), e
+                        | Equals e -> yield make t (Field(record, field, i)), e
                         | _ -> ()
             ]
 
@@ -268,26 +269,18 @@ type private Execution(program: Program, model: Model, node: Node, isSought: Exp
         (scope, node.Variables |> List.filter (fun v -> changed.Contains v.Name))
         ||> List.fold (fun after v ->
             let values =
-                [
-                    for branch in branches -> substitute branch (Editing.make v.Type (Variable v.Name))
-                ]
+                [ for branch in branches -> substitute branch (make v.Type (Variable v.Name)) ]
 
             let inflow () : unit =
                 values |> List.iter (_.Node >> Some >> follow)
 
-            assign v.Name (unknown v.Name (Some(Editing.make (TSet v.Type) (SetLiteral values))) inflow) after)
+            assign v.Name (unknown v.Name (Some(make (TSet v.Type) (SetLiteral values))) inflow) after)
 
     let rec statement (scope: Scope) (s: Statement) : Scope =
         match s.Node with
         | LocalValue(b, value) -> bind b.Name (define scope b.Name value) scope
         | LocalExtern(b, name, arguments) ->
-            let call: Expr =
-                {
-                    Node = Learnable.callOf program name arguments
-                    Type = b.Type
-                    Span = s.Span
-                }
-
+            let call: Expr = at s.Span b.Type (Learnable.callOf program name arguments)
             bind b.Name (define scope b.Name call) scope
         | Assign(name, value) -> assign name (define scope name value) scope
         | AssignAt(name, key, value) ->

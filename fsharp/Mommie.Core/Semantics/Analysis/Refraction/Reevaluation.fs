@@ -96,7 +96,7 @@ let safePart (program: Program) (node: Node) (t: Transition) : Transition * bool
         }
 
     let isSafe (p: Pattern) : bool =
-        not (Failures.exists program counts (Editing.make Types.TBool (Known p)))
+        not (Failures.exists program counts (Build.make Types.TBool (Known p)))
 
     { t with
         Where = if safe.IsEmpty then None else Some(List.reduce both safe)

@@ -196,10 +196,7 @@ let private phase (program: Program) (node: Node) (t: Transition) (condition: Ex
         let domain =
             match v.Type with
             | TBool -> Some(Set.ofList [ string true; string false ])
-            | TEnum name ->
-                program.Enums
-                |> List.tryFind (fun (e: Enum) -> e.Name = name)
-                |> Option.map (fun e -> Set.ofList e.Members)
+            | TEnum name -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
             | _ -> None
 
         match domain with
@@ -230,10 +227,7 @@ let private inPhase (program: Program) (node: Node) (t: Transition) (condition: 
     let domain (v: Variable) =
         match v.Type with
         | TBool -> Some(Set.ofList [ string true; string false ])
-        | TEnum name ->
-            program.Enums
-            |> List.tryFind (fun (e: Enum) -> e.Name = name)
-            |> Option.map (fun e -> Set.ofList e.Members)
+        | TEnum name -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
         | _ -> None
 
     // The number, the condition on the phase, and whether the body brings the number to k.

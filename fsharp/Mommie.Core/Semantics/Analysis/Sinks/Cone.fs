@@ -80,7 +80,7 @@ let inside (program: Program) (record: string) =
             if seen.Contains r then
                 seen
             else
-                match program.Records |> List.tryFind (fun d -> d.Name = r) with
+                match program.TryFindRecord r with
                 | Some d -> d.Fields |> List.fold (fun s f -> go s f.Type) (seen.Add r)
                 | None -> seen.Add r
         | TSet t
@@ -128,7 +128,7 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
     let fromBounds =
         model.Bounds
         |> List.collect (fun (role, e) ->
-            match program.Nodes |> List.tryFind (fun n -> n.Role = role) with
+            match program.TryFindNode role with
             | Some node -> reads node [ e ] |> fst |> Set.toList |> List.map (fun v -> role, v)
             | None -> [])
 

@@ -395,8 +395,7 @@ type Compiler(world: World) =
                     term e.Name history args
         | Choice -> chosen (fun () -> Universe.inputs world result)
 
-    member private this.Extern(name: string) =
-        program.Externs |> List.find (fun (e: Extern) -> e.Name = name)
+    member private this.Extern(name: string) = program.FindExtern name
 
     /// A proof's call at a given history. It chooses no result, so one that no node has chosen is undefined.
     member private this.AtHistory(declared: Extern, call: Expr, history: Code, args: Code[]) : Code =
@@ -505,8 +504,7 @@ type Compiler(world: World) =
             let table = byNumber[role]
 
             let i =
-                (program.Nodes |> List.find (fun n -> n.Role = role)).Variables
-                |> List.findIndex (fun v -> v.Name = variable)
+                (program.FindNode role).Variables |> List.findIndex (fun v -> v.Name = variable)
 
             fun ctx ->
                 let p = p ctx
@@ -523,11 +521,11 @@ type Compiler(world: World) =
                             (sprintf "%s is Byzantine: it has no variable %s" p.Text variable)
                     | v -> v
         | CallFunction(name, args) ->
-            let f = program.Functions |> List.find (fun f -> f.Name = name)
+            let f = program.FindFunction name
             this.Apply (this.Function(name, f.Parameters, f.Body, None)) (all args)
         | CallNodeFunction(role, name, args) ->
             let node = world.Plan.Nodes |> List.find (fun n -> n.Node.Role = role)
-            let f = node.Node.Functions |> List.find (fun f -> f.Name = name)
+            let f = node.Node.FindFunction name
             this.Apply (this.Function(role + "." + name, f.Parameters, f.Body, Some node)) (all args)
         | CallPure(name, args) ->
             let answer = this.Answer(this.Extern name, span)

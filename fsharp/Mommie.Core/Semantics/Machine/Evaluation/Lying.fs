@@ -175,10 +175,10 @@ let compile
         | Binary(BinaryOp.Implies, a, b) -> Or(Not(inside a), inside b)
         | Unary(UnaryOp.Not, a) -> Not(inside a)
         | IfThenElse(c, a, b) -> If(inside c, inside a, inside b)
-        | CallFunction(f, args) -> call (world.Program.Functions |> List.find (fun g -> g.Name = f)) None args
+        | CallFunction(f, args) -> call (world.Program.FindFunction f) None args
         | CallNodeFunction(role, f, args) ->
             let node = world.Plan.Nodes |> List.find (fun n -> n.Node.Role = role)
-            call (node.Node.Functions |> List.find (fun g -> g.Name = f)) (Some node) args
+            call (node.Node.FindFunction f) (Some node) args
         | Quantified(Quantifier.Forall,
                      [ {
                            Binder = x

@@ -148,7 +148,7 @@ and private remember (ctx: Context) =
 and private call (compiler: Compiler) (scope: Scope) (name: string) (args: Expr list) (span: Span) : Code =
     let world = compiler.World
 
-    let e = world.Program.Externs |> List.find (fun (e: Extern) -> e.Name = name)
+    let e = world.Program.FindExtern name
 
     let args = args |> List.map (compiler.Expr scope) |> Array.ofList
     let answer = compiler.Answer(e, span)

@@ -13,7 +13,7 @@ type internal Entry = { Call: Value; Results: Value[] }
 
 let private entriesOf (compiler: Evaluate.Compiler) (isAdversarial: bool) (name: string) : Entry[] =
     let world = compiler.World
-    let e = world.Program.Externs |> List.find (fun (e: Extern) -> e.Name = name)
+    let e = world.Program.FindExtern name
     let arguments = Universe.tabulated world e
 
     let results: Value[] =

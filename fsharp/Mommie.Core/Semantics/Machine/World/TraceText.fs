@@ -225,7 +225,7 @@ type private Reader(world: World, text: string) =
         let name = word ()
         need "("
 
-        match world.Program.Externs |> List.tryFind (fun e -> e.Name = name) with
+        match world.Program.TryFindExtern name with
         | Some e -> tuple (Array.append [| ofString name |] (each ")" (parameters e) this.Value))
         | None -> fail "a call of an EXTERN"
 

@@ -41,7 +41,7 @@ type NodeExtents(program: Program, node: Node, nodes: Stability.Firings list, fi
 
     /// The types whose statements fill the table of a record.
     let typesOf (record: string) : string list =
-        match (program.Records |> List.find (fun r -> r.Name = record)).Origin with
+        match (program.FindRecord record).Origin with
         | Origin.Union members -> members
         | Origin.Declared
         | Origin.Companion _

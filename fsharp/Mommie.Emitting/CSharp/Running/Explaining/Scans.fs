@@ -302,13 +302,7 @@ let private updating (scope: Scope) (variable: string) : Scope =
     }
 
 let private ofAssignAt (scope: Scope) (span: Span) (v: Variable) (key: Expr) (value: Expr) : Entry list =
-    let target: Expr =
-        {
-            Node = Variable v.Name
-            Type = v.Type
-            Span = span
-        }
-
+    let target: Expr = Build.at span v.Type (Variable v.Name)
     let inner = updating scope v.Name
 
     ofExpr scope key

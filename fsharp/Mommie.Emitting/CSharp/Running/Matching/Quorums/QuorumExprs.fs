@@ -2,11 +2,11 @@
 module internal Mommie.Core.CSharp.Running.QuorumExprs
 
 open System.Collections.Generic
-open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.CSharp
 
 /// The quorum under analysis.
@@ -25,21 +25,6 @@ type Scope =
         /// the rewriting steps that remain, since inlining can be exponential
         Fuel: int ref
     }
-
-let make (typ: Type) (node: ExprNode) : Expr =
-    {
-        Node = node
-        Type = typ
-        Span = Span.none
-    }
-
-let local (b: Binder) : Expr = make b.Type (Local b.Name)
-
-let truth (value: bool) : Expr = make TBool (BoolLiteral value)
-
-let test (op: BinaryOp) (a: Expr) (b: Expr) : Expr = make TBool (Binary(op, a, b))
-
-let negation (e: Expr) : Expr = make TBool (Unary(UnaryOp.Not, e))
 
 let conjunction (es: Expr list) : Expr =
     if es.IsEmpty then
@@ -83,27 +68,23 @@ let private freshName (s: Scope) (name: string) : string =
     let stem = name.Split('_')[0]
     Seq.initInfinite (fun i -> $"{stem}_{i + 1}") |> Seq.find s.Used.Add
 
-let fresh (s: Scope) (name: string) (typ: Type) : Binder =
-    {
-        Name = freshName s name
-        Type = typ
-        Span = Span.none
-    }
+let fresh (s: Scope) (name: string) (typ: Type) : Binder = named (freshName s name) typ
 
 let replace (part: Expr) (by: Expr) (e: Expr) : Expr =
     Rewrite.expr (Rewrite.replacing (fun each -> if each = part then Some by else None)) e
 
+/// New names for all that an expression binds.
+let private apart (s: Scope) (e: Expr) : string -> string =
+    let names =
+        Map
+            [
+                for name in Walk.boundNames (fun v -> Walk.expr v e) -> name, freshName s name
+            ]
+
+    fun name -> defaultArg (names.TryFind name) name
+
 /// Gives new names to all that an expression binds, so that it can be moved into any scope.
-let freshen (s: Scope) (e: Expr) : Expr =
-    let names = Dictionary<string, string>()
-
-    Walk.expr
-        { Walk.nothing with
-            Binder = fun b -> names[b.Name] <- freshName s b.Name
-        }
-        e
-
-    Rename.expr (fun name -> names.GetValueOrDefault(name, name)) e
+let freshen (s: Scope) (e: Expr) : Expr = Rename.expr (apart s e) e
 
 let substitute (s: Scope) (values: (Binder * Expr) list) (e: Expr) : Expr =
     let byName =
@@ -124,33 +105,24 @@ let mayRewrite (s: Scope) (e: Expr) : bool =
     s.Fuel.Value <- s.Fuel.Value - 1
     s.Fuel.Value >= 0 && Walk.all e |> Seq.truncate maxSize |> Seq.length < maxSize
 
-let private functionOf (s: Scope) (e: Expr) : (Function * Expr list) option =
-    let named (name: string) (arguments: Expr list) (functions: Function list) : (Function * Expr list) option =
-        functions
-        |> List.tryFind (fun f -> f.Name = name)
-        |> Option.map (fun f -> f, arguments)
-
-    match e.Node with
-    | CallFunction(name, arguments) -> named name arguments s.Program.Functions
-    | CallNodeFunction(_, name, arguments) -> named name arguments s.Node.Functions
-    | _ -> None
-
 /// The value of a LET or a call, with its names replaced. An empty literal takes its C# type from its place, and cannot be moved.
 let inlined (s: Scope) (e: Expr) : Expr option =
-    let values, body =
-        match e.Node, functionOf s e with
-        | Let(b, value, body), _ -> [ b, value ], body
-        | _, Some(f, arguments) -> List.zip f.Parameters arguments, freshen s f.Body
-        | _ -> [], e
+    let isMovable: Expr list -> bool =
+        List.exists (_.Type >> Environment.hasBottom) >> not
 
-    if
-        values.IsEmpty
-        || Environment.hasBottom body.Type
-        || values |> List.exists (fun (_, v) -> Environment.hasBottom v.Type)
-    then
-        None
-    else
-        Some(substitute s values body)
+    let opened (arguments: Expr list) (f: Function) : Expr option =
+        let rename = apart s f.Body
+
+        if not arguments.IsEmpty && isMovable (f.Body :: arguments) then
+            Some(snd (Inline.call rename (fun _ _ -> Inline.Passing.ByCopy) f (List.map (freshen s) arguments)))
+        else
+            None
+
+    match e.Node with
+    | Let(b, value, body) when isMovable [ value; body ] -> Some(substitute s [ b, value ] body)
+    | CallFunction(name, arguments) -> s.Program.TryFindFunction name |> Option.bind (opened arguments)
+    | CallNodeFunction(_, name, arguments) -> s.Node.TryFindFunction name |> Option.bind (opened arguments)
+    | _ -> None
 
 let isMap (s: Scope) (e: Expr) : bool =
     s.Maps |> List.exists (fun m -> e.Node = Local m.Name)

@@ -6,6 +6,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Running.Elements
@@ -113,18 +114,12 @@ let private guardOf (t: Transition) (condition: Step -> Expr option) (steps: Ste
     after steps
 
 let private scopeOf (cx: Context) (n: Node) (t: Transition) (choice: Step) (rest: Step list) : Scope =
-    let used = HashSet<string>()
+    let walk (v: Walk.Visitor) : unit =
+        Walk.transition v t
 
-    let visitor =
-        { Walk.nothing with
-            Binder = _.Name >> used.Add >> ignore
-        }
-
-    Walk.transition visitor t
-
-    for f in cx.Program.Functions @ n.Functions do
-        List.iter visitor.Binder f.Parameters
-        Walk.expr visitor f.Body
+        for f in cx.Program.Functions @ n.Functions do
+            List.iter v.Binder f.Parameters
+            Walk.expr v f.Body
 
     let own =
         List.collect patternBinders t.When
@@ -136,7 +131,7 @@ let private scopeOf (cx: Context) (n: Node) (t: Transition) (choice: Step) (rest
         Issuers = own |> List.tryFind _.Type.IsTSet |> Option.map _.Name
         Maps = own |> List.filter _.Type.IsTMap
         Chosen = choice :: List.filter isQuorumChoice rest |> List.map givenBy |> Set.unionMany
-        Used = used
+        Used = HashSet(Walk.boundNames walk)
         Fuel = ref fuel
     }
 

@@ -5,6 +5,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.Semantics
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Running.QuorumExprs

@@ -6,6 +6,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Running.QuorumExprs
 

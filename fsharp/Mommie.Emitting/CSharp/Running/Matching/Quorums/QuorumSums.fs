@@ -4,6 +4,7 @@ module internal Mommie.Core.CSharp.Running.QuorumSums
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Model.Build
 open Mommie.Core.CSharp.Running.QuorumExprs
 
 /// `Factor`, times the sum of `Weight` over the members if there is one. Neither is computed from parts that the original does
@@ -19,18 +20,13 @@ type Term =
 let negated (terms: Term list) : Term list =
     terms |> List.map (fun t -> { t with IsAdded = not t.IsAdded })
 
-let private number (n: int64) : Expr = make TInt (IntLiteral n)
-
-let private count (set: Expr) : Expr =
-    make TInt (BuiltinCall(Builtin.Count, [ set ]))
-
 /// The sum of a weight over the members that a view's filters accept.
 let private total (s: Scope) (v: View) (weight: Expr) : Term list option =
     let filtered =
         if v.Filters.IsEmpty then
             weight
         else
-            make TInt (IfThenElse(conjunction v.Filters, weight, number 0L))
+            make TInt (IfThenElse(conjunction v.Filters, weight, integer 0L))
 
     perMember s v.Member filtered
     |> Option.map (fun weight ->
@@ -87,17 +83,17 @@ let rec termsOf (s: Scope) (e: Expr) : Term list option =
         ->
         viewOf s set
         |> Option.filter (fun v -> v.Item.Node = Local v.Member.Name)
-        |> Option.bind (fun v -> total s v (make TInt (BuiltinCall(Builtin.Get, [ weights; v.Item; number 0L ]))))
-    | BuiltinCall(Builtin.Count, [ map ]) when isMap s map -> termsOf s (count (domainOf map))
+        |> Option.bind (fun v -> total s v (make TInt (BuiltinCall(Builtin.Get, [ weights; v.Item; integer 0L ]))))
+    | BuiltinCall(Builtin.Count, [ map ]) when isMap s map -> termsOf s (countOf (domainOf map))
     | BuiltinCall(Builtin.Count, [ set ]) ->
         let part (op: BinaryOp) (a: Expr) (b: Expr) : Expr =
-            count (make set.Type (Binary(op, a, b)))
+            countOf (make set.Type (Binary(op, a, b)))
 
         match set.Node, viewOf s set with
-        | _, Some v when v.Item.Node = Local v.Member.Name -> total s v (number 1L)
+        | _, Some v when v.Item.Node = Local v.Member.Name -> total s v (integer 1L)
         | Binary(BinaryOp.Minus, all, some), _ when not (depends s all) ->
-            combined (count all) negated (part BinaryOp.Intersect some all)
-        | Binary(BinaryOp.Union, a, b), _ when not (depends s b) -> combined (count b) id (part BinaryOp.Minus a b)
-        | Binary(BinaryOp.Union, a, b), _ when not (depends s a) -> combined (count a) id (part BinaryOp.Minus b a)
+            combined (countOf all) negated (part BinaryOp.Intersect some all)
+        | Binary(BinaryOp.Union, a, b), _ when not (depends s b) -> combined (countOf b) id (part BinaryOp.Minus a b)
+        | Binary(BinaryOp.Union, a, b), _ when not (depends s a) -> combined (countOf a) id (part BinaryOp.Minus b a)
         | _ -> None
     | _ -> None
