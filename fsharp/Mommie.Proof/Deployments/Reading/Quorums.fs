@@ -14,11 +14,9 @@ let rec private resolved (node: Node) (locals: Map<string, Expr>) (e: Expr) : Ex
         | CallNodeFunction(_, name, arguments) ->
             let f = node.FindFunction name
 
-            (resolved node Map.empty f.Body, f.Parameters, arguments)
-            |||> List.fold2 (fun body parameter argument ->
-                { part with
-                    Node = Let(parameter, argument, body)
-                })
+            let inlined: Function = { f with Body = resolved node Map.empty f.Body }
+            let suffix: string = $"@{part.Span.StartLine}:{part.Span.StartColumn}"
+            Inline.lets part (Inline.suffixed suffix inlined arguments)
         | _ -> part
 
     Editing.expr { Editing.keep with Expr = replace } e
