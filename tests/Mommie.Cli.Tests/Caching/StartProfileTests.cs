@@ -25,6 +25,7 @@ public sealed class StartProfileTests
     }
 
     [Fact]
+    [Long]
     public async Task A_cache_that_cannot_be_written_is_done_without()
     {
         using var scratch = new Scratch();

@@ -14,6 +14,7 @@ public sealed class EarlyOutputTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Fact]
+    [Long]
     public void A_file_of_calls_can_expect_them()
     {
         var run = Run("", "--calls", scratch.Write("wake.calls", Expectations));
@@ -22,6 +23,7 @@ public sealed class EarlyOutputTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void The_shell_prints_them_and_can_expect_them()
     {
         var run = Run(Expectations, "--shell");

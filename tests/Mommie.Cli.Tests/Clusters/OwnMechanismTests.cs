@@ -19,6 +19,7 @@ public sealed class OwnMechanismTests
         Assert.Empty(MechanismTrial.ProblemsOf<ShortCode>(PlanKeys.Pair));
 
     [Theory]
+    [Long]
     [InlineData("HMAC-SHA1")]
     [InlineData("HMAC-SHA256")]
     [InlineData("HMAC-SHA512")]

@@ -66,7 +66,7 @@ public sealed class EmitDeployTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void Kubernetes_gives_each_pod_its_own_keys_and_keeps_enough_of_them()
     {
         using var scratch = new Scratch();

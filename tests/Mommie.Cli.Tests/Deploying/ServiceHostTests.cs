@@ -16,6 +16,7 @@ public sealed class ServiceHostTests : IDisposable
     private readonly Scratch scratch = new();
 
     [Fact]
+    [Long]
     public void A_pod_unpacks_its_keys_once_and_runs_the_application()
     {
         var deployment = Deployment("shop-$1-0.shop:7100");

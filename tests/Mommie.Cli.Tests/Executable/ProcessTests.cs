@@ -63,6 +63,7 @@ public sealed class ProcessTests
     }
 
     [Theory]
+    [Long]
     [InlineData("--help")]
     [InlineData("--version")]
     [InlineData("explain MOM8001")]

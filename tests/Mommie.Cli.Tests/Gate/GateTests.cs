@@ -229,7 +229,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void Proofs_in_directories_are_as_good_until_an_update()
     {
         WriteDirectories();
@@ -297,7 +297,7 @@ public sealed class GateTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void A_deleted_proof_and_a_deleted_module()
     {
         var proof = Path.Combine(Proofs, "refuted", "bare.smt2");

@@ -63,6 +63,7 @@ public sealed class HashTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("Pbft/Pbft")]
     [InlineData("PrimaryBackup/PrimaryBackup")]
     public void The_canonical_modules_are_the_emitted_ones_without_comments(string name)

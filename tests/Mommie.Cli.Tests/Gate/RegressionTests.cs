@@ -78,7 +78,7 @@ public sealed class RegressionTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void A_lost_proof_is_shown_with_its_counterexample()
     {
         Edit(program, Programs.OneWorker, "");

@@ -116,6 +116,7 @@ public sealed class FormTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [MemberData(nameof(SavedForms))]
     public void A_program_and_a_deployment_in_any_form_have_one_answer(string form)
     {
@@ -129,6 +130,7 @@ public sealed class FormTests : IDisposable
         Assert.Equal(Clean, Answer(Utf8(Typed[form](Program)), Utf8(Typed[form](Deployment))));
 
     [Theory]
+    [Long]
     [InlineData('\v')]
     [InlineData('\f')]
     [InlineData('\u0085')]

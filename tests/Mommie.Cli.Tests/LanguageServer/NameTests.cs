@@ -53,7 +53,7 @@ public sealed class NameTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public async Task The_names_of_every_program_are_resolved()
     {
         await using var editor = await Editor.StartAsync();
@@ -107,7 +107,7 @@ public sealed class NameTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public async Task Renaming_keeps_the_program_and_its_deployments_right()
     {
         await using var editor = await Editor.StartAsync();

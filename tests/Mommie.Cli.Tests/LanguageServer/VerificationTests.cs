@@ -43,7 +43,7 @@ public sealed class VerificationTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public async Task The_lens_of_an_invariant_proves_it_or_marks_the_refuting_run()
     {
         await using var editor = await Editor.StartAsync();

@@ -79,6 +79,7 @@ public sealed class NodeServiceTests : IAsyncDisposable
     }
 
     [Fact]
+    [Long]
     public async Task Idle_callers_exhaust_neither_threads_nor_file_descriptors()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "It needs ulimit and a long backlog.");
@@ -129,6 +130,7 @@ public sealed class NodeServiceTests : IAsyncDisposable
     }
 
     [Fact]
+    [Long]
     public async Task A_node_waits_for_its_port_and_is_not_ready_meanwhile()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "It needs sh.");

@@ -12,6 +12,7 @@ public sealed class ChoiceSimulationTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
+    [Long]
     [InlineData("none")]
     [InlineData("group")]
     public void A_violation_that_needs_other_values_is_found_reproduced_shrunk_and_replayed(string logMode)

@@ -39,6 +39,7 @@ public sealed class DriftingClockTests
     }
 
     [Fact]
+    [Long]
     public void A_margin_below_the_drift_serves_one()
     {
         var tight = Path.Combine(Lease, "refuted", "tight.deploy");

@@ -26,6 +26,7 @@ public sealed class ProvedDeploymentTests
         """;
 
     [Theory]
+    [Long]
     // Anybody can send Ring to a guard that is no chief, whose INTAKE test drops it.
     [InlineData("NOONE", "[Channels] S <-> C : TLS; [Authentication] Ring: S -> G : Plain; S -> G : HMAC-SHA256;")]
     // The verifier is the only auditor, and needs no evidence.

@@ -21,6 +21,7 @@ public sealed class RestartSimulationTests : IDisposable
     private readonly Scratch scratch = new();
 
     [Fact]
+    [Long]
     public void Stable_variables_and_renewed_promises_survive_power_failures()
     {
         var run = Simulate(scratch.Write("Tickets.mommie", Program));
@@ -45,6 +46,7 @@ public sealed class RestartSimulationTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public void A_volatile_counter_is_safe_if_another_clause_bounds_its_restarts()
     {
         var bounded = Program

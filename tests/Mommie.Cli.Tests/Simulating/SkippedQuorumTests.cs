@@ -26,7 +26,7 @@ public sealed class SkippedQuorumTests : IDisposable
     }
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData(Unpruned, true)]
     [InlineData(Pruned, false)]
     public void Simulate_names_the_transition_whose_quorums_were_skipped(string guard, bool warns)

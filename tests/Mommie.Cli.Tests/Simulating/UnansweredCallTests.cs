@@ -11,6 +11,7 @@ public sealed class UnansweredCallTests
     private const string Undefined = "PUBLISH [ME, c, NOONE] Pong(prices[p.n]);";
 
     [Theory]
+    [Long]
     [InlineData("", Pong, false)]
     [InlineData("AFTER pause", Pong, false)]
     [InlineData("WHERE p.n == 1", Pong, true)]
@@ -26,6 +27,7 @@ public sealed class UnansweredCallTests
     }
 
     [Theory]
+    [Long]
     [InlineData("")]
     [InlineData("AFTER pause")]
     public void Without_faults_every_call_is_answered(string guard)
@@ -44,6 +46,7 @@ public sealed class UnansweredCallTests
     }
 
     [Fact]
+    [Long]
     public void Simulate_names_an_undone_firing()
     {
         var output = Run("simulate", "", Undefined, "--steps", "200").Output;

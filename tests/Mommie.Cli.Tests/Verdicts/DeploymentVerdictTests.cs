@@ -23,7 +23,7 @@ public sealed class DeploymentVerdictTests
         $"[Constants] f = {faults};\n[Authentication] D <-> D : GROUP-HMAC-SHA256; H <-> H : HMAC-SHA256;";
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData("")]
     [InlineData("ASSUME COUNT(H) == 4;")]
     [InlineData("ASSUME COUNT(H) == 5 && COUNT(G) == 4 && COUNT(D) == 4;")]

@@ -41,7 +41,7 @@ public sealed class OutputClaimTests : IDisposable
     }
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData("verify", "holds in MODEL two")]
     [InlineData("prove", "Sent +proved for every size")]
     public void A_claim_sees_what_is_emitted(string command, string verdict)

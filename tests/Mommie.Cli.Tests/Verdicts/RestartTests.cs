@@ -174,7 +174,7 @@ public sealed class RestartTests
     }
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData("0", "", true)]
     [InlineData("k", "ASSUME k == 0;", true)]
     [InlineData("k", "ASSUME k == 1;", false)]

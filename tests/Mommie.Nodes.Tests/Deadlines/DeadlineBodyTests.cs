@@ -61,7 +61,7 @@ public sealed class DeadlineBodyTests
     }
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData("n > 0", false)]
     [InlineData("n > 0 && node.Mine == DeadlineState.passed", true)]
     public void Generated_tests_catch_a_missing_renewal(string condition, bool fails)

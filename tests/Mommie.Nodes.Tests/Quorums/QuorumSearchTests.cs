@@ -21,6 +21,7 @@ public sealed class QuorumSearchTests(ITestOutputHelper log)
     );
 
     [Fact]
+    [Long]
     public void The_chosen_quorum_is_the_first_that_brute_force_accepts()
     {
         var outcomes = new HashSet<(int Guard, string Outcome)>();

@@ -84,7 +84,7 @@ public sealed class GrowthReportTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void The_service_protocols_are_entirely_bounded()
     {
         foreach (var path in Directory.GetFiles(Repository.PathOf("specs", "Services"), "*Service.mommie"))

@@ -72,7 +72,7 @@ public sealed class KeysUpdateTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void UNTIL_is_a_setting_and_the_stages_before_it_are_not()
     {
         var program = Repository.PathOf("specs", "Register", "RegisterMasking.mommie");

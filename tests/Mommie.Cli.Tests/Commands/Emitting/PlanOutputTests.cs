@@ -32,7 +32,7 @@ public sealed class PlanOutputTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void What_is_not_proved_is_written_only_where_that_is_allowed()
     {
         using var scratch = new Scratch();

@@ -30,6 +30,7 @@ public sealed class LoopAdviceTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
+    [Long]
     [InlineData("", "`LOOP TRANSITION.x AT j : ...`")]
     [InlineData("NODE Depot { LOOP Weigh.w AT j : heaviest <= total }", "after an iteration, with w.index = ")]
     public void The_advice_names_the_loop_and_the_iteration(string annotations, string expected)

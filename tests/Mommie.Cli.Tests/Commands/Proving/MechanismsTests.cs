@@ -48,6 +48,7 @@ public sealed class MechanismsTests
     }
 
     [Fact]
+    [Long]
     public void The_catalogue_is_shown_as_a_table()
     {
         var outcome = Tool.Run("mechanisms");
@@ -57,6 +58,7 @@ public sealed class MechanismsTests
     }
 
     [Fact]
+    [Long]
     public void Mechanisms_of_a_file_follow_those_of_the_catalogue_and_json_says_why()
     {
         var outcome = Tool.RunWith(Own, "mechanisms", "-", "--format", "json");

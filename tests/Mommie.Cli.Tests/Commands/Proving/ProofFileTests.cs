@@ -41,7 +41,7 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void A_false_lemma_is_refuted_by_verify_and_by_prove()
     {
         var program = Save("LEMMA Idle : FORALL w IN W : !w.done\n");
@@ -61,7 +61,7 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void Inferred_lemmas_about_a_pattern_over_several_types_can_be_adopted()
     {
         const string Text = """

@@ -14,7 +14,7 @@ public sealed class ProveCandidateTests
     }
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData("")]
     [InlineData("--invariant Counted")]
     public void An_invariant_that_a_run_violates_is_no_candidate(string options)

@@ -131,7 +131,7 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void A_reachable_error_refutes_even_if_its_absence_was_not_asked_for()
     {
         var text = Programs

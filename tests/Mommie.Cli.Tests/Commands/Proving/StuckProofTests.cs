@@ -119,6 +119,7 @@ public sealed class StuckProofTests : IDisposable
     }
 
     [Theory]
+    [Long]
     [InlineData("", "Small +proved")]
     [InlineData("LEMMA Small", "Small +waiting for Low")]
     public void Only_a_listed_invariant_waits_for_an_open_lemma(string entry, string verdict)
@@ -149,6 +150,7 @@ public sealed class StuckProofTests : IDisposable
         );
 
     [Fact]
+    [Long]
     public void A_claim_that_waits_for_an_inferred_one_is_proved() =>
         Expect(
             ExitCode.Ok,

@@ -305,7 +305,7 @@ public sealed class VerifyTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void A_violated_temporal_property_ends_with_1_and_not_as_an_error_of_the_input()
     {
         var text = File.ReadAllText(Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie"));
@@ -337,7 +337,7 @@ public sealed class VerifyTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void Findings_that_read_the_same_are_told_once_and_json_keeps_them_all()
     {
         var program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackupRepaired.mommie");

@@ -76,6 +76,7 @@ public sealed class NodeTests
     }
 
     [Fact]
+    [Long]
     public void Without_a_log_there_is_one_start()
     {
         using var scratch = new Scratch();
