@@ -25,7 +25,7 @@ public sealed class GeneratedTests
     }
 
     [Fact]
-    [Long]
+    [Integration]
     public async Task The_librarys_code_and_plans_are_what_generate_services_writes()
     {
         using var scratch = new Scratch();

@@ -49,7 +49,7 @@ public sealed class PagedDictionaryTests
     [Fact]
     [Campaign(Campaigns.Codec)]
     public void It_behaves_like_a_dictionary_and_its_pages_depend_only_on_its_contents() =>
-        SeededCases.Judge(2, seed => CompareWithDictionary(seed, keys: seed % 2 == 1 ? 12 : 800));
+        Seeded.Each(2, seed => CompareWithDictionary(seed, keys: seed % 2 == 1 ? 12 : 800));
 
     // A page then has more entries than its index has tags.
     [Fact]

@@ -24,7 +24,7 @@ public sealed class MomentTests : IDisposable
     {
         Skip();
         var program = scratch.Write("Large.mommie", Programs.Large);
-        await Seeded.EachAsync(1, seed => SignalAsync(seed, retries: 5));
+        await Seeded.EachAsync(1, seed => SignalAsync(seed, retries: 5), first: 0);
 
         async Task SignalAsync(int seed, int retries)
         {
@@ -73,7 +73,7 @@ public sealed class MomentTests : IDisposable
         var formatted = File.ReadAllText(program);
         Assert.NotEqual(old.ToString(), formatted);
 
-        await Seeded.EachAsync(1, KillAsync);
+        await Seeded.EachAsync(1, KillAsync, first: 0);
 
         async Task KillAsync(int seed)
         {

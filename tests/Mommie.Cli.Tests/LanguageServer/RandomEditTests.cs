@@ -82,7 +82,7 @@ public sealed class RandomEditTests
             .Where(f => f.EndsWith(".mommie") || f.EndsWith(".deploy"))
             .Order(StringComparer.Ordinal)
             .ToList();
-        await Seeded.EachAsync(6, EditAsync);
+        await Seeded.EachAsync(6, EditAsync, first: 0);
 
         async Task EditAsync(int seed)
         {

@@ -38,7 +38,7 @@ public sealed partial class SpaceTests
     [Long]
     [Campaign(Campaigns.Commands)]
     public void So_is_every_result_for_specs() =>
-        Seeded.Each(3, seed => Search(Seeded.Pick(Deployments, seed), seed, moves: 10));
+        Seeded.Each(3, seed => Search(Seeded.Pick(Deployments, seed), seed, moves: 10), first: 0);
 
     [Theory]
     [Long]

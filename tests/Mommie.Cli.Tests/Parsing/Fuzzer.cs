@@ -10,7 +10,7 @@ internal static class Fuzzer
     {
         const int Count = 300;
         var accepted = 0;
-        Seeded.Each(Count, seed => accepted += property(new Random(seed)) ? 1 : 0);
+        Seeded.Each(Count, seed => accepted += property(new Random(seed)) ? 1 : 0, first: 0);
         if (Seeds.AreFixed)
             Assert.InRange(accepted, Count / 50, Count - (Count / 50));
     }

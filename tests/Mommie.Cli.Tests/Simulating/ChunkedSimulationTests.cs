@@ -12,13 +12,17 @@ public sealed class ChunkedSimulationTests
     [Fact]
     [Campaign(Campaigns.Simulate)]
     public void Restarts_and_faulty_chunks_violate_nothing() =>
-        Seeded.Each(1, seed => Withstand("PrimaryBackup/PrimaryBackupRepaired", "audited", "Op Result", 8000, seed));
+        Seeded.Each(
+            1,
+            seed => Withstand("PrimaryBackup/PrimaryBackupRepaired", "audited", "Op Result", 8000, seed),
+            first: 0
+        );
 
     [Fact]
     [Long]
     [Campaign(Campaigns.Simulate)]
     public void Nor_do_they_if_checkpoints_are_chunked() =>
-        Seeded.Each(1, seed => Withstand("Pbft/Pbft", "mixed", "Op Result AppState", 20_000, seed));
+        Seeded.Each(1, seed => Withstand("Pbft/Pbft", "mixed", "Op Result AppState", 20_000, seed), first: 0);
 
     [Fact]
     [Long]

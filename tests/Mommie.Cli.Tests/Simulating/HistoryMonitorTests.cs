@@ -90,7 +90,7 @@ public sealed class HistoryMonitorTests
     {
         const int Histories = 500;
         var linearizable = 0;
-        Seeded.Each(Histories, seed => linearizable += Compare(seed) ? 1 : 0);
+        Seeded.Each(Histories, seed => linearizable += Compare(seed) ? 1 : 0, first: 0);
         if (Seeds.AreFixed)
             Assert.InRange(linearizable, Histories / 10, Histories * 9 / 10);
     }

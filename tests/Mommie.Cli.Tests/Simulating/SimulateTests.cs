@@ -131,7 +131,7 @@ public sealed class SimulateTests
     [Fact]
     [Long]
     [Campaign(Campaigns.Simulate)]
-    public void So_it_does_in_random_runs() => Seeded.Each(1, seed => Withstand(CorrectPrograms, seed));
+    public void So_it_does_in_random_runs() => Seeded.Each(1, seed => Withstand(CorrectPrograms, seed), first: 0);
 
     // Fields that travel by their hashes are sent again out of their order, which a log has to remember.
     [Theory]
@@ -178,7 +178,7 @@ public sealed class SimulateTests
     [Fact]
     [Long]
     [Campaign(Campaigns.Simulate)]
-    public void So_they_do_in_random_runs() => Seeded.Each(4, seed => Withstand(LoggedDeployments, seed));
+    public void So_they_do_in_random_runs() => Seeded.Each(4, seed => Withstand(LoggedDeployments, seed), first: 0);
 
     [Fact]
     [Long]

@@ -26,20 +26,20 @@ public sealed class WireFuzzTests : IDisposable
     [Fact]
     [Campaign(Campaigns.Fuzz)]
     public void Segments_yield_a_prefix_of_what_was_sent_however_they_are_split() =>
-        SeededCases.Judge(1, seed => CorruptSegments(new(seed)));
+        Seeded.Each(1, seed => CorruptSegments(new(seed)));
 
     [Fact]
     [Campaign(Campaigns.Fuzz)]
     public async Task A_handshake_is_refused_or_names_the_authenticated_peer()
     {
         await using var cluster = new Cluster(replicas: 1);
-        await SeededCases.JudgeAsync(1, seed => CorruptHandshakesAsync(cluster, new(seed)));
+        await Seeded.EachAsync(1, seed => CorruptHandshakesAsync(cluster, new(seed)));
     }
 
     [Fact]
     [Campaign(Campaigns.Fuzz)]
     public Task Frames_of_a_Byzantine_peer_deliver_only_what_was_sealed() =>
-        SeededCases.JudgeAsync(1, seed => CorruptFramesAsync(Path.Combine(keys, $"{seed}"), new(seed)));
+        Seeded.EachAsync(1, seed => CorruptFramesAsync(Path.Combine(keys, $"{seed}"), new(seed)));
 
     private static void CorruptSegments(Random random)
     {

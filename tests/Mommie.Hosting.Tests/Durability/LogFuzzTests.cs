@@ -39,7 +39,7 @@ public sealed class LogFuzzTests : IDisposable
 
         var mark = whole.Written[^8..];
         var refused = 0;
-        SeededCases.Judge(
+        Seeded.Each(
             Inputs,
             seed =>
             {
@@ -81,7 +81,7 @@ public sealed class LogFuzzTests : IDisposable
             Logger = Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance,
         };
         var refused = 0;
-        await SeededCases.JudgeAsync(
+        await Seeded.EachAsync(
             Inputs,
             async seed =>
             {

@@ -256,7 +256,7 @@ public sealed class SnapshotTests : IAsyncDisposable
 
         const int Inputs = 300;
         var (alone, refused) = (Alone(Client), 0);
-        await SeededCases.JudgeAsync(
+        await Seeded.EachAsync(
             Inputs,
             async seed =>
             {

@@ -16,7 +16,7 @@ public sealed class MutationTests
     [Fact]
     [Campaign(Campaigns.Fuzz)]
     public void A_changed_message_says_nothing_new() =>
-        SeededCases.Judge(Mechanisms.Length, seed => ChangeMessages(Mechanisms[seed % Mechanisms.Length], seed));
+        Seeded.Each(Mechanisms.Length, seed => ChangeMessages(Mechanisms[seed % Mechanisms.Length], seed));
 
     private static void ChangeMessages(string mechanism, int seed)
     {

@@ -286,7 +286,7 @@ public sealed class TransferTests
     // Many short runs: every reconnection retransmits the backlog, so one long run takes quadratic time.
     [Fact]
     [Campaign(Campaigns.Fuzz)]
-    public void Mutated_chunk_frames_change_no_value_and_stop_no_node() => Seeded.Each(1, MutateFrames);
+    public void Mutated_chunk_frames_change_no_value_and_stop_no_node() => Seeded.Each(1, MutateFrames, first: 0);
 
     [Fact]
     public void A_second_tree_over_the_same_pages_is_discarded()

@@ -2,84 +2,13 @@ using Microsoft.FSharp.Core;
 using Mommie.Core.Model;
 using Mommie.Testing.Random;
 using Xunit;
-using Xunit.Sdk;
 
 namespace Mommie.Tests;
 
-/// <summary>Runs the cases of <see cref="Seeds"/>, so that a failure says how to repeat it.</summary>
-internal static class Seeded
+// The cases that are generated programs, which can be shrunk.
+internal static partial class Seeded
 {
     private static readonly TimeSpan TimeToShrink = TimeSpan.FromMinutes(1);
-
-    /// <summary>How many programs to compile together. A campaign looks at the clock only between batches.</summary>
-    internal static int BatchSize => TestTier.Size(50, 5);
-
-    /// <summary>Judges each seed, from 0 on in a test.</summary>
-    internal static void Each(int count, Action<int> check)
-    {
-        foreach (var seed in Seeds.Draw(count, first: 0))
-        {
-            Check(seed, () => check(seed));
-            Seeds.Judged();
-        }
-    }
-
-    /// <inheritdoc cref="Each"/>
-    internal static async Task EachAsync(int count, Func<int, Task> check)
-    {
-        foreach (var seed in Seeds.Draw(count, first: 0))
-        {
-            await CheckAsync(seed, () => check(seed));
-            Seeds.Judged();
-        }
-    }
-
-    /// <summary>Judges a sample of a corpus, except for the cases that do not fit. A case's seed is its position.</summary>
-    internal static void Sample<T>(IEnumerable<T> corpus, int count, Action<T> check, Func<T, bool>? fits = null)
-    {
-        foreach (var (index, one) in Seeds.Sample(corpus.Index(), count).Where(c => fits?.Invoke(c.Item) ?? true))
-        {
-            Check(index + 1, () => check(one), _ => $"in {one}");
-            Seeds.Judged();
-        }
-    }
-
-    /// <summary>A seed's case of a corpus. Consecutive seeds visit each case once, and neighbours far apart.</summary>
-    internal static T Pick<T>(IReadOnlyList<T> corpus, int seed)
-    {
-        const long Prime = 7_919;
-        return corpus[(int)(seed * Prime % corpus.Count)];
-    }
-
-    /// <summary>Whether to take a case of so many minutes: never in a test, and always if its seed was chosen.</summary>
-    internal static bool HasMinutes(int minutes) =>
-        Seeds.Campaign is { } campaign ? campaign.Remaining.TotalMinutes >= minutes : !Seeds.AreFixed;
-
-    /// <summary>Runs one case. A failure gets the seed, and whatever <paramref name="describe"/> adds.</summary>
-    internal static void Check(int seed, Action check, Func<Exception, string>? describe = null)
-    {
-        try
-        {
-            check();
-        }
-        catch (Exception failure) when (failure is not SkipException)
-        {
-            throw Named(seed, failure, describe?.Invoke(failure));
-        }
-    }
-
-    /// <summary>Runs one case. A failure gets the seed.</summary>
-    internal static async Task CheckAsync(int seed, Func<Task> check)
-    {
-        try
-        {
-            await check();
-        }
-        catch (Exception failure) when (failure is not SkipException)
-        {
-            throw Named(seed, failure);
-        }
-    }
 
     /// <summary>Runs the case of a generated program, and shrinks the program if it fails.</summary>
     internal static void CheckProgram(int seed, string text, Action<string> check) =>
@@ -108,7 +37,4 @@ internal static class Seeded
     /// <summary>The first letters of a message, which tell kinds of failure apart and do not depend on the program.</summary>
     internal static string KindOf(string? message) =>
         string.Concat((message ?? "").TakeWhile(c => c is not (':' or '\n')).Where(char.IsLetter).Take(11));
-
-    private static XunitException Named(int seed, Exception failure, string? detail = null) =>
-        new($"seed {seed} (MOMMIE_SEEDS={seed}:1): {failure.Message}\n{detail}", failure);
 }

@@ -46,7 +46,7 @@ public sealed class DormancyTests
 
     [Fact]
     [Campaign(Campaigns.Nodes)]
-    public void Dormant_matches_change_no_firing_timer_or_snapshot() => Seeded.Each(2, Compare);
+    public void Dormant_matches_change_no_firing_timer_or_snapshot() => Seeded.Each(2, Compare, first: 0);
 
     [Fact]
     public void The_record_of_a_statement_that_waits_long_is_freed_and_decoded_again_once()

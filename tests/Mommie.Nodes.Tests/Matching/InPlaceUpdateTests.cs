@@ -49,13 +49,13 @@ public sealed class InPlaceUpdateTests
     [InlineData(6)]
     [LongData(300)]
     public void A_map_agrees_with_a_list_of_entries_and_no_escaped_value_changes(int seeds) =>
-        Seeded.Each(seeds, CompareMaps);
+        Seeded.Each(seeds, CompareMaps, first: 0);
 
     [Theory]
     [InlineData(6)]
     [LongData(300)]
     public void A_set_agrees_with_a_list_of_members_and_no_escaped_value_changes(int seeds) =>
-        Seeded.Each(seeds, CompareSets);
+        Seeded.Each(seeds, CompareSets, first: 0);
 
     [Fact]
     public void A_generated_node_agrees_with_dictionaries_across_undone_firings_and_restarts()

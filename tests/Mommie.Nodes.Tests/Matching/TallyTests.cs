@@ -58,7 +58,8 @@ public sealed class TallyTests
 
     [Fact]
     [Campaign(Campaigns.Nodes)]
-    public void Tallies_change_no_intake_firing_citation_retirement_charge_or_snapshot() => Seeded.Each(8, Compare);
+    public void Tallies_change_no_intake_firing_citation_retirement_charge_or_snapshot() =>
+        Seeded.Each(8, Compare, first: 0);
 
     [Fact]
     public void A_group_does_not_keep_the_record_of_a_retired_first_vote()

@@ -31,7 +31,8 @@ public sealed class WholeRecordGroupTests
     [Theory]
     [InlineData(4)]
     [LongData(200)]
-    public void A_quorum_fires_exactly_when_enough_unretired_votes_agree(int seeds) => Seeded.Each(seeds, Compare);
+    public void A_quorum_fires_exactly_when_enough_unretired_votes_agree(int seeds) =>
+        Seeded.Each(seeds, Compare, first: 0);
 
     [Fact]
     public void A_group_outlives_the_chain_of_its_first_sixteen_votes()

@@ -81,7 +81,7 @@ public sealed class InOrderReaderTests
 
     [Fact]
     [Campaign(Campaigns.Deployments)]
-    public void Later_statements_never_take_the_space_of_the_next() => Seeded.Each(2 * Streams.Length, Read);
+    public void Later_statements_never_take_the_space_of_the_next() => Seeded.Each(2 * Streams.Length, Read, first: 0);
 
     [Fact]
     public void Citations_are_acknowledged_while_their_carriers_lack_space()

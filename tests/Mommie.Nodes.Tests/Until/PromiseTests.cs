@@ -15,7 +15,7 @@ public sealed class PromiseTests
         var program = UntilPrograms.Of(UntilPrograms.Shapes);
         var started = ReferenceWalk.Prepare(UntilPrograms.Shapes);
         var (ended, open) = (new HashSet<string>(), new HashSet<string>());
-        Seeded.Each(24, Check);
+        Seeded.Each(24, Check, first: 0);
 
         // Both outcomes were seen for every shape of UNTIL.
         if (Seeds.AreFixed)

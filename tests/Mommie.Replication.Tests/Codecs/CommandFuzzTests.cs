@@ -70,7 +70,7 @@ public sealed partial class CommandFuzzTests
                     Library.Current
                 )
                 : null;
-        SeededCases.Judge(
+        Seeded.Each(
             1,
             seed =>
             {

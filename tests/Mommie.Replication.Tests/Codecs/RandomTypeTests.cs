@@ -26,7 +26,7 @@ public sealed class RandomTypeTests
     public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time(int format)
     {
         using var scope = new CodecContext(format).Enter();
-        SeededCases.Judge(
+        Seeded.Each(
             1,
             seed =>
             {

@@ -22,7 +22,7 @@ public sealed class RestoreCommutesTests
     [Fact]
     [Campaign(Campaigns.Codec)]
     public void A_restored_replica_behaves_as_one_that_never_stopped_also_across_an_upgrade() =>
-        SeededCases.Judge(1, JudgeMachines);
+        Seeded.Each(1, JudgeMachines);
 
     [Fact]
     [Long]

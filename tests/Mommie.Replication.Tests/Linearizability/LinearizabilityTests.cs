@@ -31,7 +31,7 @@ public sealed class LinearizabilityTests(ITestOutputHelper output)
     {
         var wanted = Seeds.Campaign?.Remaining / 2 ?? TestTier.Size(TimeSpan.Zero, LongestRun);
         var duration = wanted < LongestRun ? wanted : LongestRun;
-        return SeededCases.JudgeAsync(2, seed => SoakAsync(seed % 2 == 1 ? "raft" : "pbft", new(seed), duration));
+        return Seeded.EachAsync(2, seed => SoakAsync(seed % 2 == 1 ? "raft" : "pbft", new(seed), duration));
     }
 
     private async Task SoakAsync(string protocol, Random random, TimeSpan duration)

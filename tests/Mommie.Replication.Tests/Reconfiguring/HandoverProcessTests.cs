@@ -20,7 +20,7 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
     [Fact]
     [Campaign(Campaigns.Soak)]
     public Task A_kill_at_any_step_loses_nothing_and_the_handover_finishes() =>
-        SeededCases.JudgeAsync(2, seed => KillAsync(seed, output.WriteLine));
+        Seeded.EachAsync(2, seed => KillAsync(seed, output.WriteLine));
 
     [Theory]
     [InlineData("raft")]

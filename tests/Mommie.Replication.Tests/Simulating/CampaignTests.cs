@@ -13,7 +13,7 @@ public sealed class CampaignTests(ITestOutputHelper output)
     {
         const int Runs = 2;
         var (handovers, calls) = (0, 0);
-        SeededCases.Judge(
+        Seeded.Each(
             Runs,
             seed =>
             {
@@ -30,7 +30,7 @@ public sealed class CampaignTests(ITestOutputHelper output)
     [Long]
     [Campaign(Campaigns.Services)]
     public Task A_seed_gives_the_same_run_in_another_process() =>
-        SeededCases.JudgeAsync(
+        Seeded.EachAsync(
             1,
             async seed =>
             {

@@ -115,7 +115,7 @@ public sealed class SharedStateTests
         {
             Possible = Troubles.OldFormat | Troubles.Format4 | Troubles.SmallLimits,
         };
-        SeededCases.Judge(1, seed => SimulatedService.Judge(setting, seed, ChurnAsync));
+        Seeded.Each(1, seed => SimulatedService.Judge(setting, seed, ChurnAsync));
     }
 
     // Each pinned state is followed by a write, which a restore of that state would lose.

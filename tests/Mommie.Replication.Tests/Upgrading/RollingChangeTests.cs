@@ -27,7 +27,7 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     [Fact]
     [Campaign(Campaigns.Soak)]
     public Task A_rolling_change_refuses_no_call_and_keeps_the_data() =>
-        SeededCases.JudgeAsync(
+        Seeded.EachAsync(
             4,
             seed =>
             {

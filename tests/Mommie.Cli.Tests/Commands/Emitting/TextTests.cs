@@ -70,7 +70,7 @@ public sealed class TextTests : IDisposable
     /// <summary>Each program has fifty strings.</summary>
     [Fact]
     [Campaign(Campaigns.Fuzz)]
-    public void Random_texts_read_back_equal() => Seeded.Each(3, seed => Check(new Random(seed), seed));
+    public void Random_texts_read_back_equal() => Seeded.Each(3, seed => Check(new Random(seed), seed), first: 0);
 
     private void Check(Random random, int seed)
     {
