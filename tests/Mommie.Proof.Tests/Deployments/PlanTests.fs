@@ -120,14 +120,14 @@ let plans =
                            FUNCTION Int over(Int a, Int b) = less(b, a);
                            TRANSITION Win WHEN [R >= over(f, 3), ME, NOONE] Vote @@{ done <- TRUE; @@}
                          }"
-            
+
                 let isRefused (f: int) : bool =
                     snd (Proof.resolve swapping ("test.deploy", deployment $"[Constants] f = {f};"))
                     |> List.exists (fun d -> d.Code = "MOM3022")
-            
+
                 Expect.equal (List.map isRefused [ 1; 3 ]) [ false; true ] "3 - f issuers"
             }
-            
+
             test "members are named first, then made up until every ASSUME holds" {
                 let c = found twoPrimaries []
                 Expect.equal c.Members [ "Client", [ "c7" ]; "Replica", [ "r3"; "r1"; "r2"; "r4" ] ] "3 * f + 1 of R"

@@ -14,7 +14,11 @@ let rec private resolved (node: Node) (locals: Map<string, Expr>) (e: Expr) : Ex
         | CallNodeFunction(_, name, arguments) ->
             let f = node.FindFunction name
 
-            let inlined: Function = { f with Body = resolved node Map.empty f.Body }
+            let inlined: Function =
+                { f with
+                    Body = resolved node Map.empty f.Body
+                }
+
             let suffix: string = $"@{part.Span.StartLine}:{part.Span.StartColumn}"
             Inline.lets part (Inline.suffixed suffix inlined arguments)
         | _ -> part
