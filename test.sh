@@ -95,8 +95,9 @@ check_arguments() {
     campaign_names | grep -xF -- "$campaign" >/dev/null || refuse "no campaign is named '$campaign'"
     is_within "$minutes" 10000 || refuse "--campaign needs --minutes N, with N from 1 to 10000"
     part=${part:-1/1} seed=${seed:-$(((RANDOM * 32768 + RANDOM) % largest_seed + 1))}
-    [[ $part == */* ]] && is_within "${part#*/}" 1000 && is_within "${part%%/*}" "${part#*/}" ||
+    if ! { [[ $part == */* ]] && is_within "${part#*/}" 1000 && is_within "${part%%/*}" "${part#*/}"; }; then
         refuse "--part expects I/N with 1 <= I <= N <= 1000, such as 3/8, found '$part'"
+    fi
 }
 
 # step TITLE COMMAND...: runs COMMAND, and prints how long it took.
@@ -144,7 +145,7 @@ selected_tiers() {
     if [[ ${#runner_options[@]} != 0 || -n ${MOMMIE_UPDATE:-} ]]; then
         if [ "$mode" = long ]; then echo all; else echo everyday; fi
     elif [ "$mode" = long ]; then
-        echo long integration quick
+        echo long everyday
     else
         echo "$mode"
     fi
@@ -204,8 +205,9 @@ finish() {
 main() {
     local native
     [ -n "$only" ] || case $mode in
-    quick | integration) echo "The $mode tier takes about 5 minutes on two cores, and a first build 3 to 5 more." ;;
-    long) echo "The release check takes about 90 minutes on two cores." ;;
+    quick) echo "The quick tier takes about 5 minutes on two cores, and a first build 2 to 5 more." ;;
+    integration) echo "The integration tier takes about 8 minutes on two cores." ;;
+    long) echo "The release check takes up to two hours on two cores." ;;
     esac
     install_solvers &
     build_projects || return

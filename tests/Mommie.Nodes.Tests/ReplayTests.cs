@@ -31,7 +31,7 @@ public sealed partial class ReplayTests
     [Fact]
     [Integration]
     [Campaign(Campaigns.Nodes)]
-    public void Random_programs_do_what_they_say() => CheckRandom(15, Varied, runs: 4);
+    public void Random_programs_do_what_they_say() => CheckRandom(30, Varied, runs: 4);
 
     // Some transitions wait for a delay, and some conditions have no value for some choices.
     private static string Varied(int seed)

@@ -144,7 +144,7 @@ let tests =
     testList
         "attacks"
         [
-            oracleTest Campaigns.Deployments Tier.integration "an oracle carries out what is told of random deployments" {
+            oracleTest Campaigns.Deployments Tier.long "an oracle carries out what is told of random deployments" {
                 let codes =
                     [
                         "AUTHENTIC"

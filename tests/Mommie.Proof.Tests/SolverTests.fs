@@ -70,7 +70,7 @@ let private verdictWith solver (programText: string) (deploy: string) =
     verifyDeployment { defaults with Solver = solver } (program programText) ("test.deploy", deployment deploy)
 
 let private second (name: string) =
-    oracleTest Campaigns.Deployments Tier.integration $"the same verdicts from {name} as a process" {
+    oracleTest Campaigns.Deployments Tier.long $"the same verdicts from {name} as a process" {
         if not (find name) then
             skiptest $"{name} is not installed"
 

@@ -439,7 +439,7 @@ let all: Test =
 
                 Expect.isNonEmpty outcomes "comparisons"
             }
-            oracleTest Campaigns.Tlc Tier.integration "TLC agrees on chains" {
+            oracleTest Campaigns.Tlc Tier.long "TLC agrees on chains" {
                 match Tools.find None with
                 | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
                 | Ok tools ->

@@ -399,7 +399,7 @@ let tests =
                     Expect.isGreaterThan steps 20_000 "steps"
             }
 
-            oracleTest Campaigns.Engine Tier.integration "a cycle with steps of any kind is refused" {
+            oracleTest Campaigns.Engine Tier.long "a cycle with steps of any kind is refused" {
                 let kinds = HashSet<StepKind>()
                 let wanted = [ StepKind.Transition; StepKind.Deliver; StepKind.Crash ]
 

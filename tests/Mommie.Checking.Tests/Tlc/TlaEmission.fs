@@ -299,7 +299,7 @@ let tests =
                 Expect.isFalse (text.Contains '\r') "line ends"
             }
 
-            testIn Tier.integration "the plan that a module is made of is that of docs/internals/semantics.md" {
+            testIn Tier.long "the plan that a module is made of is that of docs/internals/semantics.md" {
                 for path, program in programsIn "specs" do
                     for m in (emittedFile path).Models |> List.filter _.Plan.Live.IsNone do
                         let plan =

@@ -40,6 +40,7 @@ public sealed class ClusterTraceTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Fact]
+    [Long]
     public void All_traces_are_one_run_of_the_program()
     {
         var said = Replay(ExitCode.Ok);

@@ -17,6 +17,7 @@ public sealed partial class AssertionsPageTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Fact]
+    [Long]
     public void The_whole_node_compiles_and_says_what_the_page_says() => BuildAndRunTheNode();
 
     [Fact]

@@ -20,6 +20,7 @@ public sealed class MemoryLimitTests
         """;
 
     [Theory]
+    [Long]
     [InlineData("--memory=32M", "the memory limit of 32 MiB was reached")]
     [LongData("--workers=1", "the memory limit of 256 MiB was reached")]
     [LongData("--memory=4G", "the process ran out of memory")]

@@ -15,6 +15,7 @@ public sealed class OptimizeCommandTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Fact]
+    [Long]
     public void It_writes_a_proved_file_in_the_encoding_of_its_input()
     {
         var input = scratch.PathOf("open.deploy");

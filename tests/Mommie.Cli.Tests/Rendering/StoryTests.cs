@@ -105,6 +105,7 @@ public sealed class StoryTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_green_report_is_short_and_verbose_has_the_rest()
     {
         var program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie");

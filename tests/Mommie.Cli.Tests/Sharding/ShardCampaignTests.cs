@@ -24,7 +24,7 @@ public sealed partial class ShardCampaignTests
     private static readonly int[] ShardCounts = [1, 3, 16];
 
     [Fact]
-    [Integration]
+    [Long]
     [Campaign(Campaigns.Commands)]
     public void Generated_programs_have_the_same_report()
     {

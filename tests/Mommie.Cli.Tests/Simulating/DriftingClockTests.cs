@@ -32,6 +32,7 @@ public sealed class DriftingClockTests
     private static readonly string Lease = Repository.PathOf("specs", "Lease");
 
     [Fact]
+    [Long]
     public void A_proved_lease_serves_no_stale_read()
     {
         var outcome = Simulate(Path.Combine(Lease, "Lease.mommie"), Path.Combine(Lease, "drifting.deploy"));

@@ -92,6 +92,7 @@ public sealed class LinearizableTests : IDisposable
         Expect(ExitCode.Input, $"MOM2505: .*{message}", Tool.Run("verify", Save(Text().Replace(right, wrong))));
 
     [Fact]
+    [Integration]
     public void The_prover_never_calls_it_proved() =>
         Expect(ExitCode.Undecided, "(?s)Atomic +undecided.*linearization point", Tool.Run("prove", Save(Text())));
 

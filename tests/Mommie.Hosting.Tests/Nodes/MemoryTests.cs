@@ -46,6 +46,7 @@ public sealed class MemoryTests
     }
 
     [Fact]
+    [Long]
     public async Task Garbage_stops_no_node_and_fills_no_memory()
     {
         const int Connections = 10_000;

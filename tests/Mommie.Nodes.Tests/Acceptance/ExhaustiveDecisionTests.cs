@@ -53,7 +53,7 @@ public sealed class ExhaustiveDecisionTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     [Campaign(Campaigns.Deployments)]
     public void They_keep_it_in_generated_deployments()
     {

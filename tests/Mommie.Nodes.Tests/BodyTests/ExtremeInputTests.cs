@@ -109,6 +109,7 @@ public sealed class ExtremeInputTests
     private static readonly Lazy<Suite> Meeting = new(() => Suite.Of(Program));
 
     [Fact]
+    [Long]
     public void Bodies_that_rely_on_reachable_states_pass() =>
         Assert.All(
             Meeting.Value.Run(Suite.Parse(Bodies)),

@@ -101,6 +101,7 @@ public sealed class GeneratedTestsTests
     }
 
     [Fact]
+    [Long]
     public void A_missing_hook_is_named()
     {
         var suite = new Suite(AssertionEmitter.Emit(new("test.mommie", Ledger), null), Hooked.Value.Tests);
@@ -188,6 +189,7 @@ public sealed class GeneratedTestsTests
 
     // Every tenth seed stands for a protocol, whose walks take minutes.
     [Fact]
+    [Long]
     [Campaign(Campaigns.Nodes)]
     public void The_body_specs_of_random_programs_pass_their_tests()
     {

@@ -21,6 +21,7 @@ public sealed class MutationTests(ITestOutputHelper output)
     ];
 
     [Theory]
+    [Long]
     [InlineData("PrimaryBackup", "samples/PrimaryBackup/Bodies", "*.cs", 6)]
     [LongData("PrimaryBackup", "samples/PrimaryBackup/Bodies", "*.cs", 1)]
     [LongData("Paxos", "tests/cases/bodies", "Paxos.cs", 1)]

@@ -16,6 +16,7 @@ public sealed class ReachableCampaignTests
     private readonly Tally tally = new();
 
     [Fact]
+    [Long]
     [Campaign(Campaigns.Commands)]
     public void Reductions_keep_the_verdict_and_every_witness_replays()
     {

@@ -224,7 +224,7 @@ public sealed class RelayTests
     }
 
     [Theory]
-    [Integration]
+    [Long]
     [InlineData("", false)]
     [InlineData("node.Relay([node.Me], votes);", false)]
     [InlineData("node.Relay(node.Constants.N, []);", false)]

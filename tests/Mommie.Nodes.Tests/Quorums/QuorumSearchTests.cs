@@ -90,6 +90,7 @@ public sealed class QuorumSearchTests(ITestOutputHelper log)
 
     // The last 67 votes have low values. They are the last quorum in the order of the search, out of 3 × 10^26.
     [Theory]
+    [Long]
     [InlineData(1, 1, 3)]
     [InlineData(2, 2, 3)]
     [InlineData(3, 3, 3)]

@@ -80,6 +80,7 @@ public sealed class InOrderReaderTests
     ];
 
     [Fact]
+    [Integration]
     [Campaign(Campaigns.Deployments)]
     public void Later_statements_never_take_the_space_of_the_next() => Seeded.Each(2 * Streams.Length, Read, first: 0);
 

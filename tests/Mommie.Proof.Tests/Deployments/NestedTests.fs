@@ -316,7 +316,7 @@ let weakened =
 [<Tests>]
 let tests =
     listIn
-        Tier.integration
+        Tier.long
         "nested parties"
         [
             yield! rows |> List.map check

@@ -145,7 +145,7 @@ let private checkEdits () : unit =
         Expect.isGreaterThan lost 0 "lost proofs"
 
 let private edits: Test =
-    oracleTest Campaigns.Invariants Tier.quick "after a random edit, the cache changes no verdict" { checkEdits () }
+    oracleTest Campaigns.Invariants Tier.long "after a random edit, the cache changes no verdict" { checkEdits () }
 
 [<Tests>]
 let tests: Test = listIn Tier.integration "random proofs" [ soundness; edits ]

@@ -55,6 +55,7 @@ public sealed partial class CommandFuzzTests
     ];
 
     [Theory]
+    [Long]
     [Campaign(Campaigns.Codec)]
     [LongData(ServiceFormat.Verified)]
     [InlineData(ServiceFormat.Portable)]

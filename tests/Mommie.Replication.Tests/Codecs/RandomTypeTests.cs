@@ -19,6 +19,7 @@ public sealed class RandomTypeTests
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     [Theory]
+    [Long]
     [Campaign(Campaigns.Codec)]
     [LongData(ServiceFormat.Exact)]
     [LongData(ServiceFormat.Verified)]

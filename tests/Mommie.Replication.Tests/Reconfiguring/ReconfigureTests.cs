@@ -62,6 +62,7 @@ public sealed class ReconfigureTests : IDisposable
     }
 
     [Fact]
+    [Long]
     public async Task An_operator_that_was_added_by_card_operates_and_is_told_the_true_format()
     {
         await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);

@@ -62,7 +62,7 @@ public sealed class ServiceSimulationTests
     }
 
     [Fact]
-    [Integration]
+    [Long]
     public void Every_application_version_is_run_in_turn()
     {
         var versions = new List<int>();

@@ -317,7 +317,7 @@ let tests: Test =
                         (check reductions program).Verdict |> Subject.expect $"%A{reductions}" holds)
                     |> Subject.combine)
             }
-            oracleTest Campaigns.Tlc Tier.integration "TLC agrees on LINEARIZABLE" {
+            oracleTest Campaigns.Tlc Tier.long "TLC agrees on LINEARIZABLE" {
                 CampaignTests.withTlc (fun jvm ->
                     agree 3 (fun program holds ->
                         Tlc.ask jvm false program (fun result ->

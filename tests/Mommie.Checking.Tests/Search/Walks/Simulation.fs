@@ -253,7 +253,7 @@ let tests =
                 Expect.equal r.GeneratedStates 0L "nothing was walked"
             }
 
-            oracleTest Campaigns.Engine Tier.integration "agrees with the search on random programs" {
+            oracleTest Campaigns.Engine Tier.long "agrees with the search on random programs" {
                 let mutable found = 0
                 let mutable clean = 0
 

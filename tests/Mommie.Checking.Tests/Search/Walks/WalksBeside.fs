@@ -211,7 +211,7 @@ MODEL m { R = { w, x, y, z }; }"
                 Expect.stringStarts (word (checkWith simulating sound)) "undecided" "nothing is claimed"
             }
 
-            oracleTest Campaigns.Engine Tier.integration "agree with the search on random temporal properties" {
+            oracleTest Campaigns.Engine Tier.long "agree with the search on random temporal properties" {
                 let mutable found = 0
 
                 for seed in Draw.untilCovered 120 (fun () -> found > 10) do

@@ -16,6 +16,7 @@ public sealed class NodeTests
     private static readonly string Program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie");
 
     [Fact]
+    [Long]
     public async Task Nodes_that_run_alone_answer_a_client_and_end_when_they_are_asked_to()
     {
         using var scratch = new Scratch();
