@@ -180,7 +180,7 @@ let tests: Test =
                     Expect.exists verdicts (snd >> _.IsHolds) "some hold"
                     Expect.exists verdicts (snd >> _.IsViolated) "some do not"
 
-                if verdicts.Length > 400 then
+                if verdicts.Length > 100 then
                     Expect.contains verdicts (Verdict.Holds, Verdict.Violated) "some fail only with LOSSES"
             }
         ]

@@ -190,7 +190,7 @@ let tests: Test =
                     Expect.exists verdicts (fst >> _.IsHolds) "some hold"
                     Expect.exists verdicts (fst >> _.IsViolated) "some do not"
 
-                if verdicts.Length > 400 then
+                if verdicts.Length > 100 then
                     Expect.contains verdicts (Verdict.Holds, Verdict.Violated) "some hold only with TIMELY"
             }
         ]

@@ -279,7 +279,7 @@ let private compare (corpus: Corpus) (name: string) (size: int) : int * int =
     if wrong.Count > 0 then
         failtestf "%d programs differ:\n%s" wrong.Count (String.concat "\n" (Seq.truncate 3 wrong))
 
-    Expect.isLessThan (50 * late) (Tier.size 50 150 + places.Count) "TLC finishes nearly all"
+    Expect.isLessThan (50 * late) (50 + places.Count) "TLC finishes nearly all"
     places.Count, violated
 
 /// No more programs are drawn than it takes to find all that they must contain.
@@ -318,7 +318,7 @@ let tests =
                 let programs, violated = compare whole "whole" 8
 
                 // A few may all hold, or all be violated.
-                if programs >= 100 then
+                if programs >= 16 then
                     Expect.isGreaterThan violated 0 "some are violated"
                     Expect.isLessThan violated programs "some hold"
             }
