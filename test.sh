@@ -206,8 +206,8 @@ main() {
     local native
     [ -n "$only" ] || case $mode in
     quick) echo "The quick tier takes about 5 minutes on two cores, and a first build 2 to 5 more." ;;
-    integration) echo "The integration tier takes about 8 minutes on two cores." ;;
-    long) echo "The release check takes up to two hours on two cores." ;;
+    integration) echo "The integration tier takes about 10 minutes on two cores." ;;
+    long) echo "The release check takes more than an hour on two cores." ;;
     esac
     install_solvers &
     build_projects || return
