@@ -52,7 +52,22 @@ public sealed class CampaignRun
     }
 
     /// <summary>The line that reports the current oracle. <c>./test.sh</c> sums these, and fails on one that judged nothing.</summary>
-    public string Summary(string oracle) => $"judged {progress.Judged} ({progress.Cases}): {oracle}";
+    public string Summary(string oracle)
+    {
+        var tooLong = progress.TooLong;
+        var leftOut =
+            tooLong.Count == 0 ? "" : $"; left out {tooLong.Count}, which need a share of {tooLong.Max()} min";
+        return $"judged {progress.Judged} ({progress.Cases}{leftOut}): {oracle}";
+    }
+
+    /// <summary>Whether the current oracle has time for a case. If not, its <see cref="Summary"/> says so.</summary>
+    public bool HasRoomFor(int minutes)
+    {
+        if (Remaining.TotalMinutes >= minutes)
+            return true;
+        progress.TooLong.Add(minutes);
+        return false;
+    }
 
     /// <summary>Prints <see cref="Summary"/> past the test framework, which captures <see cref="Console.Out"/>.</summary>
     public void EndOracle(string oracle)
@@ -108,5 +123,8 @@ public sealed class CampaignRun
         internal int Judged;
 
         internal string Cases { get; set; } = "no seeds";
+
+        /// <summary>The minutes that each omitted case needs.</summary>
+        internal List<int> TooLong { get; } = [];
     }
 }

@@ -46,8 +46,7 @@ internal static partial class Seeded
     }
 
     /// <summary>Whether to take a case of so many minutes: never in a test, and always if its seed was chosen.</summary>
-    internal static bool HasMinutes(int minutes) =>
-        Seeds.Campaign is { } campaign ? campaign.Remaining.TotalMinutes >= minutes : !Seeds.AreFixed;
+    internal static bool HasMinutes(int minutes) => Seeds.Campaign?.HasRoomFor(minutes) ?? !Seeds.AreFixed;
 
     /// <summary>Runs one case. A failure gets the seed, and whatever <paramref name="describe"/> adds.</summary>
     internal static void Check(int seed, Action check, Func<Exception, string>? describe = null)

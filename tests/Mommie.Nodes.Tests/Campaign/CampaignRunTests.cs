@@ -94,6 +94,14 @@ public sealed class CampaignRunTests
     }
 
     [Fact]
+    public void The_summary_counts_the_cases_that_were_too_long()
+    {
+        var run = Begin(seconds: 180, oracles: 1);
+        Assert.Equal([true, false, false], [run.HasRoomFor(3), run.HasRoomFor(25), run.HasRoomFor(5)]);
+        Assert.Equal("judged 0 (no seeds; left out 2, which need a share of 25 min): Oracle", run.Summary("Oracle"));
+    }
+
+    [Fact]
     public void Only_a_whole_setting_starts_a_campaign()
     {
         Assert.Null(CampaignRun.Parse(null, clock));
