@@ -87,6 +87,7 @@ public sealed class QuotaTests
     }
 
     [Fact]
+    [Integration]
     public void Joins_with_a_Byzantine_node_cost_an_honest_one_nothing()
     {
         for (var i = 0; i < 100; i++)

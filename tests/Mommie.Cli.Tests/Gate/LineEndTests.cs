@@ -10,6 +10,7 @@ public sealed class LineEndTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
+    [Integration]
     [InlineData(false, false)]
     [InlineData(false, true)]
     [InlineData(true, false)]

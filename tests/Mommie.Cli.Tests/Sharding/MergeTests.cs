@@ -82,6 +82,7 @@ public sealed class MergeTests : IDisposable
     }
 
     [Fact]
+    [Integration]
     public void A_proof_is_a_unit()
     {
         var reports = scratch.Write("Reports.mommie", Programs.Reports(Programs.Truthful, Programs.ReportsAreTrue));

@@ -36,6 +36,7 @@ public sealed class LedgerSimulationTests : IDisposable
     private readonly Scratch scratch = new();
 
     [Fact]
+    [Integration]
     public void Chains_extend_their_root_and_faults_stay_within_their_weight()
     {
         var run = Simulate(scratch.Write("Ledger.mommie", Program));

@@ -153,6 +153,7 @@ public sealed class LinearizableTests : IDisposable
         );
 
     [Fact]
+    [Integration]
     public void A_proof_file_may_use_a_FUNCTION_of_the_claim()
     {
         var program = Save(Text(Atomic.Replace("FROM 0", "FROM empty()") + "\nFUNCTION Int empty() = 0;"));

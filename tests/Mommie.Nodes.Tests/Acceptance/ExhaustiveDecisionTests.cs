@@ -22,6 +22,7 @@ public sealed class ExhaustiveDecisionTests
     private readonly Tally tally = new();
 
     [Theory]
+    [Integration]
     [InlineData("Register")]
     [InlineData("Bracha")]
     public void The_rules_keep_the_theorem_in_the_proved_deployments_of_a_protocol(string protocol)

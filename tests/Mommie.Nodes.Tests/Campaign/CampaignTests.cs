@@ -30,6 +30,7 @@ public sealed class CampaignTests
     public void So_they_do_with_digests_weights_and_derived_records() => Run(10, Programs.firstFeatured);
 
     [Fact]
+    [Integration]
     [Campaign(Campaigns.Nodes)]
     public void So_they_do_with_deadlines()
     {

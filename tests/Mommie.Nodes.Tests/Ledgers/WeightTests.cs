@@ -42,6 +42,7 @@ public sealed class WeightTests
     private readonly SingleNode node = new(Program, "me");
 
     [Fact]
+    [Integration]
     public void Heads_do_not_make_a_quorum()
     {
         Vote([.. Small, "none"]);

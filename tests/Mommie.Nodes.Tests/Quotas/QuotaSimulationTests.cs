@@ -73,6 +73,7 @@ public sealed class QuotaSimulationTests
     );
 
     [Theory]
+    [Integration]
     [InlineData("Cited", "", true)]
     [InlineData("Cited", "[Dissemination] B -> A : OPTIMISTIC(a1) 50ms;", true)]
     [InlineData("Cited", "[Batching] * -> * : 4 / 5ms;", true)]

@@ -37,6 +37,7 @@ public sealed class PbftServiceTests
     }
 
     [Fact]
+    [Integration]
     public void State_stays_flat_with_a_replica_down()
     {
         cluster.Down.Add("r4");

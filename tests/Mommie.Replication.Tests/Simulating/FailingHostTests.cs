@@ -47,6 +47,7 @@ public sealed class FailingHostTests
 
     // Each call outlasts the last receipt, so the next begins with an empty envelope, which takes as long.
     [Fact]
+    [Integration]
     public void A_patient_caller_is_answered_by_a_PBFT_service_whose_flushes_take_seconds() =>
         Run(
             ReplicationProtocol.Pbft,

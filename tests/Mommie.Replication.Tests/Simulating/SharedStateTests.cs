@@ -108,6 +108,7 @@ public sealed class SharedStateTests
         );
 
     [Fact]
+    [Integration]
     [Campaign(Campaigns.Services)]
     public void Handovers_under_steady_writes_lose_none_even_if_abandoned()
     {

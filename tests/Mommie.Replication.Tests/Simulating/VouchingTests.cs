@@ -37,6 +37,7 @@ public sealed class VouchingTests
     }
 
     [Fact]
+    [Integration]
     public void A_call_asks_one_further_host_to_vouch() =>
         RunTapped(async service =>
         {

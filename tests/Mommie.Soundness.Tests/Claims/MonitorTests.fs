@@ -285,7 +285,7 @@ let tests: Test =
     testList
         "generated claims"
         [
-            oracleTest Campaigns.Soundness Tier.quick "the monitor agrees with a search over permutations" {
+            oracleTest Campaigns.Soundness Tier.integration "the monitor agrees with a search over permutations" {
                 let started = (Subject.startOf Plan.stateReductions (typed player)).Value
                 let first = ref [||]
 

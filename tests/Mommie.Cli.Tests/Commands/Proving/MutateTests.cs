@@ -65,6 +65,7 @@ public sealed class MutateTests
     }
 
     [Fact]
+    [Integration]
     public void With_one_candidate_it_survives_and_the_prover_gives_a_MODEL_that_catches_it()
     {
         var alone = Election.Replace("{ c1, c2 }", "{ c1 }");
