@@ -22,11 +22,12 @@ Builds the solution and runs the quick tier: unit tests, samples of the oracles,
   RUNNER_OPTION     For example --filter-method '*quorum*' or --list-tests; it selects among the integration tests too,
                     and with --long among all tests
   --integration     Run the integration tier: larger samples, processes and clusters
-  --long            The release check: run every test, and each campaign for $minutes_in_long minutes
+  --long            The release check: run the slow tests, and each campaign for $minutes_in_long minutes
   --update          Rewrite the expected files of the quick and integration tiers instead of comparing with them
   --campaign        Run a campaign's oracles on further seeds, for --minutes N
   --seed S          The campaign's first seed, from 1 to $largest_seed; by default a fresh one, and with --long, 1
   --part I/N        Take only share I of N of the seeds, so that N machines can divide them
+  --no-build        Use the last build
   --list-campaigns  Print the campaigns' names
   -h, --help        Show this help
 
@@ -46,7 +47,7 @@ refuse() {
     exit 2
 }
 
-mode=quick only='' campaign='' minutes='' seed='' part='' runner_options=()
+mode=quick only='' campaign='' minutes='' seed='' part='' no_build='' runner_options=()
 
 choose_mode() {
     [ "$mode" = quick ] || refuse "--$mode and --$1 exclude each other"
@@ -64,6 +65,7 @@ parse_arguments() {
             shift
             ;;
         --update) export MOMMIE_UPDATE=1 ;;
+        --no-build) no_build=1 ;;
         --list-campaigns) campaign_names; exit 0 ;;
         --shard | --stale | --list-shards) refuse "$1 is gone: use --long, or --campaign NAME --minutes N" ;;
         -h | --help) usage; exit 0 ;;
@@ -114,8 +116,7 @@ step() {
 build() {
     local log=$logs/build
     # The C# analyzers are linters, and .ci/run turns them on.
-    # The compilers ask for the server GC, whose threads spin when other work shares their cores.
-    DOTNET_gcServer=0 short_lived scripts/with-packages.sh \
+    short_lived scripts/with-packages.sh \
         "${@:2}" -c Release -m:2 -warnaserror -p:RunAnalyzers="${RunAnalyzers:-false}" --nologo -tl:off >"$log" 2>&1 && return 0
     grep -E ': (error|warning) |^(Paket|mommie)|[Uu]nhandled' "$log" | sort -u || tail -n 20 "$log"
     fault "$1 does not build"
@@ -140,12 +141,10 @@ build_projects() {
     done
 }
 
-# Prints the tiers to run. Whoever filters by name or rewrites expected files should not have to know the tier.
-selected_tiers() {
+# Prints the tier to run. Whoever filters by name or rewrites expected files should not have to know the tier.
+selected_tier() {
     if [[ ${#runner_options[@]} != 0 || -n ${MOMMIE_UPDATE:-} ]]; then
         if [ "$mode" = long ]; then echo all; else echo everyday; fi
-    elif [ "$mode" = long ]; then
-        echo long everyday
     else
         echo "$mode"
     fi
@@ -162,10 +161,9 @@ finish_jobs() { while [ -n "$(jobs -rp)" ]; do wait -n; done; }
 
 run_tests() {
     local tier project name
-    for tier in $(selected_tiers); do
-        for project in $(test_projects "$only"); do
-            start "$tier/$project" run_tier "$tier" "$project" "${runner_options[@]}"
-        done
+    tier=$(selected_tier)
+    for project in $(test_projects "$only"); do
+        start "$tier/$project" run_tier "$tier" "$project" "${runner_options[@]}"
     done
     [[ $mode == long && ${#runner_options[@]} == 0 ]] || return 0
     for name in $(campaign_names); do
@@ -210,7 +208,7 @@ main() {
     long) echo "The release check takes more than an hour on two cores." ;;
     esac
     install_solvers &
-    build_projects || return
+    [ -n "$no_build" ] || build_projects || return
     finish_jobs
 
     # Child processes start in half the time from native code, which ./mommie builds in the background.

@@ -10,7 +10,7 @@ cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.."
 builds=$PWD/artifacts/mommie
 
 # publish DIRECTORY OPTION...: analyzers are for ./test.sh.
-publish() { dotnet publish src/Mommie.Cli -c Release -m:2 -p:RunAnalyzers=false -o "$@" >"$1.log" 2>&1; }
+publish() { short_lived dotnet publish src/Mommie.Cli -c Release -m:2 -p:RunAnalyzers=false -o "$@" >"$1.log" 2>&1; }
 
 # The compilers say everything twice; anything but a compiler's error is shown whole.
 show_errors() {

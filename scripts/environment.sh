@@ -59,7 +59,8 @@ note_restored() {
 }
 
 # short_lived COMMAND...: runs compilers and linters with less JIT and GC work, which they exit too soon to profit from.
+# The compilers ask for the server GC, whose threads spin when other work shares their cores.
 short_lived() {
     DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=2000 DOTNET_gcConcurrent=0 DOTNET_GCgen0size=10000000 \
-        DOTNET_EnableWriteXorExecute=0 "$@"
+        DOTNET_gcServer=0 DOTNET_EnableWriteXorExecute=0 "$@"
 }
