@@ -1,10 +1,5 @@
 # The gate as an Indexed Job of eight pods, and its merge. The image must contain mommie, and the volume your checkout.
-#
-#   kubectl apply -f kubernetes.yaml
-#   kubectl wait --for=condition=complete --timeout=2h job/mommie-shards
-#   kubectl patch job/mommie-merge --patch '{"spec":{"suspend":false}}'
-#   kubectl logs --follow --pod-running-timeout=5m job/mommie-merge
-#   kubectl wait --for=condition=complete --timeout=1m job/mommie-merge    # fails if the gate is red
+# Run it with kubernetes.sh, since applying it again starts nothing. It needs Kubernetes 1.33 or later.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -13,6 +8,8 @@ spec:
   completionMode: Indexed
   completions: 8
   parallelism: 8
+  backoffLimitPerIndex: 2 # with the shared backoffLimit, one shard that keeps failing would end the others
+  activeDeadlineSeconds: 7200 # also ends the wait for a pod that cannot start
   template:
     spec:
       restartPolicy: Never
@@ -41,6 +38,7 @@ metadata:
 spec:
   suspend: true
   backoffLimit: 0 # a red gate is an answer, not a reason to retry
+  activeDeadlineSeconds: 7200
   template:
     spec:
       restartPolicy: Never

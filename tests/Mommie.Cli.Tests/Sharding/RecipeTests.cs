@@ -57,6 +57,7 @@ public sealed class RecipeTests : IDisposable
             job.Spec.Template.Spec.Containers.Single().Command[^1].Replace("$$", "$", StringComparison.Ordinal)
         );
         Assert.Equal("Indexed", jobs[0].Spec.CompletionMode);
+        Assert.NotNull(jobs[0].Spec.BackoffLimitPerIndex);
         ExpectGreenOnlyAfter(
             Enumerable
                 .Range(0, jobs[0].Spec.Completions!.Value)
