@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
-# Runs samples/Shards/slurm.sh on a Slurm cluster of one node, in namespaces of its own: once undisturbed, once with a
-# task that is killed and requeued, and once with one that is lost. It needs root, and Debian's slurmctld, slurmd,
-# slurm-client and iproute2. MOMMIE names the tool.
+# Runs samples/Shards/slurm.sh on a Slurm cluster of one node, in namespaces of its own: undisturbed, with a task that
+# is killed and requeued, with one that is lost, and with an option for sbatch and a merge that is cancelled. It needs
+# root, and Debian's slurmctld, slurmd, slurm-client and iproute2. MOMMIE names the tool.
 set -euo pipefail
 root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
 
@@ -69,10 +69,16 @@ requeue() {
     scontrol update JobId="$1" StartTime=now
 }
 
-# submit NAME DISTURBANCE: runs the array, and applies DISTURBANCE to its first task while that runs.
+cancel_merge() {
+    [ "$(squeue --noheader --jobs="$1" --format=%C)" = 2 ] || fail "the task does not have the CPUs that were asked for"
+    await "the merge" squeue --noheader --name=mommie-merge
+    scancel --name=mommie-merge
+}
+
+# submit NAME DISTURBANCE [SBATCH_OPTION...]: runs the array, and applies DISTURBANCE to its first task while that runs.
 submit() {
     local recipe task
-    samples/Shards/slurm.sh 4 "$scratch/$1 results" "${check[@]}" --format json >"$scratch/$1.txt" &
+    samples/Shards/slurm.sh "${@:3}" 4 "$scratch/$1 results" "${check[@]}" --format json >"$scratch/$1.txt" &
     recipe=$!
     await "the first task" squeue --noheader --name=mommie --states=RUNNING --format=%i
     task=$(squeue --noheader --name=mommie --states=RUNNING --sort=i --format=%i | sed -n 1p)
@@ -98,3 +104,8 @@ echo "a task that is killed and requeued changes nothing"
 ! submit lost scancel || fail "the merge succeeds without a task"
 grep -q 'shard . of 4 is missing' "$scratch/lost.txt" || fail "the merge does not name the lost task"
 echo "a lost task fails the merge"
+
+code=0
+submit cancelled cancel_merge --cpus-per-task=2 || code=$?
+[ "$code" = 3 ] || fail "a cancelled merge exits with $code, not 3"
+echo "options reach sbatch, and a cancelled merge exits with 3"

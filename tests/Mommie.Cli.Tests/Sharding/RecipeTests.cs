@@ -66,6 +66,28 @@ public sealed class RecipeTests : IDisposable
         );
     }
 
+    [Theory]
+    [InlineData("exit 0", 0)]
+    [InlineData("exit 1", 1)]
+    [InlineData("kill -KILL $$", 3)]
+    [InlineData("kill -KILL $PPID", 3)]
+    public void The_Slurm_recipe_exits_with_the_verdict_or_3(string merge, int code)
+    {
+        // This sbatch requires the option, runs only the merge, and gives 1 if that is killed.
+        const string Script = """
+            sbatch() {
+                [[ $* == *--cpus-per-task=2* ]] || return 1
+                if [[ $* == *--wait* ]]; then bash >/dev/null 2>&1 || return 1; else echo 7; fi
+            }
+            export -f sbatch
+            MOMMIE=sh "$0" --cpus-per-task=2 4 "$1" -c "$2" 2>/dev/null
+            """;
+        var recipe = Repository.PathOf("samples", "Shards", "slurm.sh");
+        using var shell = Process.Start("bash", ["-c", Script, recipe, scratch.PathOf("results"), merge]);
+        shell.WaitForExit();
+        Assert.Equal(code, shell.ExitCode);
+    }
+
     [Fact]
     public void The_CI_matrix_has_every_shard()
     {
