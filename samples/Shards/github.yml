@@ -20,7 +20,7 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes libz3-4
       - run: dotnet tool install --global Mommie --version 0.7.0 --source ./packages
       - run: mommie gate specs --long --shard ${{ matrix.shard }}/4 --results results
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: shard-${{ matrix.shard }}
           path: results
@@ -38,7 +38,7 @@ jobs:
           dotnet-version: 10.0.x
       - run: sudo apt-get update && sudo apt-get install --yes libz3-4
       - run: dotnet tool install --global Mommie --version 0.7.0 --source ./packages
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with:
           pattern: shard-*
           path: results
