@@ -58,8 +58,10 @@ internal sealed record Platform(OSPlatform System, Architecture Processor, bool 
         const string Variable = "set MOMMIE_LIBZ3 to the path of the library";
         if (!CanLoadZ3)
             return hasProcess ? null : Z3;
-        // The tool's package has the library for these two, so installing it again would not help.
-        if (IsWindows || IsMac)
+        // The tool's package has the library for these two, but not the C++ runtime that it imports on Windows.
+        if (IsWindows)
+            return $"add the Visual C++ Redistributable: winget install Microsoft.VCRedist.2015+.x64 (or {Variable})";
+        if (IsMac)
             return hasProcess ? Variable : $"{Z3} (or {Variable})";
         return $"{Apt(hasProcess ? "libz3-4" : "libz3-4 z3")} (or {Variable})";
     }

@@ -34,6 +34,7 @@ public sealed class DoctorTests
     [InlineData("OSX", Architecture.X64, "cvc5", "brew install --cask cvc5/cvc5/cvc5")]
     [InlineData("OSX", Architecture.Arm64, "java", "brew install --cask temurin")]
     [InlineData("WINDOWS", Architecture.Arm64, "libz3", "https://github.com/Z3Prover/z3/releases")]
+    [InlineData("WINDOWS", Architecture.X64, "libz3", "Visual C++ Redistributable")]
     [InlineData("WINDOWS", Architecture.X64, "java", "winget install")]
     [InlineData("WINDOWS", Architecture.Arm64, "java", "Java for Arm64")]
     [InlineData("WINDOWS", Architecture.X64, "tla2tools.jar", @"%USERPROFILE%\.mommie")]
