@@ -1,5 +1,13 @@
 #!/usr/bin/env bash
 set -uo pipefail
+# The campaigns use bash 5's EPOCHSECONDS, and the runners start through GNU env. macOS comes with neither.
+if [ "${BASH_VERSINFO[0]}" -lt 5 ]; then
+    echo "test.sh: this is bash $BASH_VERSION: put bash 5 or later first on the PATH" >&2
+    exit 70
+elif ! env --default-signal=INT true 2>/dev/null; then
+    echo "test.sh: env lacks --default-signal: put GNU coreutils 8.31 or later first on the PATH" >&2
+    exit 70
+fi
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")" || exit 70
 . scripts/environment.sh
 . scripts/fingerprint.sh
