@@ -29,6 +29,13 @@ cat >"$HOME/.nuget/NuGet/NuGet.Config" <<CONFIG
     <add key="machine" value="$NUGET_SOURCE" />
     <add key="mommie" value="$root/artifacts/packages" />
   </packageSources>
+  <packageSourceMapping>
+    <packageSource key="mommie">
+      <package pattern="Mommie" />
+      <package pattern="Mommie.*" />
+    </packageSource>
+    <packageSource key="machine"><package pattern="*" /></packageSource>
+  </packageSourceMapping>
 </configuration>
 CONFIG
 cd "$HOME/work"
@@ -43,13 +50,13 @@ step() {
 # says TEXT: whether the step before did.
 says() { grep -qF -- "$1" "$HOME/log" || { echo "FAILED: expected '$1' in:"; cat "$HOME/log"; exit 1; }; }
 
-step dotnet tool install --global Mommie
+step dotnet tool install --global Mommie --source "$root/artifacts/packages"
 step mommie new Counter
 step mommie verify Counter/Counter.mommie
 says 'Counter: ok'
 step mommie run Counter/Counter.mommie --deployment Counter/lan.deploy --requests 20
 says '20 of 20 in '
-step dotnet new install Mommie.Templates
+step dotnet new install "$root"/artifacts/packages/Mommie.Templates.*.nupkg
 step dotnet new mommie-service -n Shop
 step dotnet build Shop
 cd Shop
