@@ -26,6 +26,7 @@ type private Terms(signature: Signature) =
         Native.Z3_mk_string_symbol(context, name)
 
     let sorts = Dictionary<string, nativeint>()
+    let uninterpreted = Dictionary<string, nativeint>()
     let functions = Dictionary<string, nativeint>()
 
     let makeConstructor (name: string, fields: (string * string) list) : nativeint =
@@ -110,11 +111,16 @@ type private Terms(signature: Signature) =
         | Head.Theory name -> theory name arguments
         | Head.Datatype name -> Native.Z3_mk_app(context, functions[name], count arguments, arguments)
         | Head.Function name ->
-            if not (functions.ContainsKey name) then
+            if not (uninterpreted.ContainsKey name) then
                 let domain = [| for argument in node.Arguments -> sorts[argument.Sort] |]
-                functions[name] <- Native.Z3_mk_func_decl(context, symbol name, count domain, domain, sorts[node.Sort])
 
-            Native.Z3_mk_app(context, functions[name], count arguments, arguments)
+                uninterpreted[name] <-
+                    Native.Z3_mk_func_decl(context, symbol name, count domain, domain, sorts[node.Sort])
+
+            Native.Z3_mk_app(context, uninterpreted[name], count arguments, arguments)
+
+    /// The next query may use the same names with other sorts, as it may after `pop` in SMT-LIB.
+    member _.ForgetFunctions() : unit = uninterpreted.Clear()
 
     interface IDisposable with
         member _.Dispose() : unit = Native.Z3_del_context context
@@ -216,6 +222,7 @@ type Backend(signature: Signature, limit: uint32, seed: uint32) =
             guarded (fun () ->
                 dropModel ()
                 handles.Clear()
+                terms.ForgetFunctions()
                 Native.Z3_solver_pop(context, solver, 1u)
                 Native.Z3_solver_push(context, solver))
 
