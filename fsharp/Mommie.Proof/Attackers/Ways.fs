@@ -30,6 +30,23 @@ let partyTerm (u: Use) (parameter: string) =
 [<Literal>]
 let setMember = "s"
 
+/// A party's name in an attack. Users never wrote `setMember`, so it goes by the principal that it stands for.
+let partyName (scene: Scene) (party: Term) : string =
+    if party = setMember then
+        nameOf scene party
+    else
+        plain party
+
+/// The name of the set that attests under a use.
+let setText (ctx: Context) (u: Use) : string =
+    u.Arguments
+    |> Map.toSeq
+    |> Seq.tryPick (fun (_, a) ->
+        match a with
+        | Party(OfRole r) -> Some(setName ctx.Program r)
+        | _ -> None)
+    |> Option.defaultValue "the set"
+
 /// The party that a use rests on: the principal that it names, or any honest member of the set that it names.
 let partyOf (u: Use) : Term option =
     match u.Mechanism.Evidence with

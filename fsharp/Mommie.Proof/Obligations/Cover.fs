@@ -277,7 +277,7 @@ let private coverParties (ctx: Context) (site: Site) =
                   (Some u.Span)
                   (fun scene ->
                       let issuer = issuerName scene
-                      let party = plain z
+                      let party = if z = setMember then setText ctx u else plain z
 
                       let set question (term: Term) =
                           match Map.tryFind question scene.Answers with

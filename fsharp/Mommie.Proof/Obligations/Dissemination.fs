@@ -94,13 +94,13 @@ let private verifyStage
 
         [
             for r in routes ctx line u do
-                let why issuer receiver =
+                let why scene issuer receiver =
                     if r.ByChannel then
                         let speaker =
                             if r.Speaker = claimed.Issuer then
                                 issuer
                             else
-                                plain r.Speaker
+                                Ways.partyName scene r.Speaker
 
                         [
                             issuer
@@ -123,7 +123,7 @@ let private verifyStage
                             + "."
                         ]
                     else
-                        r.Why issuer receiver
+                        r.Why scene issuer receiver
 
                 let mend =
                     if r.ByChannel then

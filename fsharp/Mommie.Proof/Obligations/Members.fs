@@ -62,15 +62,6 @@ let private one ctx (site: Site) code (line: Line) (u: Use) about (parts: Part l
         Explain = explain
     }
 
-let private setText (ctx: Context) (u: Use) =
-    u.Arguments
-    |> Map.toSeq
-    |> Seq.tryPick (fun (_, a) ->
-        match a with
-        | Party(OfRole r) -> Some(setName ctx.Program r)
-        | _ -> None)
-    |> Option.defaultValue "the set"
-
 /// COVER among the members: every two of them have a line.
 let cover (ctx: Context) (site: Site) : Obligation list =
     [

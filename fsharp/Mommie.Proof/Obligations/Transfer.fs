@@ -266,7 +266,7 @@ let internal byParty
                     OnlyByLies = not told.Complete
                     Why =
                         fun scene issuer verifier auditor ->
-                            let claim = "a forged attestation of " + plain z
+                            let claim = "a forged attestation of " + partyName scene z
 
                             let how =
                                 match blamed ctx told.Legs scene with
@@ -276,8 +276,11 @@ let internal byParty
                                         scene
                                         leg
                                         cause
-                                        (plain leg.Signer)
-                                        (if leg.Receiver = v then verifier else plain leg.Receiver)
+                                        (partyName scene leg.Signer)
+                                        (if leg.Receiver = v then
+                                             verifier
+                                         else
+                                             partyName scene leg.Receiver)
                                         claim
                                 | None -> []
 
@@ -287,7 +290,7 @@ let internal byParty
                             @ notes
                                 [
                                     verifier + " accepts the statement as auditable (line `" + line.Text + "`)."
-                                    plain z
+                                    partyName scene z
                                     + " has not attested it, so it gives "
                                     + auditor
                                     + " no evidence, or it cannot attest in a way that "

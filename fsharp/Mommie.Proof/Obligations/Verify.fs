@@ -92,7 +92,7 @@ let internal notAccepted (ctx: Context) (site: Site) (line: Line) (u: Use) how m
                 issuer + " is honest and publishes " + statement ctx site scene + "."
                 |> sends issuer receiver (statement ctx site scene)
             ]
-            @ notes (how issuer receiver)
+            @ notes (how scene issuer receiver)
             @ notes
                 [
                     receiver
@@ -140,7 +140,7 @@ type internal Route =
         Parts: Formula -> Part list
         Unsupported: string option
         /// the step of an attack that says why it does not: of the issuer's and the receiver's name
-        Why: string -> string -> string list
+        Why: Scene -> string -> string -> string list
         Mend: string
     }
 
@@ -164,7 +164,7 @@ let internal routes (ctx: Context) (line: Line) (u: Use) : Route list =
                 ByChannel = false
                 Parts = fun _ -> [ way.Parties ]
                 Unsupported = way.Unsupported
-                Why = fun _ _ -> []
+                Why = fun _ _ _ -> []
                 Mend = ""
             }
         | legs ->
@@ -185,12 +185,12 @@ let internal routes (ctx: Context) (line: Line) (u: Use) : Route list =
                         ]
                 Unsupported = way.Unsupported
                 Why =
-                    fun issuer receiver ->
+                    fun scene issuer receiver ->
                         match parties with
                         | [] -> missingKey u issuer receiver
                         | _ ->
-                            let hearers = (parties |> List.map plain) @ [ receiver ]
-                            let speakers = issuer :: List.map plain parties
+                            let hearers = (parties |> List.map (partyName scene)) @ [ receiver ]
+                            let speakers = issuer :: List.map (partyName scene) parties
 
                             [
                                 List.map2 (fun s h -> h + " cannot verify what " + s + " sends to it") speakers hearers
