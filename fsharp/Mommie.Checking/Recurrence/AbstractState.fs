@@ -12,7 +12,7 @@ type Abstract =
     | Number of int64
     /// a counter that has passed `largestCount`
     | Large
-    /// an enum member or a string
+    /// an enum member, a string, or a CONST that names a principal or an opaque value
     | Symbol of string
     /// NIL or an empty collection
     | Empty
@@ -87,6 +87,7 @@ let rec evaluate (node: Node) (state: State) (e: Expr) : Abstract =
     | Unary(UnaryOp.Negate, { Node = IntLiteral n }) -> Abstract.Number(-n)
     | EnumMember(_, name)
     | StringLiteral name -> Abstract.Symbol name
+    | Constant name when e.Type.IsTRole || e.Type.IsTOpaque -> Abstract.Symbol name
     | Nil
     | SetLiteral []
     | SeqLiteral []
