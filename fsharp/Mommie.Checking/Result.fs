@@ -188,6 +188,8 @@ type UnmetKind =
     | Change
     /// no call of a LINEARIZABLE began after another's answer
     | Succession
+    /// no call of one operation of a LINEARIZABLE was answered
+    | Answer
     /// LIES admits no record of the type `Text`; `Property` is "LIES"
     | Lies
     /// the same, because a field's type has no values in the MODEL

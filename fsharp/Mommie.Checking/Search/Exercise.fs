@@ -84,9 +84,9 @@ type Exercise(program: Program, properties: Property list) =
             look p (Some made) body
         | _ -> ()
 
-    let whole (p: Property) (kind: UnmetKind) (text: string) : Point =
+    let whole (around: Point option) (p: Property) (kind: UnmetKind) (text: string) : Point =
         point
-            None
+            around
             {
                 Property = p.Name
                 Kind = kind
@@ -98,13 +98,20 @@ type Exercise(program: Program, properties: Property list) =
     do
         for p in properties do
             if p.Monitor.IsSome then
-                let made = whole p UnmetKind.Succession "no call begins after another's answer"
+                let made = whole None p UnmetKind.Succession "no call begins after another's answer"
 
                 for e in Walk.visited (fun visitor -> List.iter (Walk.node visitor) program.Nodes) do
                     if e.Node = Variable(Monitors.answered p) then
                         whenTrue[e] <- made
+
+                for index, operation in List.indexed p.Monitor.Value.Operations do
+                    let answer =
+                        whole (Some made) p UnmetKind.Answer $"no call of {operation.Input} is ever answered"
+
+                    for e in Monitors.answersOf program p index do
+                        whenever[e] <- List [ answer ]
             elif StepClaims.isAboutSteps p then
-                let made = whole p UnmetKind.Change "no step changes what it reads"
+                let made = whole None p UnmetKind.Change "no step changes what it reads"
                 whenever[p.Formula] <- List [ made ]
                 look p (Some made) p.Formula
             else

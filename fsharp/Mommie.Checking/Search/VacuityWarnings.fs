@@ -26,6 +26,12 @@ let describe (model: Model) (u: Unmet) : Diagnostic =
             $"{u.Property} holds in MODEL {model.Name}, but {u.Text}, so a stale result would go unnoticed"
         |> Diagnostic.withMend
             "Allow more calls, as in `INPUT read AT MOST 2;`, or look for a transition that never fires."
+    | UnmetKind.Answer ->
+        Diagnostic.warning
+            "MOM4016"
+            u.Span
+            $"{u.Property} holds in MODEL {model.Name}, but {u.Text}, so a wrong result would go unnoticed"
+        |> widen
     | UnmetKind.InitialCondition ->
         vacuous $"{u.Text} is true in no initial state"
         |> Diagnostic.withMend

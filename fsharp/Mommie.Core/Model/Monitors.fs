@@ -25,6 +25,23 @@ let isCode (program: Program) (s: Statement) : bool =
 /// The ghost that says whether some call has been answered. Only a call reads it, so a search can tell whether any follows an answer.
 let answered (claim: Property) : string = ghostName claim "answered"
 
+let private pendingName (index: int) : string = $"pending{index + 1}"
+
+/// The expressions that are evaluated exactly when the claim's operation of this index is answered: those that remove its call.
+let answersOf (program: Program) (claim: Property) (index: int) : Expr list =
+    let rec inBody (body: Statement list) : Expr list =
+        [
+            for s in body do
+                match s.Node with
+                | Assign(name, e) when name = ghostName claim (pendingName index) && e.Node.IsSetComprehension -> e
+                | If(_, whenTrue, whenFalse) -> yield! inBody (whenTrue @ whenFalse)
+                | ForEach(_, _, inner)
+                | Annotation(GhostCode inner) -> yield! inBody inner
+                | _ -> ()
+        ]
+
+    program.Nodes |> List.collect Walk.bodies |> List.collect inBody
+
 /// The NODE's INPUT and OUTPUT of an operation.
 let portsOf (program: Program) (operation: Operation) : Port * Port =
     let node = program.FindNode operation.Caller
@@ -103,7 +120,7 @@ type private Ghosts(program: Program, claim: Property, monitor: Monitor) =
     /// The open and the abandoned calls of an operation, each followed by its arguments.
     let pending (index: int, operation: Operation) : Expr =
         ghost
-            $"pending{index + 1}"
+            (pendingName index)
             (TSet(TTuple(callType operation :: [ for p in parametersOf operation -> p.Type ] @ [ TBool ])))
 
     /// The pending calls of an operation that have taken effect, with their results.
