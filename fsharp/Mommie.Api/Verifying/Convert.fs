@@ -440,15 +440,19 @@ let withoutDocComments (printed: string) : string =
     |> Seq.filter (fun line -> not (line.TrimStart().StartsWith("///", System.StringComparison.Ordinal)))
     |> String.concat "\n"
 
-/// The same with as few line breaks as keep its meaning. The grammar depends on only one: after a pattern, `STABLE VAR`
-/// must begin a line, or STABLE is the pattern's binder.
+/// The same with as few line breaks as keep its meaning. The grammar depends on only one: after a pattern's type, STABLE must begin
+/// a line, or it is the pattern's binder. Recorded hashes have that break before every `STABLE VAR`, and before no other DEADLINE.
 let withoutLayout (printed: string) : string =
-    (withoutDocComments printed).Split '\n'
-    |> Seq.map _.Trim()
-    |> Seq.filter (fun line -> line <> "")
-    |> Seq.map (fun line ->
-        if line.StartsWith("STABLE VAR ", System.StringComparison.Ordinal) then
-            "\n" + line
-        else
-            line)
+    let lines =
+        (withoutDocComments printed).Split '\n'
+        |> Seq.map _.Trim()
+        |> Seq.filter ((<>) "")
+
+    let needsBreak (before: string) (line: string) : bool =
+        line.StartsWith("STABLE VAR ", System.StringComparison.Ordinal)
+        || line.StartsWith("STABLE ", System.StringComparison.Ordinal)
+           && not (";{}".Contains before[before.Length - 1])
+
+    Seq.pairwise (Seq.append [ ";" ] lines)
+    |> Seq.map (fun (before, line) -> if needsBreak before line then "\n" + line else line)
     |> String.concat " "

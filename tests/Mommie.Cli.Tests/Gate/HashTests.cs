@@ -227,20 +227,23 @@ public sealed class HashTests : IDisposable
         Assert.True(File.Exists(lemmas));
     }
 
-    [Fact]
-    public void A_stable_variable_after_a_pattern_is_hashed_as_stable()
+    [Theory]
+    [InlineData("VAR Bool done <- FALSE;", "!done @@{ done <- TRUE;", "p.done")]
+    [InlineData("DEADLINE done;", "PASSED(done) @@{ done <- wait;", "TRUE")]
+    public void A_stable_member_after_a_pattern_is_hashed_as_stable(string member, string firing, string claim)
     {
-        const string Source = """
+        var source = $$$"""
             PROGRAM Votes
             ROLE Peer P;
             FAULTS { P RESTART; }
+            DURATION wait;
             RECORD Vote { }
             NODE Peer IN P {
               TRANSITION Hear WHEN [_, ME, _] Vote
-              STABLE VAR Bool done <- FALSE;
-              TRANSITION Finish WHERE !done @@{ done <- TRUE; PUBLISH [ME, P, NOONE] Vote(); @@}
+              STABLE {{{member}}}
+              TRANSITION Finish WHERE {{{firing}}} PUBLISH [ME, P, NOONE] Vote(); @@}
             }
-            INVARIANT Durable : FORALL p IN P : PUBLISHED [p, _, _] Vote => p.done
+            INVARIANT Durable : FORALL p IN P : PUBLISHED [p, _, _] Vote => {{{claim}}}
             MODEL one { P = { p1 }; RESTARTS AT MOST 1; }
             """;
         static string Module(string text) =>
@@ -248,8 +251,8 @@ public sealed class HashTests : IDisposable
         static string WithoutComments(string module) => Regex.Replace(module, @"\\\*.*", "");
 
         Assert.NotEqual(
-            WithoutComments(Module(Source)),
-            WithoutComments(Module(Source.Replace("Vote\n  STABLE", "Vote STABLE")))
+            WithoutComments(Module(source)),
+            WithoutComments(Module(source.Replace("Vote\n  STABLE", "Vote STABLE")))
         );
     }
 
