@@ -244,6 +244,11 @@ let read (world: World) (t: Type) (text: string) : Result<Value, string> =
 
 /// The value of a type that a trace gives. Fields are matched by name. Only leaves are read as text, since text has no field names.
 let decode (world: World) (t: Type) (d: Datum) : Result<Value, string> =
+    // A name may be any text, but nodes write the result of an EXTERN as one too.
+    let isCall (name: string) : bool =
+        world.Program.Externs
+        |> List.exists (fun e -> name.StartsWith(e.Name + "(", System.StringComparison.Ordinal))
+
     let rec value (t: Type) (d: Datum) : Value =
         match t, d with
         | TString, Datum.String s -> ofString s
@@ -258,7 +263,7 @@ let decode (world: World) (t: Type) (d: Datum) : Result<Value, string> =
         | TTuple types, Datum.Tuple items when types.Length = items.Length -> tuple (each types items)
         | TDigest named, Datum.Answer("DIGEST", None, [ x ]) when not x.IsText ->
             world.Hashes.Digest(named, value named x)
-        | TOpaque o, Datum.Name(NameKind.Opaque, name) when not (name.Contains '(') -> opaque world o name
+        | TOpaque o, Datum.Name(NameKind.Opaque, name) when not (isCall name) -> opaque world o name
         | TOpaque _, Datum.Answer(name, after, arguments) ->
             let e, given = call name arguments
 
