@@ -155,7 +155,7 @@ let private asFired (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Cy
     { lasso with Way = way; Cycle = cycle }
 
 /// What is not done in the cycle, and why a fair run may leave it undone. The likeliest cause comes first: a loss, what could happen and
-/// need not, then what would change the property's variables.
+/// need not, what waits for a crashed node, then what would change the property's variables.
 let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : NamedValue list =
     let world = started.World
     let live = world.Plan.Live.Value
@@ -251,13 +251,12 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
     // What is not enabled in the end, and which condition stands in the way.
     let last = graph.States[turn]
 
-    // EVERY keeps no fired instances.
+    // Many transitions keep no fired instances.
     let firedOnTheWay =
         actual.Way @ actual.Cycle
         |> List.filter (fun h -> h.Does >= 0)
         |> List.map (fun h -> graph.Duties[h.Does])
         |> List.filter (fun d -> d.Kind = StepKind.Transition)
-        |> List.filter (fun d -> isPeriodic world.Instances[d.Instance].Plan.Transitions[d.Transition].Transition)
         |> List.map (fun d -> d.Instance, d.Transition)
         |> Set.ofList
 
@@ -291,6 +290,9 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
         not (losses.Contains reason.Value), reason.Name
 
     result.Sort(fun a b -> compare (rank a) (rank b))
+
+    for name, why in CrashBlame.explain machine last do
+        say name why
 
     for _, name, i, k in disabled |> List.sort |> List.truncate (max 0 (mostReasons - result.Count)) do
         let instance = world.Instances[i]
