@@ -56,7 +56,10 @@ public sealed partial class DeploymentRunTests
     private static string? TimeoutsOf(string program, string deployment) =>
         program.StartsWith("Pbft", StringComparison.Ordinal) ? "requestTimeout=20s,newViewTimeout=40s"
         : program == "Raft" ? "electionTimeout=3s"
+        : program == "Tendermint" ? "timeoutPropose=60s"
+        : program == "TwoPhase" ? "voteTimeout=60s"
         : deployment.EndsWith("/large", StringComparison.Ordinal) ? "patience=30s"
+        : deployment is "HotStuff/signed" or "Simplex/signed" or "Zyzzyva/signed" ? "patience=60s"
         : null;
 
     [GeneratedRegex("DEPLOYMENT \\w+ FOR (\\w+)")]

@@ -10,6 +10,9 @@ using Xunit;
 namespace Mommie.Nodes.Tests.Chunks;
 
 /// <summary>Two nodes with real directories, connected over loopback.</summary>
+/// <remarks>They run alone, since a neighbour that compiles programs starves the thread pool, and a node then never catches up.</remarks>
+[Collection(nameof(DurableChunkTests))]
+[CollectionDefinition(nameof(DurableChunkTests), DisableParallelization = true)]
 [Integration]
 public sealed class DurableChunkTests : IAsyncDisposable
 {
