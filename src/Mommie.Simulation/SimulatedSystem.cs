@@ -90,6 +90,12 @@ public sealed class SimulatedSystem
 
     internal ClusterScale Scale { get; }
 
+    /// <summary>Whether runs may slow <see cref="FastTimers"/>.</summary>
+    internal bool SlowsTimers { get; init; }
+
+    /// <summary>The amount of each of the <see cref="Budgets"/>.</summary>
+    internal IReadOnlyDictionary<string, long> Amounts { get; init; } = Budgets.Usual;
+
     internal NodeProgram Program { get; }
 
     internal Plan Plan { get; }
@@ -106,10 +112,10 @@ public sealed class SimulatedSystem
     internal NodeSetting Setting { get; }
 
     /// <summary>The same for one node: members of a role wait unequally long.</summary>
-    internal NodeSetting SettingOf(Principal me, NodeContent? content) =>
+    internal NodeSetting SettingOf(Principal me, NodeContent? content, Plan? ofRun = null) =>
         new NodeSetup
         {
-            Plan = Plan,
+            Plan = ofRun ?? Plan,
             Program = Program,
             Self = me,
             Notary = null!,
@@ -269,7 +275,13 @@ public sealed class SimulatedSystem
     {
         try
         {
-            return (Judge)Activator.CreateInstance(judge, content is null ? Setting : SettingOf(default, content))!;
+            var made = (Judge)Activator.CreateInstance(judge, content is null ? Setting : SettingOf(default, content))!;
+            foreach (var invariant in made.Invariants)
+            {
+                invariant.Monitor?.MostPossibilities = Amounts[Budgets.Histories];
+            }
+
+            return made;
         }
         catch (TargetInvocationException e) when (e.InnerException is SettingException reason)
         {

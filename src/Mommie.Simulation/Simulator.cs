@@ -8,7 +8,7 @@ public static class Simulator
     /// <summary>Looks for a run in which an INVARIANT is violated or a node has to stop.</summary>
     /// <param name="system">The program and its deployment.</param>
     /// <param name="seed">The seed of the first run.</param>
-    /// <param name="steps">How many steps all runs have together.</param>
+    /// <param name="steps">How many steps all runs have together. They get as many more to settle.</param>
     /// <param name="progress">Told how many steps were made.</param>
     /// <param name="cancel">Ends it with what was found.</param>
     /// <returns>What was found.</returns>
@@ -30,11 +30,17 @@ public static class Simulator
         )
         {
             var run = new SimulatedRun(system, (ulong)next);
-            run.Run((int)Math.Min(steps - result.Steps, int.MaxValue), cancel);
+            run.Run(Left(result.Steps), Left(result.SettlingSteps), cancel);
+            var settlingSteps = run.Settling?.Steps ?? 0;
             result = result with
             {
                 Runs = result.Runs + 1,
-                Steps = result.Steps + Math.Max(run.Steps, 1),
+                Steps = result.Steps + Math.Max(run.Steps - settlingSteps, 1),
+                SettlingSteps = result.SettlingSteps + settlingSteps,
+                Settling = result.Settling + (run.Settling is null ? 0 : 1),
+                Judged = result.Judged + (run.Settling?.IsJudged == true ? 1 : 0),
+                OutOfOwnBudget = result.OutOfOwnBudget + (run.Settling?.Cut == SettlingCut.OwnBudget ? 1 : 0),
+                OutOfSharedSteps = result.OutOfSharedSteps + (run.Settling?.Cut == SettlingCut.SharedSteps ? 1 : 0),
                 Firings = result.Firings + run.Firings,
                 Restarts = result.Restarts + run.Restarts,
                 Snapshots = result.Snapshots + run.Snapshots,
@@ -55,6 +61,8 @@ public static class Simulator
         }
 
         return result;
+
+        int Left(long used) => (int)Math.Clamp(steps - used, 0, int.MaxValue);
     }
 
     // Keeps one example per transition and line, from a run without Byzantine nodes if there is one.
@@ -91,7 +99,7 @@ public sealed record SimulationResult
     /// <summary>How many runs there were.</summary>
     public long Runs { get; init; }
 
-    /// <summary>How many steps they had: turns of nodes.</summary>
+    /// <summary>How many steps they had: turns of nodes, apart from those in which a run settled.</summary>
     public long Steps { get; init; }
 
     /// <summary>How many transitions of honest nodes fired.</summary>
@@ -108,6 +116,21 @@ public sealed record SimulationResult
 
     /// <summary>The run in which something went wrong; null where nothing did.</summary>
     public FailingRun? Failure { get; init; }
+
+    /// <summary>How many further steps runs took to settle.</summary>
+    internal long SettlingSteps { get; init; }
+
+    /// <summary>How many runs went on without faults, to check delivery and evidence.</summary>
+    internal long Settling { get; init; }
+
+    /// <summary>In how many of those delivery was judged.</summary>
+    internal long Judged { get; init; }
+
+    /// <summary>How many of those ended with <see cref="SettlingCut.OwnBudget"/>.</summary>
+    internal long OutOfOwnBudget { get; init; }
+
+    /// <summary>How many of those ended with <see cref="SettlingCut.SharedSteps"/>.</summary>
+    internal long OutOfSharedSteps { get; init; }
 
     /// <summary>How often a full quota has refused a correct sender.</summary>
     internal long Refusals { get; init; }

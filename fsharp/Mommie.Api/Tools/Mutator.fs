@@ -26,7 +26,9 @@ type MutantProof =
         Verdict: ProofVerdict
         /// The claim that it refutes; empty otherwise.
         Refutes: string
-        /// The text of a MODEL that catches the mutant; empty otherwise.
+        /// The program's own MODEL that catches the mutant, if that was not among those chosen; empty otherwise.
+        Model: string
+        /// The text of a new MODEL that catches the mutant; empty otherwise.
         ModelText: string
     }
 
@@ -45,6 +47,8 @@ type MutantReport =
         Model: string
         /// The claim that caught it, or why it is undecided or skipped; otherwise empty.
         Reason: string
+        /// The limit that has left it undecided, `time-limit` or `max-states`; otherwise empty.
+        Limit: string
         /// Null unless the prover was asked.
         Proof: MutantProof | null
     }
@@ -60,6 +64,7 @@ type MutationReport =
         /// In the order in which they are tried.
         Models: IReadOnlyList<string>
         Mutants: IReadOnlyList<MutantReport>
+        LeftOut: IReadOnlyList<Shortfall>
         /// A warning for each mutant that survived or is undecided.
         Findings: IReadOnlyList<Diagnostic>
     }
@@ -69,6 +74,10 @@ type MutateOptions() =
     /// Without `MaxStates`, a mutant's search stops at this many times the original's states, but not before `FewestStates`.
     static member StatesFactor: int64 = 20L
     static member FewestStates: int64 = 1_000_000L
+
+    /// Without `TimeLimit`, a mutant gets this many times the original's time, but at least `ShortestTime`.
+    static member TimeFactor: float = 50.0
+    static member ShortestTime: TimeSpan = TimeSpan.FromSeconds 60.0
     static member DefaultProofTime: TimeSpan = TimeSpan.FromSeconds 30.0
 
     /// The MODELs to use; empty for all.
@@ -80,7 +89,7 @@ type MutateOptions() =
     /// The most distinct states of one search of a mutant; 0 for the default.
     member val MaxStates: int64 = 0L with get, set
 
-    /// The time after which the remaining mutants are undecided.
+    /// The time that all mutants share.
     member val TimeLimit: TimeSpan = Timeout.InfiniteTimeSpan with get, set
 
     /// 0 for one per processor.
@@ -94,6 +103,15 @@ type MutateOptions() =
 
     /// Null unless this is a shard or a merge.
     member val Shards: Shards | null = null with get, set
+
+/// What one mutant's searches have shown, as in `MutantReport`.
+type private Outcome =
+    {
+        Found: MutantResult
+        In: string
+        Why: string
+        RanOutOf: string
+    }
 
 /// Checks the mutants of one program.
 [<Sealed>]
@@ -143,17 +161,23 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
 
         report, List.filter Text.Diagnostic.isError found
 
-    /// The result, with its MODEL and its reason. `models` are the original's, cheapest first.
-    member this.Judge(status: string, source: SourceText, models: ModelReport list) : MutantResult * string * string =
-        let rec from
-            (program: Model.Tree.Program)
-            (soFar: MutantResult * string * string)
-            (rest: ModelReport list)
-            : MutantResult * string * string =
+    /// `models` are the original's, cheapest first.
+    member this.Judge(status: string, source: SourceText, models: ModelReport list) : Outcome =
+        let outcome (result: MutantResult) (model: string) (reason: string) : Outcome =
+            {
+                Found = result
+                In = model
+                Why = reason
+                RanOutOf = ""
+            }
+
+        let rec from (program: Model.Tree.Program) (soFar: Outcome) (rest: ModelReport list) : Outcome =
             match rest with
             | [] -> soFar
             | original :: _ when cancel.IsCancellationRequested ->
-                MutantResult.Undecided, original.Name, "it was not searched in time"
+                { outcome MutantResult.Undecided original.Name "it was not searched in time" with
+                    RanOutOf = "time-limit"
+                }
             | original :: others ->
                 let limit =
                     if options.MaxStates > 0L then
@@ -166,21 +190,32 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
                 let report, errors = this.Check(status, source, program, original.Name, limit)
 
                 match errors, caught report with
-                | error :: _, _ -> MutantResult.Skipped, original.Name, error.Message
-                | [], Some(result, reason) -> result, original.Name, reason
+                | error :: _, _ -> outcome MutantResult.Skipped original.Name error.Message
+                | [], Some(result, reason) -> outcome result original.Name reason
                 | [], None when report.Verdict = ModelVerdict.Holds && (undecided report).IsNone ->
                     from program soFar others
                 | [], None ->
-                    from
-                        program
-                        (MutantResult.Undecided, original.Name, defaultArg (undecided report) "the search stopped")
-                        others
+                    let stopped =
+                        { outcome
+                              MutantResult.Undecided
+                              original.Name
+                              (defaultArg (undecided report) "the search stopped") with
+                            RanOutOf =
+                                if cancel.IsCancellationRequested then
+                                    "time-limit"
+                                elif max report.DistinctStates report.LivenessStates >= limit then
+                                    "max-states"
+                                else
+                                    ""
+                        }
+
+                    from program stopped others
 
         let loaded = Load.withoutFixes source
 
         match loaded.Program with
-        | Some program -> from program (MutantResult.Survived, "", "") models
-        | None -> MutantResult.Skipped, "", (List.find Text.Diagnostic.isError loaded.Diagnostics).Message
+        | Some program -> from program (outcome MutantResult.Survived "" "") models
+        | None -> outcome MutantResult.Skipped "" (List.find Text.Diagnostic.isError loaded.Diagnostics).Message
 
     /// A proof file is about the original's text, so lemmas are inferred.
     member _.Prove(status: string, source: SourceText) : MutantProof =
@@ -206,6 +241,7 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
             {
                 Verdict = ProofVerdict.Refuted
                 Refutes = defaultArg (Option.ofObj claim.Invariant) "the absence of errors"
+                Model = if isNull run.ModelText then run.Model else ""
                 ModelText = defaultArg (Option.ofObj run.ModelText) ""
             }
         | None ->
@@ -216,6 +252,7 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
                     else
                         ProofVerdict.Undecided
                 Refutes = ""
+                Model = ""
                 ModelText = ""
             }
 
@@ -239,10 +276,11 @@ type Mutator =
             Diagnostics = Convert.diagnostics problems
             Models = [||]
             Mutants = [||]
+            LeftOut = [||]
             Findings = [||]
         }
 
-    static let mutantsOf (source: SourceText) (written: Syntax.Tree.Program) : Mutants.Mutant list =
+    static let mutantsOf (source: SourceText) (written: Syntax.Tree.Program) : Mutants.Mutant list * string list =
         Mutants.ofProgram [ for file in source.Files -> file.Path, file.Text ] written
 
     static let sourceOf (original: SourceText) (mutant: Mutants.Mutant) : SourceText =
@@ -276,6 +314,8 @@ type Mutator =
                 $"the mutant {mutant.Name}, which {mutant.Description}, is undecided in MODEL {report.Model}"
             |> Text.Diagnostic.withConsequence report.Reason
             |> Some
+        | MutantResult.Survived, NonNull proof when proof.Model <> "" ->
+            survivor $"It breaks {proof.Refutes} in MODEL {proof.Model}. Add --model {proof.Model}."
         | MutantResult.Survived, NonNull proof when proof.Verdict = ProofVerdict.Refuted ->
             survivor $"It breaks {proof.Refutes} in another instance. Add that: {proof.ModelText.Trim()}"
         | MutantResult.Survived, NonNull proof when proof.Verdict = ProofVerdict.Proved ->
@@ -284,18 +324,7 @@ type Mutator =
         | MutantResult.Survived, _ -> survivor "If this is a bug, add a claim or a MODEL that catches it."
         | _ -> None
 
-    /// `original` is needed only if the mutant is tried.
-    static let judge
-        (trial: Trial, source: SourceText)
-        (original: Lazy<Result<ModelReport list, Text.Diagnostic list>>)
-        (status: string)
-        (mutant: Mutants.Mutant)
-        : MutantReport =
-        let result, model, reason =
-            match original.Value with
-            | Ok models -> trial.Judge(status, sourceOf source mutant, models)
-            | Error _ -> MutantResult.Undecided, "", "its shard did not finish the check of the program itself"
-
+    static let reportOf (mutant: Mutants.Mutant) (sliced: Timeshare.Sliced<Outcome>) : MutantReport =
         {
             Name = mutant.Name
             Kind = mutant.Kind
@@ -303,27 +332,66 @@ type Mutator =
             Span = Convert.span mutant.Span
             Before = Array.ofList mutant.Before
             After = Array.ofList mutant.After
-            Result = result
-            Model = model
-            Reason = reason
+            Result = sliced.Result.Found
+            Model = sliced.Result.In
+            Reason =
+                match sliced.StoppedAfter with
+                | Some time -> $"it was not decided in %.1f{time.TotalSeconds} s"
+                | None -> sliced.Result.Why
+            Limit = sliced.Result.RanOutOf
             Proof = null
         }
 
-    static let declareAll
-        (units: Units.Units, trial: Trial, source: SourceText, options: MutateOptions)
+    /// The searches of the mutants. `original` is needed only if one is tried, and `elapsed` counts against the time limit.
+    static let judgeAll
+        (source: SourceText, options: MutateOptions, progress: IProgress<Progress>)
+        (cancel: CancellationToken, elapsed: Diagnostics.Stopwatch)
         (original: Lazy<Result<ModelReport list, Text.Diagnostic list>>)
         (mutants: Mutants.Mutant list)
         : Lazy<MutantReport> list =
-        let judged =
-            mutants
-            |> List.mapi (fun i mutant ->
-                lazy (judge (trial, source) original $"mutant {i + 1} of {mutants.Length}" mutant))
+        let job (i: int) (mutant: Mutants.Mutant) (stop: CancellationToken) : Outcome =
+            match original.Value with
+            | Ok models ->
+                Trial(options, progress, stop)
+                    .Judge($"mutant {i + 1} of {mutants.Length}", sourceOf source mutant, models)
+            | Error _ ->
+                {
+                    Found = MutantResult.Undecided
+                    In = ""
+                    Why = "its shard did not finish the check of the program itself"
+                    RanOutOf = "time-limit"
+                }
 
+        // The proofs come last, and count as one more mutant.
+        let share (left: int) : TimeSpan =
+            let seconds = original.Value |> Result.defaultValue [] |> List.sumBy _.Seconds
+
+            if options.TimeLimit = Timeout.InfiniteTimeSpan then
+                max MutateOptions.ShortestTime (TimeSpan.FromSeconds(MutateOptions.TimeFactor * seconds))
+            else
+                (options.TimeLimit - elapsed.Elapsed)
+                / float (left + (if options.Prove then 1 else 0))
+
+        let isOpen (outcome: Outcome) : bool = outcome.RanOutOf = "time-limit"
+
+        let together =
+            lazy (Timeshare.all isOpen cancel share (Array.ofList (List.mapi job mutants)))
+
+        // A shard has about every nth mutant, and no second round.
+        let sliced (i: int) (mutant: Mutants.Mutant) : Timeshare.Sliced<Outcome> =
+            match options.Shards with
+            | null -> together.Value[i]
+            | shards ->
+                Timeshare.within isOpen cancel (share (1 + (mutants.Length - 1 - i) / shards.Count)) (job i mutant)
+
+        mutants |> List.mapi (fun i mutant -> lazy (reportOf mutant (sliced i mutant)))
+
+    static let declareAll
+        (units: Units.Units, trial: Trial, source: SourceText, options: MutateOptions)
+        (judged: Lazy<MutantReport> list)
+        (mutants: Mutants.Mutant list)
+        : Lazy<MutantReport> list =
         let finish (mutant: Mutants.Mutant) (own: Lazy<MutantReport>) : MutantReport =
-            // Proofs come last, so that a time limit takes the least from the MODELs.
-            if options.Prove && isNull options.Shards then
-                judged |> List.iter (_.Value >> ignore)
-
             if options.Prove && own.Value.Result = MutantResult.Survived then
                 { own.Value with
                     Proof = trial.Prove($"proving {mutant.Name}", sourceOf source mutant)
@@ -375,10 +443,29 @@ type Mutator =
                 unfit $"is refuted by `mommie prove`: {proof.Refutes}"
             | _ -> Ok(List.sortBy _.GeneratedStates reports)
 
+    static let leftOut (spared: string list) (reports: MutantReport list) : Shortfall[] =
+        [|
+            if not spared.IsEmpty then
+                {
+                    Budget = "claimed-functions"
+                    What = $"""the mutants of {String.concat ", " spared}, which the claims or MODELs call too"""
+                    Count = int64 spared.Length
+                    Option = ""
+                }
+            for limit, count in reports |> List.countBy _.Limit do
+                if limit <> "" then
+                    {
+                        Budget = limit
+                        What = $"""the rest of the search of {Mommie.Checking.Budgets.counted count "mutant"}"""
+                        Count = int64 count
+                        Option = "a higher --" + limit
+                    }
+        |]
+
     static let concluded
         (program: Model.Tree.Program)
         (models: string list)
-        (chosen: Mutants.Mutant list)
+        (chosen: Mutants.Mutant list, spared: string list)
         (reports: MutantReport list)
         : MutationReport =
         let has (result: MutantResult) : bool =
@@ -406,13 +493,14 @@ type Mutator =
                     ]
             Models = Array.ofList models
             Mutants = Array.ofList reports
+            LeftOut = leftOut spared reports
             Findings = Convert.diagnostics (List.choose id (List.map2 finding chosen reports))
         }
 
     static let tryAll
         (options: MutateOptions)
         (source: SourceText, program: Model.Tree.Program)
-        (chosen: Mutants.Mutant list)
+        (chosen: Mutants.Mutant list, spared: string list)
         (progress: IProgress<Progress>)
         (cancel: CancellationToken)
         : MutationReport =
@@ -426,6 +514,7 @@ type Mutator =
                 (limited: CancellationTokenSource | null)
 
         limited.CancelAfter options.TimeLimit
+        let elapsed = Diagnostics.Stopwatch.StartNew()
         let trial = Trial(options, progress, limited.Token)
 
         // Every shard checks the original, since its sizes limit the searches of the mutants.
@@ -439,7 +528,10 @@ type Mutator =
                 fun () -> original.Value |> Result.map (List.map _.Name), limited.IsCancellationRequested
             )
 
-        let reports = declareAll (units, trial, source, options) original chosen
+        let judged =
+            judgeAll (source, options, progress) (limited.Token, elapsed) original chosen
+
+        let reports = declareAll (units, trial, source, options) judged chosen
 
         match (if units.OnlyDeclares then None else Some fitness.Value) with
         | None -> refused program.Name Verdict.Undecided []
@@ -454,7 +546,7 @@ type Mutator =
                         "no mutant was tried, because the check of the program itself was stopped"
                 ]
         | Some(Error problems, false) -> refused program.Name Verdict.Error problems
-        | Some(Ok models, _) -> concluded program models chosen (reports |> List.map _.Value)
+        | Some(Ok models, _) -> concluded program models (chosen, spared) (reports |> List.map _.Value)
 
     /// Plants each bug in turn, and checks the MODELs. Bad input is a report with errors. What a cancelled run has not tried is undecided.
     static member Mutate
@@ -464,7 +556,7 @@ type Mutator =
 
         match loaded.Written, loaded.Program with
         | Some written, Some program ->
-            let all = mutantsOf source written
+            let all, spared = mutantsOf source written
 
             let chosen =
                 all
@@ -479,7 +571,7 @@ type Mutator =
                 ]
 
             if wrong.IsEmpty then
-                tryAll options (source, program) chosen progress cancel
+                tryAll options (source, program) (chosen, spared) progress cancel
             else
                 refused program.Name Verdict.Error wrong
         | _ -> refused "" Verdict.Error loaded.Diagnostics
@@ -502,7 +594,7 @@ type Mutator =
 
         match loaded.Written, loaded.Program with
         | Some tree, Some _ ->
-            let all = mutantsOf source tree
+            let all, _ = mutantsOf source tree
 
             match all |> List.tryFind (fun m -> m.Name = name) with
             | None -> failed [ unknownMutant source all name ]

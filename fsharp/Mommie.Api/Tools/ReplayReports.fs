@@ -23,6 +23,10 @@ type ReplayOptions() =
     /// The most candidates that a complete search tries for one event of a plain log.
     member val MaxStates: int = 50_000 with get, set
 
+    /// The budgets of `ChecksInvariants` on plain logs, by name.
+    member val Budgets: IReadOnlyDictionary<string, int64> =
+        readOnlyDict [ for b in Budgets.Replay.all -> b.Name, b.Usual ] with get, set
+
     /// How many of the run's last steps the report has.
     member val StepsShown: int = 0 with get, set
 
@@ -42,12 +46,17 @@ type ReplayReport =
         Model: string
         /// The nodes that were checked, if the statements of some others were trusted.
         Nodes: IReadOnlyList<string>
+        /// The nodes whose steps were checked.
+        Covered: IReadOnlyList<string>
+        /// The honest nodes without a log or trace, whose statements were trusted.
+        Trusted: IReadOnlyList<string>
         /// The transitions that no checked node has fired, in a run of real nodes.
         Unexercised: IReadOnlyList<string>
         /// The INVARIANTs that hold in the runs that were tried. The logs may allow others.
         Holding: IReadOnlyList<string>
         /// The fields of events that were ignored.
         Ignored: IReadOnlyList<string>
+        LeftOut: IReadOnlyList<Shortfall>
         /// The run up to a refusal or a violation, if steps were asked for.
         Run: TraceReport | null
         /// How many steps precede those of `Run`.
@@ -76,9 +85,12 @@ module internal ReplayReports =
             Enabled = [||]
             Model = ""
             Nodes = [||]
+            Covered = [||]
+            Trusted = [||]
             Unexercised = [||]
             Holding = [||]
             Ignored = [||]
+            LeftOut = [||]
             Run = null
             StepsOmitted = 0
             Diagnostics = Convert.diagnostics problems
@@ -136,6 +148,7 @@ module internal ReplayReports =
             {
                 ChecksInvariants = options.ChecksInvariants
                 MaxStates = options.MaxStates
+                Amounts = Map [ for KeyValue(name, amount) in options.Budgets -> name, amount ]
                 StepsShown = options.StepsShown
                 Progress = fun doing count total -> options.Progress.Invoke(doing, count, total)
             }
@@ -156,6 +169,9 @@ module internal ReplayReports =
                 Unexercised = Array.ofList report.Unexercised
                 Holding = Array.ofList report.Holding
                 Ignored = Array.ofList report.Ignored
+                Covered = Array.ofList report.Logged
+                Trusted = Array.ofList report.Trusted
+                LeftOut = Shortfalls.convert report.LeftOut
             }
 
     let ofLogs (program: SourceText) (logs: LogStream list) (options: ReplayOptions) : ReplayReport =
@@ -298,6 +314,21 @@ module internal ReplayReports =
                         [||]
                     else
                         Array.ofList recording.Nodes
+                Covered =
+                    Array.ofList (
+                        if recording.Nodes.IsEmpty then
+                            List.collect snd recording.Principals
+                        else
+                            recording.Nodes
+                    )
+                    |> Array.distinct
+                Trusted =
+                    if recording.Nodes.IsEmpty then
+                        [||]
+                    else
+                        List.collect snd recording.Principals
+                        |> List.except (recording.Nodes @ defaultArg recording.Trace.Start.Byzantine [])
+                        |> Array.ofList
             }
 
         let whole =
@@ -376,4 +407,20 @@ module internal ReplayReports =
                         "--invariants is for runs of real nodes, but this trace is from a search of a MODEL"
                     |> Problems.withMend "Leave the option out. The violation that the trace records is checked anyway."
                 ]
-        | Some typed, Ok run -> ofRun program traces.Head typed run options
+        | Some typed, Ok run ->
+            let report = ofRun program traces.Head typed run options
+
+            let otherOrders: Shortfall =
+                {
+                    Budget = "one-order"
+                    What = $"all but one order of the steps of the {traces.Length} traces, for the INVARIANTs"
+                    Count = int64 traces.Length
+                    Option = ""
+                }
+
+            if traces.Length > 1 && report.Holding.Count > 0 then
+                { report with
+                    LeftOut = [| otherOrders |]
+                }
+            else
+                report

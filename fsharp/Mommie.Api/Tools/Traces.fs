@@ -69,6 +69,10 @@ type Traces =
         : ReplayReport =
         ReplayReports.ofTraces program (List.ofSeq traces) options
 
+    /// Whether a directory's file of this name is a log, a trace, or a rotated or compressed part of one.
+    static member IsLogName(path: string) : bool =
+        Mommie.Checking.Logs.LogParts.isLog path
+
     /// Whether a file begins with the header of a plain log.
     static member IsPlain(log: LogStream) : bool =
         Mommie.Checking.Logs.LogFiles.isPlain (ReplayReports.sourceOf log)

@@ -65,6 +65,47 @@ let all (changes: Change<'view>[][]) : int[] seq =
             level <- next
     }
 
+/// The nodes that have a change.
+let changing (changes: Change<'view>[][]) : int list =
+    [ 0 .. changes.Length - 1 ]
+    |> List.filter (fun node -> changes[node].Length > 1)
+
+/// For any two nodes, and any two of their changes that some consistent cut has as the latest, the least such cut.
+let pairs (changes: Change<'view>[][]) : int[] seq =
+    // The node's latest change that precedes an event with this clock, which every cut with that event has.
+    let required (node: int) (clock: int[]) : int =
+        let rec search (low: int) (high: int) : int =
+            let middle = (low + high + 1) / 2
+
+            if low = high then
+                low
+            elif changes[node].[middle].Clock[node] <= clock[node] then
+                search middle high
+            else
+                search low (middle - 1)
+
+        search 0 (changes[node].Length - 1)
+
+    let cutsWith (a: int, i: int) (b: int) : int[] seq =
+        let clock = changes[a].[i].Clock
+
+        seq { required b clock .. changes[b].Length - 1 }
+        |> Seq.takeWhile (fun j -> required a changes[b].[j].Clock <= i)
+        |> Seq.map (fun j ->
+            let both = Array.map2 max clock changes[b].[j].Clock
+
+            Array.init changes.Length (fun node ->
+                if node = a then i
+                elif node = b then j
+                else required node both))
+
+    seq {
+        for a, b in List.allPairs (changing changes) (changing changes) do
+            if a < b then
+                for i in 0 .. changes[a].Length - 1 do
+                    yield! cutsWith (a, i) b
+    }
+
 /// The cuts that the merged order passes through.
 let merged (changes: Change<'view>[][]) : int[] seq =
     [

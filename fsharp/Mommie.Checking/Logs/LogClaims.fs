@@ -7,6 +7,8 @@ open System.Collections.Generic
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
+open Mommie.Checking
+open Mommie.Checking.Budgets
 open Mommie.Checking.Runs.RunClaims
 open Mommie.Checking.Logs.Candidates
 open Mommie.Checking.Logs.NodeSearch
@@ -26,14 +28,14 @@ type Validated =
         /// how a message names the last among this many events of the merged order
         Describe: int -> string
         Progress: int -> unit
+        Amounts: Amounts
     }
 
-/// The most combinations of the nodes' candidates on which a claim is evaluated.
-let private mostCombinations: float = 10_000.0
+/// A budget for each change counts this many more, so that a short run is searched completely.
+let private fewestChanges: int64 = 500L
 
-/// Besides those of the merged order, this many cuts are visited for each change, and a claim is evaluated at one. A short run gets more.
-let private cutsPerChange: int = 50
-let private fewestChanges: int = 500
+/// Most cuts repeat the views of others, so this many are visited for each that a budget lets the claim be evaluated at.
+let private visitsPerEvaluation: int64 = 25L
 
 /// Where in the logs a claim is false.
 type Place =
@@ -91,7 +93,12 @@ let private withMark (logs: Validated) (claim: Claim) (node: Instance) (mark: Va
 
 /// Whether the claim is false in every combination of the nodes' marks. The mark of the `mover`, which a claim about steps has, is a set
 /// of its steps, of which one must break the claim.
-let private isAlwaysFalse (logs: Validated) (claim: Claim) (mover: int option) (marks: (int * Value list) list) : bool =
+let private isAlwaysFalse
+    (logs: Validated, leaveOut: Shortfall -> unit)
+    (claim: Claim)
+    (mover: int option)
+    (marks: (int * Value list) list)
+    : bool =
     let placed (index: int) : Value -> State -> State option =
         withMark logs claim logs.World.Instances[index]
 
@@ -110,9 +117,17 @@ let private isAlwaysFalse (logs: Validated) (claim: Claim) (mover: int option) (
         | [], [ index, own ] -> own |> List.forall (_.Items >> Array.exists (breaks index state))
         | [], _ -> not (claim.Holds(None, state))
 
-    List.fold (fun product (_, own: Value list) -> product * float own.Length) 1.0 marks
-    <= mostCombinations
-    && always resting logs.Start
+    let count =
+        int64 (min 1e18 (List.fold (fun product (_, own: Value list) -> product * float own.Length) 1.0 marks))
+
+    if count <= amount logs.Amounts Budgets.Replay.combinations then
+        always resting logs.Start
+    else
+        $"""{counted count "combination"} of the nodes' possible states, where {claim.Property.Name} is false in one"""
+        |> ranOut logs.Amounts Budgets.Replay.combinations count
+        |> leaveOut
+
+        false
 
 /// How many of the node's events precede the others' events in a cut.
 let private heardOf (logs: Validated) (counts: int[]) (node: int) : int =
@@ -126,7 +141,12 @@ let private heardOf (logs: Validated) (counts: int[]) (node: int) : int =
 /// form a consistent cut of that run. The rest of a log may rule candidates out, so it is searched too if some of them satisfy the claim.
 ///
 /// For a claim about steps, each step of the `mover` counts that the other nodes have not heard of, since it may follow their events.
-let private isCertain (logs: Validated) (claim: Claim) (mover: int option) (counts: int[]) : bool =
+let private isCertain
+    (logs: Validated, leaveOut: Shortfall -> unit)
+    (claim: Claim)
+    (mover: int option)
+    (counts: int[])
+    : bool =
     let sweeps =
         [
             for KeyValue(index, (search, total)) in logs.Searches do
@@ -163,10 +183,14 @@ let private isCertain (logs: Validated) (claim: Claim) (mover: int option) (coun
                     match sweeper.Through stops[stage] with
                     | Sweep.Reached candidates when search.Machine.Doubt.IsNone ->
                         search.Machine.Index, candidates |> List.map _.Mark |> List.distinct
+                    | Sweep.GaveUp ->
+                        $"the other runs of {search.Machine.Instance.Principal.Text}, where {claim.Property.Name} is false in one"
+                        |> outOfStates (int64 search.Limit) 1L
+                        |> leaveOut
                     | _ -> ()
             ]
 
-        marks.Length = sweeps.Length && isAlwaysFalse logs claim mover marks
+        marks.Length = sweeps.Length && isAlwaysFalse (logs, leaveOut) claim mover marks
 
     decides 0 || decides 1
 
@@ -252,6 +276,7 @@ let private changesOf (logs: Validated) (claim: Claim) : Cuts.Change<View>[][] =
 type private Judge(logs: Validated, claim: Claim) =
     let changes = changesOf logs claim
     let judged = HashSet<uint64>()
+    let leftOut = List<Shortfall>()
     let mutable transient: int option = None
 
     let stateOf (views: View[]) : State =
@@ -309,19 +334,54 @@ type private Judge(logs: Validated, claim: Claim) =
         )
         && not (claim.Holds(earlierOf (cut, mover), stateAt cut))
 
-    let refuted (cut: int[], mover: int option) : Verdict<Place> =
-        let seen = latest cut
+    let placeOf (cut: int[]) : Place =
+        {
+            Counts = latest cut |> Array.map _.Clock |> Array.reduce (Array.map2 max)
+            Last = 1 + (latest cut |> Seq.map _.Position |> Seq.max)
+        }
 
-        let place =
-            {
-                Counts = seen |> Array.map _.Clock |> Array.reduce (Array.map2 max)
-                Last = 1 + (seen |> Seq.map _.Position |> Seq.max)
-            }
+    /// The cut's place with each of the first `length` events that follows no further change. Each brings its causes, so it stays consistent.
+    let prolonged (cut: int[]) (length: int) : Place =
+        let bounds =
+            cut
+            |> Array.mapi (fun node index ->
+                Array.tryItem (index + 1) changes[node]
+                |> Option.fold (fun _ next -> next.Clock[node] - 1) System.Int32.MaxValue)
 
-        if place.Last = 0 || isCertain logs claim mover place.Counts then
-            claim.Refuted(place, earlierOf (cut, mover), stateAt cut)
-        else
-            Verdict.Unchecked(inSomeRuns $"after {logs.Describe place.Last}")
+        Seq.indexed logs.Clocks
+        |> Seq.truncate length
+        |> Seq.filter (fun (_, clock) -> Array.forall2 (<=) clock bounds)
+        |> Seq.fold
+            (fun place (position, clock) ->
+                {
+                    Counts = Array.map2 max place.Counts clock
+                    Last = max place.Last (position + 1)
+                })
+            (placeOf cut)
+
+    /// The violation, if every run has it. The run that was found may have fired before the logs show it, so other runs may reach
+    /// the false state only at a later event.
+    let confirmed (cut: int[], mover: int option) : Verdict<Place> option =
+        let isCertainAt (place: Place) : bool =
+            place.Last = 0 || isCertain (logs, leftOut.Add) claim mover place.Counts
+
+        let first, last = placeOf cut, prolonged cut System.Int32.MaxValue
+
+        let earliest () : Place =
+            Seq.initInfinite (fun k -> first.Last + (1 <<< k))
+            |> Seq.takeWhile (fun length -> length < last.Last)
+            |> Seq.map (prolonged cut)
+            |> Seq.distinct
+            |> Seq.tryFind isCertainAt
+            |> Option.defaultValue last
+
+        (if isCertainAt first then
+             Some first
+         elif last <> first && isCertainAt last then
+             Some(earliest ())
+         else
+             None)
+        |> Option.map (fun place -> claim.Refuted(place, earlierOf (cut, mover), stateAt cut))
 
     /// The complete search keeps only the states at the ends of events, so a claim that is false in between stays unchecked.
     let isRefutable (cut: int[], mover: int option) : bool =
@@ -338,28 +398,89 @@ type private Judge(logs: Validated, claim: Claim) =
             transient <- transient |> Option.orElse (Some change.Position)
             false
 
-    member _.Verdict() : Verdict<Place> =
-        let size = fewestChanges + Array.sumBy Array.length changes
+    /// The first of the cuts, as far as a budget for each change allows. `stop` is told how many those were, if there are more.
+    let within (budget: Budget) (cuts: int[] seq) (stop: int64 -> unit) : int[] seq =
+        seq {
+            let most =
+                amount logs.Amounts budget
+                * (fewestChanges + int64 (Array.sumBy Array.length changes))
 
-        let others () : int[] seq =
-            let mostJudged = judged.Count + size
+            let before = judged.Count
 
-            let isAffordable (count: int, _) : bool =
-                count < cutsPerChange * size && judged.Count < mostJudged
+            let isAffordable (visited: int, _: int[]) : bool =
+                let fits =
+                    int64 visited < visitsPerEvaluation * most
+                    && int64 (judged.Count - before) < most
 
-            Cuts.all changes |> Seq.indexed |> Seq.takeWhile isAffordable |> Seq.map snd
+                if not fits then
+                    stop (int64 visited)
 
-        match
-            Seq.append (Cuts.merged changes) (Seq.delay others)
-            |> Seq.collect casesAt
-            |> Seq.tryFind isRefutable
-        with
-        | Some case -> refuted case
-        | None ->
-            match transient with
-            | Some position ->
+                fits
+
+            yield! Seq.indexed cuts |> Seq.takeWhile isAffordable |> Seq.map snd
+        }
+
+    /// The merged order's cuts, those of all pairs of nodes, and then any others that may matter.
+    let cuts: int[] seq =
+        let name = claim.Property.Name
+
+        let stopped (budget: Budget) (what: string) (count: int64) : unit =
+            leftOut.Add(
+                ranOut logs.Amounts budget count $"""{what} after the first {counted count "cut"}, for {name}"""
+            )
+
+        // The node that takes a step may be another than those that a claim about steps names.
+        let isAboutPairs =
+            (Cuts.changing changes).Length <= 2
+            || PairClaims.concernsAtMost (if claim.IsAboutSteps then 1 else 2) logs.World.Program claim.Property.Formula
+
+        seq {
+            yield! Cuts.merged changes
+
+            yield!
+                within
+                    Budgets.Replay.pairs
+                    (Cuts.pairs changes)
+                    (stopped Budgets.Replay.pairs "the orders of two nodes' events")
+
+            if not isAboutPairs then
+                yield!
+                    within
+                        Budgets.Replay.cuts
+                        (Cuts.all changes)
+                        (stopped Budgets.Replay.cuts "the orders of three or more nodes' events")
+        }
+
+    member _.Verdict() : Verdict<Place> * Shortfall list =
+        let most = amount logs.Amounts Budgets.Replay.confirmations
+        let doubtful = List<Place>()
+
+        let decide (cut: int[], mover: int option) : Verdict<Place> option =
+            doubtful.Add(placeOf cut)
+
+            if int64 doubtful.Count <= most then
+                confirmed (cut, mover)
+            else
+                $"""the cuts at which {claim.Property.Name} is false after the first {most}"""
+                |> ranOut logs.Amounts Budgets.Replay.confirmations most
+                |> leftOut.Add
+
+                Some(Verdict.Unchecked(inSomeRuns $"after {logs.Describe doubtful[0].Last}"))
+
+        let verdict =
+            match cuts |> Seq.collect casesAt |> Seq.filter isRefutable |> Seq.tryPick decide, transient with
+            | Some decided, _ -> decided
+            | None, _ when doubtful.Count > 0 -> Verdict.Unchecked(inSomeRuns $"after {logs.Describe doubtful[0].Last}")
+            | None, Some position ->
                 Verdict.Unchecked
                     $"it is false between two firings that explain {logs.Describe(position + 1)}; log the state after each step"
-            | None -> claim.Upheld()
+            | None, None -> claim.Upheld()
 
-let judge (logs: Validated) (claim: Claim) : Verdict<Place> = Judge(logs, claim).Verdict()
+        verdict,
+        (if verdict.IsViolated then
+             []
+         else
+             List.ofSeq leftOut |> List.distinctBy _.Budget)
+
+/// The verdict, and what was left out unless that is a violation.
+let judge (logs: Validated) (claim: Claim) : Verdict<Place> * Shortfall list = Judge(logs, claim).Verdict()

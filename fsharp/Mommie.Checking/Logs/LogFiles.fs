@@ -211,6 +211,21 @@ let internal eventFields: string list =
         "state"
     ]
 
+/// The keys of the objects in an event's fields.
+let private innerFields: Map<string, string list> =
+    let statement, call =
+        [ "node"; "from"; "to"; "record"; "value"; "auditors"; "audited" ], [ "node"; "name"; "arguments" ]
+
+    Map
+        [
+            "received", statement
+            "sent", statement
+            "called", call
+            "dropped", call
+            "outputs", call
+            "answers", [ "node"; "call"; "arguments"; "value" ]
+        ]
+
 let private headerFields: string list =
     [
         "format"
@@ -264,6 +279,7 @@ type private Indexer() =
     let warnings = List<Diagnostic>()
     let mutable first: (Header * Line) option = None
     let mutable hasRestarts: bool = false
+    let mutable parts: Source list = []
 
     let ignoring (owner: string) (known: string list) (name: string) : unit =
         if ignored.Add name && not (harmless.Contains name) then
@@ -272,16 +288,31 @@ type private Indexer() =
             |> Option.orElse (Mommie.Core.Typing.Suggest.nearest known name)
             |> Option.iter (fun meant -> malformed $"{owner} has no field '{name}'; did you mean '{meant}'?")
 
+    /// Most inner keys are optional, so a misspelt one would silently weaken the check. Short keys resemble too many others.
+    let ignoringInside (owner: string) (known: string list) (inner: JsonElement) : unit =
+        if isKind JsonValueKind.Object inner then
+            for p in inner.EnumerateObject() do
+                if not (List.contains p.Name known || List.contains p.Name eventFields) then
+                    ignored.Add $"{owner}.{p.Name}" |> ignore
+
+                    if p.Name.Length > 3 && not (harmless.Contains p.Name) then
+                        let absent =
+                            known
+                            |> List.filter (fun key -> key <> "node" && (tryField key ignore inner).IsNone)
+
+                        for meant in Option.toList (Mommie.Core.Typing.Suggest.nearest absent p.Name) do
+                            malformed $"'{owner}' has no field '{p.Name}'; did you mean '{meant}'?"
+
     let eventsOf (line: Line) (node: string) : List<Line> =
         match nodes.TryGetValue node with
-        | true, (_, events) when events.Count = 0 || obj.ReferenceEquals(events[0].Source, line.Source) -> events
+        | true, (_, events) when events.Count = 0 || List.contains events[0].Source parts -> events
         | true, (_, events) ->
             Diagnostic.error
                 "MOM4105"
                 (spanOf line)
                 $"the logs cannot be merged: both this one and {events[0].Source.Path} have events of {node}"
             |> Diagnostic.withMend
-                "Give the logs of one run. If a node's log has several parts, concatenate them in order."
+                "Give the logs of one run. If a node's log has several parts, name them as logrotate does (a.ndjson.2, a.ndjson.1, a.ndjson), or concatenate them in order."
             |> UnusableException
             |> raise
         | _ ->
@@ -345,6 +376,12 @@ type private Indexer() =
             if List.contains name eventFields then
                 if not (seen.Add name) then
                     malformed $"the key '{name}' occurs twice"
+
+                match innerFields.TryFind name with
+                | Some known when isKind JsonValueKind.Array p.Value ->
+                    p.Value.EnumerateArray() |> Seq.iter (ignoringInside name known)
+                | Some known -> ignoringInside name known p.Value
+                | None -> ()
             else
                 ignoring "an event" eventFields name
 
@@ -356,7 +393,9 @@ type private Indexer() =
             name
         | None -> malformed "the field 'node' is missing, here and in the header"
 
-    member _.Add(source: Source, progress: Line -> unit) : unit =
+    /// Takes the parts of one log, in order. Only the first needs a header.
+    member _.Add(log: Source list, progress: Line -> unit) : unit =
+        parts <- log
         let mutable node: string option = None
         let mutable isFirst = true
         let mutable torn: Diagnostic option = None
@@ -366,7 +405,7 @@ type private Indexer() =
                 Diagnostic.warning "MOM4106" span "this line was cut off before the process restarted, and is ignored"
             )
 
-        for line, bytes, isWhole in lines source do
+        for line, bytes, isWhole in Seq.collect lines log do
             let isOpening, before = isFirst, node
 
             let take (line: Line) (e: JsonElement) : string option =
@@ -419,7 +458,7 @@ type private Indexer() =
             unusable
                 "MOM4101"
                 {
-                    Source = source
+                    Source = log.Head
                     Offset = 0L
                     Length = 0
                     Number = 1
@@ -438,13 +477,13 @@ type private Indexer() =
             Warnings = List.ofSeq warnings
         }
 
-/// Indexes one log or more. `progress` takes a file's path and a line's number.
+/// Indexes one log or more, and their rotated parts. `progress` takes a file's path and a line's number.
 let index (progress: string -> int -> unit) (sources: Source list) : Result<Index, Diagnostic> =
     try
         let indexer = Indexer()
 
-        for source in sources do
-            indexer.Add(source, fun line -> progress source.Path line.Number)
+        for log in LogParts.grouped (fun (source: Source) -> source.Path) sources do
+            indexer.Add(log, fun line -> progress line.Source.Path line.Number)
 
         Ok indexer.Index
     with UnusableException d ->

@@ -5,6 +5,7 @@ open Mommie.Core.Text
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.World
+open Mommie.Checking
 open Mommie.Checking.Runs
 open Mommie.Checking.Logs.LogFiles
 open Mommie.Checking.Logs.Merging
@@ -15,6 +16,7 @@ type Options =
         ChecksInvariants: bool
         /// the most candidates that a complete search tries for one event
         MaxStates: int
+        Amounts: Budgets.Amounts
         /// how many of the run's last steps the report has
         StepsShown: int
         /// takes what is being done, how much of it is, and of how much
@@ -37,6 +39,7 @@ type Report =
         Unexercised: string list
         /// the INVARIANTs that hold along that run
         Holding: string list
+        LeftOut: Budgets.Shortfall list
         Diagnostics: Diagnostic list
         /// the run up to a refusal or a violation, and how many of its first steps are left out
         Run: (Trace.Recording * int) option
@@ -98,8 +101,8 @@ type private Validation(program: Program, index: Index, options: Options, prepar
             let node = merger.Order[count - 1]
             spanOf prepared.Logs[node].[(merger.Order |> Seq.take count |> Seq.filter ((=) node) |> Seq.length) - 1]
 
-    let claims () : (Property * RunClaims.Verdict<LogClaims.Place>) list =
-        let judge (claim: RunClaims.Claim) : RunClaims.Verdict<LogClaims.Place> =
+    let claims () : (Property * RunClaims.Verdict<LogClaims.Place>) list * Budgets.Shortfall list =
+        let judge (claim: RunClaims.Claim) : (Property * RunClaims.Verdict<LogClaims.Place>) * Budgets.Shortfall list =
             let logs: LogClaims.Validated =
                 {
                     World = world
@@ -113,6 +116,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                     Clocks = Cuts.clocks world.Instances.Length merger.Order merger.Causes
                     Describe = placeOf >> fun span -> $"line {span.StartLine} of {span.File}"
                     Progress = fun count -> options.Progress $"checking {claim.Property.Name}" count total
+                    Amounts = options.Amounts
                 }
 
             let free =
@@ -125,16 +129,28 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                 |> Option.orElse prepared.Doubt
                 |> Option.orElse free
             with
-            | Some reason -> RunClaims.Verdict.Unchecked reason
-            | None -> LogClaims.judge logs claim |> RunClaims.trusting merger.Trusted
+            | Some reason -> (claim.Property, RunClaims.Verdict.Unchecked reason), []
+            | None ->
+                let verdict, leftOut = LogClaims.judge logs claim
+                (claim.Property, RunClaims.trusting merger.Trusted verdict), leftOut
 
-        [
-            for claim in RunClaims.claimsOf program prepared.Started -> claim.Property, judge claim
-        ]
+        let verdicts, leftOut =
+            RunClaims.claimsOf program prepared.Started |> List.map judge |> List.unzip
+
+        verdicts
         @ (if options.ChecksInvariants then
                RunClaims.ofMonitors program
            else
-               [])
+               []),
+        List.concat leftOut
+
+    let unvalidated () : Budgets.Shortfall list =
+        let count = int64 (total - merger.Order.Count)
+
+        [
+            if merger.Searches |> List.exists _.HasGivenUp then
+                Budgets.outOfStates (int64 options.MaxStates) count $"""the last {Budgets.counted count "event"}"""
+        ]
 
     /// `violated` is given the number of steps that are left out.
     let recording (events: FoundRun.Explained seq) (violated: int -> Trace.Violated option) : Trace.Recording * int =
@@ -198,7 +214,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
     member _.Report() : Report =
         let stop = merger.Run()
         let isValid = stop.IsNone && merger.HasChecked
-        let verdicts = if isValid then claims () else []
+        let verdicts, leftOut = if isValid then claims () else [], unvalidated ()
 
         {
             Model = world.Model.Name
@@ -226,6 +242,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                         if verdict.IsHolds then
                             claim.Name
                 ]
+            LeftOut = leftOut
             Diagnostics =
                 [
                     yield! index.Warnings

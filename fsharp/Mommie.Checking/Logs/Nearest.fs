@@ -31,6 +31,9 @@ type private Distance =
     /// the number of the trigger's patterns that are still to match
     | Patterns of unmatched: int
 
+/// How many of an event's gaps, and of the firings that may have preceded it, are examined.
+let private mostGaps, mostWithheld = 12, 8
+
 let private isLiteral (e: Expr) : bool =
     match e.Node with
     | IntLiteral _
@@ -418,6 +421,22 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             Message = PlainValues.abbreviated 700 $"the nearest transition is {nameOf move}: {reason.Message}"
         }
 
+    /// If the event's own firing has published the record to others, that says more than the values of a second firing.
+    let orMisaddressed (gap: Gap) (found: Distance * Reason) : Distance * Reason =
+        match gap, fst found with
+        | Gap.Send send, Distance.Values _ ->
+            position.Firings
+            |> List.tryPick (fun f ->
+                f.Statements
+                |> List.tryFind (fun s -> Pool.record s = send.Sent && not (Pool.reaches send.To s))
+                |> Option.map (fun s ->
+                    Distance.Values 0,
+                    at
+                        (siteOf gap (machine.MoveNamed f.Name))
+                        $"the nearest transition is {f.Name}: it publishes that to {show (Pool.verifiers s)}, not to {send.To.Text}"))
+            |> Option.defaultValue found
+        | _ -> found
+
     let nearest (gap: Gap) : Distance * Reason =
         let concerns (move: int) : bool =
             Walk.statements (machine.BodyOf move) |> Seq.exists (closes gap)
@@ -475,6 +494,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                     move)
             |> Array.minBy (fun (isIdle, (distance, _)) -> isIdle, distance)
             |> snd
+            |> orMisaddressed gap
 
     let claimOf (gap: Gap) : string =
         match gap with
@@ -485,6 +505,37 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                 List.head (ValueText.differences program c.State[place] logged)
 
             $"{me}.{(variableAt place).Name}{path} is {show given} instead of {show computed}"
+
+    /// The firings that only an output which the log lacks rules out, each with the state after it.
+    member _.Withheld: (State * Reason) list =
+        let found = List<State * Reason>()
+
+        let note (move: int) (attempt: Attempt) : bool =
+            match attempt.Result with
+            | Error(Objection.Unlogged(name, given, None)) when found.Count < mostWithheld ->
+                found.Add(
+                    Array.copy attempt.After,
+                    at
+                        (siteOf (Gap.Output(name, given)) move)
+                        $"{nameOf move} has to fire first, but it {emits name given}, which the log does not have"
+                )
+            | _ -> ()
+
+            found.Count >= mostWithheld
+
+        if machine.HasStarted c then
+            for move in Array.filter ((<>) Init) machine.Moves do
+                machine.Fire(event.Ordinal, segment, { c with IsCut = false }, move, [], note move)
+                |> ignore
+
+        List.ofSeq found
+
+    /// Whether one firing would close each gap, but perhaps for its side effects.
+    member _.IsNearlyExplained: bool =
+        position.Phase >= event.Entry.Inputs.Length
+        && gaps machine event notes c
+           |> List.truncate mostGaps
+           |> List.forall (fun gap -> fst (nearest gap) = Distance.SideEffect)
 
     member _.Diagnosis: Diagnosis =
         let diagnosis (claim: string) (reason: Reason) : Diagnosis = { Claim = claim; Reason = reason }
@@ -509,7 +560,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             // A wrong field often follows from a variable that the program could not have changed, so a false condition comes first.
             let reasons =
                 [
-                    for gap in List.truncate 12 (List.distinctBy claimOf missing) -> gap, nearest gap
+                    for gap in List.truncate mostGaps (List.distinctBy claimOf missing) -> gap, nearest gap
                 ]
 
             let gap, (_, reason) =
@@ -527,4 +578,29 @@ let diagnose (machine: NodeMachine) (event: Event) (delivered: Value[]) (positio
             Pins = Array.create event.Entry.Sends.Length emptySet
         }
 
-    Diagnoser(machine, event, notes, position).Diagnosis
+    let diagnoser = Diagnoser(machine, event, notes, position)
+
+    // Without this, a missing output would be blamed on the later transition that its firing enables.
+    let explains (state: State, _: Reason) : bool =
+        let after =
+            { position with
+                Candidate =
+                    { position.Candidate with
+                        State = state
+                    }
+            }
+
+        Diagnoser(machine, event, notes, after).IsNearlyExplained
+
+    let diagnosis = diagnoser.Diagnosis
+
+    match
+        List.tryFind
+            explains
+            (if diagnoser.IsNearlyExplained then
+                 []
+             else
+                 diagnoser.Withheld)
+    with
+    | Some(_, reason) -> { diagnosis with Reason = reason }
+    | None -> diagnosis

@@ -99,6 +99,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
     let notes = List<Notes>()
     let recent = LinkedList<Event * Candidate list>()
     let mutable candidates: Candidate list = [ start ]
+    let mutable hasGivenUp: bool = false
 
     let narrow: Settings =
         {
@@ -186,16 +187,17 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         |> Option.filter (List.isEmpty >> not)
 
     let completely (count: int) : Result<Candidate list, string option> =
-        let gaveUp =
+        let gaveUp () : Result<Candidate list, string option> =
+            hasGivenUp <- true
             Error(Some $"the search for other runs stopped at its limit, --max-states {limit}")
 
         match merged.Value.Through count with
         | Sweep.Exhausted -> Error machine.Doubt
-        | Sweep.GaveUp -> gaveUp
+        | Sweep.GaveUp -> gaveUp ()
         | Sweep.Reached _ ->
             match exact.Value.Through count with
             | Sweep.Exhausted -> Error machine.Doubt
-            | Sweep.GaveUp -> gaveUp
+            | Sweep.GaveUp -> gaveUp ()
             | Sweep.Reached found -> Ok found
 
     /// Where the search comes closest if nothing is guessed since the latest input. A guess would hide why its transition does not fit.
@@ -260,6 +262,12 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
                         })
 
     member _.Machine: NodeMachine = machine
+
+    /// The most candidates that a complete search tries for one event.
+    member _.Limit: int = limit
+
+    /// Whether an event is unexplained because a complete search has reached that limit.
+    member _.HasGivenUp: bool = hasGivenUp
 
     /// A run that explains the events so far.
     member _.Found: Candidate = candidates.Head

@@ -4,6 +4,7 @@ module Mommie.Checking.Mutating.Mutants
 open System
 open System.Collections.Generic
 open Mommie.Core.Text
+open Mommie.Core.Typing
 open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
 open Mommie.Checking.Mutating.Sites
@@ -218,9 +219,21 @@ let private mutantOf (path: string, file: File) (name: string) (edit: Edit) : Mu
         Edited = lazy (before + edit.Text + after)
     }
 
-/// All mutants of a program, in the order of its declarations. `texts` has the name and text of each of its files, and
-/// `written` is its tree with the imports inserted.
-let ofProgram (texts: (string * string) list) (written: Program) : Mutant list =
+let private callsIn (written: Program) : Sites.Call list =
+    let listener = Symbols.Listener ""
+    Check.heard listener (fun _ -> None) written |> ignore
+
+    [
+        for u in listener.Uses do
+            match u.Meaning with
+            | Symbols.OfProgram meaning when meaning.IsFunctionName -> { At = u.At; Declared = u.Declared }
+            | Symbols.OfNode(_, meaning) when meaning.IsNodeFunctionName -> { At = u.At; Declared = u.Declared }
+            | _ -> ()
+    ]
+
+/// All mutants of a program, in the order of its declarations, and the FUNCTIONs that are spared because a claim calls them. `texts` has
+/// the name and text of each of its files, and `written` is its tree with the imports inserted.
+let ofProgram (texts: (string * string) list) (written: Program) : Mutant list * string list =
     let files = Map [ for path, text in texts -> path, File(path, text) ]
     let seen = Dictionary<string, int>()
 
@@ -235,12 +248,15 @@ let ofProgram (texts: (string * string) list) (written: Program) : Mutant list =
                         file.Spelling i
             ]
 
+    let sites, spared = Sites.ofProgram namesIn (callsIn written) written
+
     [
-        for site in Sites.ofProgram namesIn written do
+        for site in sites do
             let path = (spanOf site.Change).File
             let edit = editOf files[path] site.Change
             let hash = Mommie.Core.Semantics.TraceFile.hash (edit.Subject.Replace(" ", ""))
             let name = $"{site.Owner}.{edit.Label}.{hash[..3]}"
             seen[name] <- 1 + (if seen.ContainsKey name then seen[name] else 0)
             mutantOf (path, files[path]) (if seen[name] = 1 then name else $"{name}.{seen[name]}") edit
-    ]
+    ],
+    spared

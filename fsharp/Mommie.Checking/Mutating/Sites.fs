@@ -283,21 +283,30 @@ let private claimSpans (observers: NodeDeclaration -> HashSet<Statement>) (progr
                 | _ -> ()
     ]
 
-/// The sites of a program without IMPORTs. `namesIn` gives the names that occur in a span.
-let ofProgram (namesIn: Span -> Set<string>) (program: Program) : Site list =
-    let rec withCallees (names: Set<string>) : Set<string> =
-        let more =
-            Set.unionMany (
-                names
-                :: [
-                    for f in functionsOf program do
-                        if names.Contains f.Name.Text then
-                            namesIn f.Span
-                ]
-            )
+/// A use of a FUNCTION's name, as the type checker has resolved it.
+type Call = { At: Span; Declared: Span }
 
-        if more.Count = names.Count then names else withCallees more
+let private encloses (outer: Span) (inner: Span) : bool =
+    outer.File = inner.File
+    && (outer.StartLine, outer.StartColumn) <= (inner.StartLine, inner.StartColumn)
+    && (inner.EndLine, inner.EndColumn) <= (outer.EndLine, outer.EndColumn)
 
+/// The FUNCTIONs that the calls reach, directly or through others.
+let private reached (program: Program) (all: Call list) (first: Call list) : HashSet<Function> =
+    let found = HashSet<Function> HashIdentity.Reference
+    let functions = functionsOf program
+
+    let rec follow (call: Call) : unit =
+        for f in functions do
+            if encloses f.Span call.Declared && found.Add f then
+                all |> List.filter (fun inner -> encloses f.Span inner.At) |> List.iter follow
+
+    List.iter follow first
+    found
+
+/// The sites of a program without IMPORTs, and the FUNCTIONs of nodes that would have some if no claim called them. `namesIn` gives
+/// the names that occur in a span.
+let ofProgram (namesIn: Span -> Set<string>) (calls: Call list) (program: Program) : Site list * string list =
     let stateful =
         Set
             [
@@ -309,11 +318,28 @@ let ofProgram (namesIn: Span -> Set<string>) (program: Program) : Site list =
 
     let observers = observersOf namesIn stateful
 
-    let claimed =
-        withCallees (Set.unionMany (List.map namesIn (claimSpans observers program)))
+    let isWithin (spans: Span list) (call: Call) : bool =
+        spans |> List.exists (fun span -> encloses span call.At)
+
+    let ofClaims, others =
+        List.partition (isWithin (claimSpans observers program)) calls
+
+    let claimed = reached program calls ofClaims
+
+    let executed =
+        others
+        |> List.filter (isWithin [ for f in functionsOf program -> f.Span ] >> not)
+        |> reached program calls
+
+    let spared =
+        [
+            for f in functionsOf program do
+                if claimed.Contains f && executed.Contains f && not (inExpr f.Body).IsEmpty then
+                    f.Name.Text
+        ]
 
     let inFunction (f: Function) : Change list =
-        if claimed.Contains f.Name.Text then [] else inExpr f.Body
+        if claimed.Contains f then [] else inExpr f.Body
 
     let inMember (observers: HashSet<Statement>) (m: Member) : string * Change list =
         match m with
@@ -344,4 +370,5 @@ let ofProgram (namesIn: Span -> Set<string>) (program: Program) : Site list =
                 for name, changes in List.map (inMember (observers node)) node.Members do
                     yield! owned $"{node.Role.Text}.{name}" changes
             | _ -> ()
-    ]
+    ],
+    spared

@@ -30,6 +30,9 @@ internal sealed record SimulationReport
     /// <summary>Those that were not.</summary>
     internal required IReadOnlyList<string> NotChecked { get; init; }
 
+    /// <summary>The checks that were not finished.</summary>
+    internal required IReadOnlyList<Shortfall> LeftOut { get; init; }
+
     /// <summary>The short form of the run that went wrong; null where none did.</summary>
     internal required TraceReport? Trace { get; init; }
 

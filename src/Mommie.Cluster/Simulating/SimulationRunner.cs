@@ -18,6 +18,7 @@ namespace Mommie.Cluster.Simulating;
 /// <param name="LogMode">Whether nodes keep logs and start again; null where the seed says.</param>
 /// <param name="Runs">The most runs to make; null if only the steps limit them.</param>
 /// <param name="IsFaultless">Whether runs have no faults, and last until their calls are answered.</param>
+/// <param name="Budgets">The amount of each budget.</param>
 internal sealed record SimulationOptions(
     long Seed,
     long Steps,
@@ -26,7 +27,8 @@ internal sealed record SimulationOptions(
     string? Trace,
     LogMode? LogMode,
     long? Runs,
-    bool IsFaultless
+    bool IsFaultless,
+    IReadOnlyDictionary<string, long> Budgets
 );
 
 /// <summary>From a program and its plan to simulated runs and a report.</summary>
@@ -141,6 +143,7 @@ internal sealed class SimulationRunner(RunContext context)
             LooksAtInvariants = options.Checks is not null,
             Checked = system.Checked,
             NotChecked = system.NotChecked,
+            LeftOut = result.Failure is null ? [.. SimulationShortfalls.Of(system, result)] : [],
             Trace = trace is null
                 ? null
                 : Traces.Retell(Traces.Read(new SourceText(options.Trace ?? "", trace)), source, namesFields: false),
@@ -148,6 +151,7 @@ internal sealed class SimulationRunner(RunContext context)
             [
                 .. system.NotChecked.Select(name => NotChecked(source, name, system.HasGivenUp(name))),
                 .. SimulationWarnings.Of(source, result),
+                .. SimulationShortfalls.Warnings(source, system, result),
                 .. result.Failure is { } failure ? [Found(source, failure)] : Array.Empty<Diagnostic>(),
                 .. isInterrupted ? [Interruption.Warning()] : Array.Empty<Diagnostic>(),
             ],
@@ -219,6 +223,8 @@ internal sealed class SimulationRunner(RunContext context)
                 LogMode = options.LogMode,
                 MostRuns = options.Runs ?? long.MaxValue,
                 IsFaultless = options.IsFaultless,
+                SlowsTimers = !options.IsFaultless,
+                Amounts = options.Budgets,
             };
         }
         catch (SettingException e)

@@ -19,13 +19,13 @@ internal sealed record Operation(
 /// </summary>
 internal sealed class HistoryMonitor(Func<object> initial)
 {
-    /// <summary>The most possibilities that one answer may try. Their number is exponential in that of the pending calls.</summary>
-    private const int MostPossibilities = 20_000;
-
     private readonly List<PendingCall> pending = [];
     private List<Possibility>? possible;
 
     internal List<Operation> Operations { get; } = [];
+
+    /// <inheritdoc cref="Budgets.Histories"/>
+    internal long MostPossibilities { get; set; } = Budgets.Usual[Budgets.Histories];
 
     /// <summary>Why the history is not linearizable; null while it is.</summary>
     internal string? Objection { get; private set; }

@@ -18,7 +18,7 @@ internal static class Rehearsal
         for (var seed = 0; seed < Math.Max(Runs / system.Scale.Nodes, 1); seed++)
         {
             var run = new SimulatedRun(system, (ulong)seed, said.Add);
-            run.Run(Steps * system.Scale.Steps, default);
+            run.Run(Steps * system.Scale.Steps, mostToSettle: 0, default);
             system.Recorded.AddRange(run.Overheard);
         }
 

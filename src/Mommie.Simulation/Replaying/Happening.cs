@@ -89,8 +89,6 @@ internal sealed record Happening(Principal Node, WireStatement? Statement, bool 
 /// <summary>A core that writes down what it is given.</summary>
 internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAround(core), INodeCore, IRestartable
 {
-    private TimeSpan now;
-
     /// <summary>Called after each <see cref="Run"/>.</summary>
     internal Action? Ran { get; init; }
 
@@ -116,7 +114,7 @@ internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAr
 
     bool IRestartable.Restart()
     {
-        tape(new(Me, null, false, null, now) { Restarts = true });
+        tape(new(Me, null, false, null, CoreTime) { Restarts = true });
         return Inner.Restartable!.Restart();
     }
 
@@ -135,7 +133,7 @@ internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAr
     public override byte[] SaveSnapshot()
     {
         var snapshot = base.SaveSnapshot();
-        tape(new(Me, null, false, null, now) { Rebuilds = true });
+        tape(new(Me, null, false, null, CoreTime) { Rebuilds = true });
         return snapshot;
     }
 
@@ -143,7 +141,7 @@ internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAr
     public override void Rebuild()
     {
         base.Rebuild();
-        tape(new(Me, null, false, null, now) { Rebuilds = true });
+        tape(new(Me, null, false, null, CoreTime) { Rebuilds = true });
     }
 
     /// <inheritdoc/>
@@ -154,17 +152,10 @@ internal sealed class TapedCore(INodeCore core, Action<Happening> tape) : CoreAr
     }
 
     /// <inheritdoc/>
-    public override void Advance(TimeSpan time)
-    {
-        now = time;
-        base.Advance(time);
-    }
-
-    /// <inheritdoc/>
     public override bool Run()
     {
         tape(
-            new(Me, null, false, null, now)
+            new(Me, null, false, null, CoreTime)
             {
                 FiringLimit = Inner.Restartable?.FiringLimit,
                 Reading = DeadlineClock?.Reading,

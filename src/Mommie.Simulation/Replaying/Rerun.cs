@@ -33,7 +33,7 @@ internal sealed class Rerun
         foreach (var (me, _) in system.Nodes.Where(n => !faults.Lying.Contains(n.Principal)))
         {
             var core = run.Program.Create(
-                system.SettingOf(me, run.Content),
+                system.SettingOf(me, run.Content, run.TimedPlan),
                 me,
                 judge.NewApplication(notes),
                 new Host(statement => published.TryAdd(statement, reached.GetValueOrDefault(me)))

@@ -13,7 +13,8 @@ internal abstract class CoreAround(INodeCore core) : INodeCore
     public string Role => core.Role;
 
     /// <inheritdoc/>
-    public virtual TimeSpan? NextDeadline => core.NextDeadline;
+    public virtual TimeSpan? NextDeadline =>
+        TimerGap > TimeSpan.Zero && core.NextDeadline < CoreTime + TimerGap ? CoreTime + TimerGap : core.NextDeadline;
 
     /// <inheritdoc/>
     public IDeadlineClock? DeadlineClock => core.DeadlineClock;
@@ -31,6 +32,12 @@ internal abstract class CoreAround(INodeCore core) : INodeCore
     public IEnumerable<WireStatement> HeldStatements => core.HeldStatements;
 
     IEnumerable<(WireStatement Statement, Principal Payer)> INodeCore.Received => core.Received;
+
+    /// <summary>The core learns the time only at this interval, so its timers are late. A program must allow for that.</summary>
+    internal TimeSpan TimerGap { get; set; }
+
+    /// <summary>The time that the core was last told.</summary>
+    protected TimeSpan CoreTime { get; private set; }
 
     /// <summary>The core that does the work.</summary>
     protected INodeCore Inner => core;
@@ -72,7 +79,14 @@ internal abstract class CoreAround(INodeCore core) : INodeCore
     public virtual bool Drop(string input) => core.Drop(input);
 
     /// <inheritdoc/>
-    public virtual void Advance(TimeSpan now) => core.Advance(now);
+    public virtual void Advance(TimeSpan now)
+    {
+        if (TimerGap == TimeSpan.Zero || now >= CoreTime + TimerGap)
+        {
+            CoreTime = now;
+            core.Advance(now);
+        }
+    }
 
     /// <inheritdoc/>
     public virtual bool Run() => core.Run();

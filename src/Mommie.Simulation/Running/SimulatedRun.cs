@@ -17,13 +17,16 @@ internal sealed class SimulatedRun
 {
     private const int ShortestLength = 50;
     private const ulong LongestLength = 1 << 6;
-    private const int MostStepsOfDelivery = 20_000;
     private const int MostShown = 100;
 
     // With tiny quotas, a run needs calls and steps to fill them, and may then retransmit for ever.
     private const int CallsToFillQuotas = 24;
     private const int StepsToFillQuotas = 400;
     private const int MostStepsOfFullQuotas = 3_000;
+
+    // Most runs settle sooner. One that does not may be spending its steps on a heartbeat, so its timers are stretched.
+    private const int StepsBeforeStretching = 200;
+    private const int TicksInARest = 4;
     private static readonly TimeSpan ShortestRest = TimeSpan.FromSeconds(20);
 
     private readonly SimulatedSystem system;
@@ -55,7 +58,7 @@ internal sealed class SimulatedRun
     private readonly TimeSpan patience;
     private readonly TimeSpan rest;
     private TimeSpan lastTurn;
-    private bool isSettling;
+    private int? settlesFrom;
 
     /// <summary>Prepares a run.</summary>
     /// <param name="system">The program and its deployment.</param>
@@ -72,7 +75,8 @@ internal sealed class SimulatedRun
         Clocks = new(system.Plan, dice.Other(-3));
         watch = new(system, judge, Clocks);
         var hasFaults = rehearsed is null && !system.IsFaultless;
-        var weather = Weather.Of(system.Plan, system.Scale, dice.Other(1));
+        TimedPlan = FastTimers.PlanOf(system, dice.Other(-5));
+        var weather = Weather.Of(TimedPlan, system.Scale, dice.Other(1));
         weather = system.IsFaultless ? weather.Healthy(system.Plan) : weather;
         Faults = Faults.Of(hasFaults ? judge.Faults : [], dice.Other(2));
         judge.Begin(Faults.Lying, Faults.Stopping);
@@ -164,6 +168,9 @@ internal sealed class SimulatedRun
     /// <summary>The program, with the choices that FOR makes in this run.</summary>
     internal NodeProgram Program { get; }
 
+    /// <summary>The plan, with the DURATIONs of this run.</summary>
+    internal Plan TimedPlan { get; }
+
     /// <summary>What the DEADLINEs go by.</summary>
     internal NodeClocks Clocks { get; }
 
@@ -175,6 +182,9 @@ internal sealed class SimulatedRun
 
     /// <summary>How many there were.</summary>
     internal int Steps { get; private set; }
+
+    /// <summary>How it has settled, in the last of those steps; null if it is not a run that does.</summary>
+    internal Settling? Settling { get; private set; }
 
     /// <summary>What went wrong first; null where nothing did.</summary>
     internal Violation? Violation =>
@@ -239,7 +249,10 @@ internal sealed class SimulatedRun
         && seats.TrueForAll(s => !s.Node.IsReady && s.Node.Status().Owed == 0);
 
     /// <summary>Runs until something is wrong, nothing happens any more, or it is long enough.</summary>
-    internal void Run(int most, CancellationToken cancel)
+    /// <param name="most">The most steps before it settles.</param>
+    /// <param name="mostToSettle">The most further steps.</param>
+    /// <param name="cancel">Ends it between two steps.</param>
+    internal void Run(int most, int mostToSettle, CancellationToken cancel)
     {
         while (
             Violation is null
@@ -251,9 +264,9 @@ internal sealed class SimulatedRun
             && scheduler.Next()
         ) { }
 
-        if (isPatient && Violation is null && Steps < most && !cancel.IsCancellationRequested)
+        if (isPatient && Violation is null && !cancel.IsCancellationRequested)
         {
-            Settle(most, cancel);
+            Settling = Settle(mostToSettle, cancel);
         }
 
         IsStalled = Violation is null && IsFaultFree && Calls.Awaited.Any() && IsAtRest;
@@ -281,59 +294,88 @@ internal sealed class SimulatedRun
         [.. seats.Where(s => s.IsAlive && !Faults.Lying.Contains(s.Me)).Select(s => s.Me)];
 
     // The network is whole from now on, and nobody stops any more: what was published has to arrive.
-    private void Settle(int most, CancellationToken cancel)
+    private Settling Settle(int most, CancellationToken cancel)
     {
-        isSettling = true;
+        var first = Steps;
+        settlesFrom = first;
         troubles.End();
         outages.End();
         pauses?.End();
         liars.ForEach(liar => liar.LimitInventions());
         var living = Living();
         statements.StopPublishing();
+
         // Byzantine nodes may keep the others busy for ever, and one run must not use up the steps of all.
-        var last = Math.Min(
-            most,
-            Steps + ((hasTinyQuotas ? MostStepsOfFullQuotas : MostStepsOfDelivery) * system.Scale.Steps)
-        );
+        var usual = Math.Min(system.Amounts[Budgets.Settling], int.MaxValue);
+        var own =
+            (hasTinyQuotas ? usual * MostStepsOfFullQuotas / Budgets.Usual[Budgets.Settling] : usual)
+            * system.Scale.Steps;
+        var last = first + Math.Min(own, most);
+        var standsStill = AwaitDelivery(living, last, cancel);
+        var isDelivered = !statements.IsOwing(living);
+        var isComplete = standsStill;
+        if (standsStill)
+        {
+            JudgeStandstill(living);
+        }
+        else if (Violation is null && isDelivered)
+        {
+            // What is accepted meanwhile may not have been attested to all.
+            var accepted = statements.Auditable.Where(a => living.Contains(a.Holder)).TakeLast(MostShown).ToList();
+            isComplete = HasRested(last, cancel);
+            if (isComplete)
+            {
+                ShowAround(living, accepted.Where(a => statements.HasBelieved(a.Statement, a.Holder)));
+            }
+        }
+
+        var cut =
+            isComplete || Violation is not null || cancel.IsCancellationRequested ? SettlingCut.None
+            : own <= most ? SettlingCut.OwnBudget
+            : SettlingCut.SharedSteps;
+        return new(Steps - first, standsStill || isDelivered, cut);
+    }
+
+    // Returns whether delivery stands still. Tiny caches make it slow, so only then has it failed.
+    private bool AwaitDelivery(HashSet<Principal> living, long last, CancellationToken cancel)
+    {
         var (end, kept) = (scheduler.Now + (rest * 3), statements.KeptPromises);
         while (
             Violation is null
             && (statements.IsOwing(living) || Blocked(living).Any())
             && Steps < last
-            && scheduler.Now < end
             && !cancel.IsCancellationRequested
-            && scheduler.Next()
         )
         {
-            // Tiny caches make delivery slow. It has failed only once it stands still.
+            if (!scheduler.Next())
+            {
+                return true;
+            }
+
             if (statements.KeptPromises > kept)
             {
                 (end, kept) = (scheduler.Now + (rest * 3), statements.KeptPromises);
             }
-        }
 
-        if (scheduler.Now >= end)
-        {
-            statements.LookAtDelivery(living, CoreOf);
-            foreach (
-                var (seat, call) in Blocked(living).Where(blocked => scheduler.Now - blocked.Call.Since > rest * 2)
-            )
+            if (scheduler.Now >= end)
             {
-                // A verifier may have a statement from a replay, while its issuer holds it back behind a deferred one.
-                var verifiers = seats.Where(s => living.Contains(s.Me) && s.Node.Core is TapedCore);
-                if (!verifiers.Any(verifier => statements.Quotas.IsDeferring(CoreOf(verifier.Me), seat.Me, seat.Me)))
-                {
-                    statements.Quotas.Blocked(seat.Node.Core, call.Input, statements.BacklogOf(seat.Me, living));
-                }
+                return true;
             }
         }
-        else if (Violation is null && !statements.IsOwing(living))
+
+        return false;
+    }
+
+    private void JudgeStandstill(HashSet<Principal> living)
+    {
+        statements.LookAtDelivery(living, CoreOf);
+        foreach (var (seat, call) in Blocked(living).Where(blocked => scheduler.Now - blocked.Call.Since > rest * 2))
         {
-            // What is accepted meanwhile may not have been attested to all.
-            var accepted = statements.Auditable.Where(a => living.Contains(a.Holder)).TakeLast(MostShown).ToList();
-            if (HasRested(last, cancel))
+            // A verifier may have a statement from a replay, while its issuer holds it back behind a deferred one.
+            var verifiers = seats.Where(s => living.Contains(s.Me) && s.Node.Core is TapedCore);
+            if (!verifiers.Any(verifier => statements.Quotas.IsDeferring(CoreOf(verifier.Me), seat.Me, seat.Me)))
             {
-                ShowAround(living, accepted.Where(a => statements.HasBelieved(a.Statement, a.Holder)));
+                statements.Quotas.Blocked(seat.Node.Core, call.Input, statements.BacklogOf(seat.Me, living));
             }
         }
     }
@@ -347,18 +389,18 @@ internal sealed class SimulatedRun
         select (seat, call);
 
     // Those who attest have time to do so. A run that ends before has shown nothing.
-    private bool HasRested(int most, CancellationToken cancel)
+    private bool HasRested(long last, CancellationToken cancel)
     {
         var end = scheduler.Now + rest;
-        while (
-            Violation is null
-            && Steps < most
-            && scheduler.Now < end
-            && !cancel.IsCancellationRequested
-            && scheduler.Next()
-        ) { }
+        while (Violation is null && Steps < last && !cancel.IsCancellationRequested)
+        {
+            if (!scheduler.Next() || scheduler.Now >= end)
+            {
+                return Violation is null;
+            }
+        }
 
-        return Violation is null && scheduler.Now >= end;
+        return false;
     }
 
     // Whoever has accepted a statement as auditable can convince its auditors.
@@ -386,9 +428,14 @@ internal sealed class SimulatedRun
     {
         Steps++;
         lastTurn = scheduler.Now;
-        if (!isSettling)
+        if (settlesFrom is null)
         {
             partitions.Step();
+        }
+        else if (Steps - settlesFrom >= StepsBeforeStretching * system.Scale.Steps)
+        {
+            // On every step, since a node that was down comes back with a new core.
+            seats.ForEach(seat => (seat.Node.Core as CoreAround)?.TimerGap = rest / TicksInARest);
         }
 
         troubles.Step();
@@ -488,7 +535,7 @@ internal sealed class SimulatedRun
     private NodeSetup SetupOf(Principal me, NodeProgram program, INotary notary, bool knowsAllContent = false) =>
         new()
         {
-            Plan = system.Plan,
+            Plan = TimedPlan,
             Program = program,
             Self = me,
             Notary = notary,

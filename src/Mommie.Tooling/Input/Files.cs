@@ -68,28 +68,52 @@ internal sealed class Files(Stream standardInput)
         return source;
     }
 
-    /// <summary>A text as a seekable stream of UTF-8. A regular file in that encoding is not loaded, so it may have any size.</summary>
-    internal Stream OpenUtf8(string path)
+    /// <summary>
+    /// A log as a seekable stream of UTF-8. A regular file in that encoding is not loaded, so it may have any size, and may be
+    /// compressed.
+    /// </summary>
+    internal Stream OpenUtf8(string path, CancellationToken cancel)
     {
+        if (OpenLog(path, cancel) is { } file)
+        {
+            Span<byte> start = stackalloc byte[4];
+
+            // In UTF-16 and UTF-32, JSON has a zero byte among its first four, with or without a byte order mark.
+            if (!start[..file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)].Contains((byte)0))
+                return file;
+            file.Dispose();
+        }
+
+        return new MemoryStream(Encoding.UTF8.GetBytes(ReadLog(path).Text));
+    }
+
+    /// <summary>Reads a trace, which may be compressed.</summary>
+    internal SourceText ReadLog(string path)
+    {
+        using var file = OpenLog(path, CancellationToken.None);
+        if (file is null)
+            return Read(path);
+        ExpectFitting(path, file.Length, isSource: false);
+        var bytes = new byte[file.Length];
+        file.ReadExactly(bytes);
+        return read[path] = new(path, Decode(path, bytes).Text);
+    }
+
+    // Null unless it is a regular file.
+    private static Stream? OpenLog(string path, CancellationToken cancel)
+    {
+        if (path == "-" || !File.Exists(path) || WholeFile.IsStream(path))
+            return null;
         try
         {
-            if (path != "-" && File.Exists(path) && !WholeFile.IsStream(path))
-            {
-                var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-                Span<byte> start = stackalloc byte[4];
-
-                // In UTF-16 and UTF-32, JSON has a zero byte among its first four, with or without a byte order mark.
-                if (!start[..file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)].Contains((byte)0))
-                    return file;
-                file.Dispose();
-            }
+            FileStream Open() => new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            using var file = Open();
+            return Compression.Expand(path, file, cancel) ?? Open();
         }
         catch (Exception e) when (IsSystem(e))
         {
             throw new InputException("MOM8002", path, Unreadable + Reason(e), FixForReading(e));
         }
-
-        return new MemoryStream(Encoding.UTF8.GetBytes(Read(path).Text));
     }
 
     /// <summary>How a file that was read holds its text.</summary>

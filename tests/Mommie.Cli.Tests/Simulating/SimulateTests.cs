@@ -8,7 +8,8 @@ namespace Mommie.Cli.Tests.Simulating;
 /// <summary>Simulated runs.</summary>
 public sealed class SimulateTests
 {
-    private const double LeastShareOfRuns = 1.0 / 6;
+    private const double LeastShareOfRuns = 1.0 / 2;
+    private const double LeastShareJudged = 1.0 / 4;
 
     private const string TwoProposers = "owner = MAP{ 0: p1, 1: p2, 2: p1, 3: p2 };|p1 : Proposer; p2 : Proposer;";
 
@@ -109,7 +110,7 @@ public sealed class SimulateTests
         Assert.Equal(ExitCode.Refuted, Tool.Run("replay", SpecOf(program), otherwise).Code);
     }
 
-    // The oracles for deployments are paid from the same steps, and --check turns them off. They must leave enough runs.
+    // The oracles for deployments make some runs longer, and --check turns them off. They must leave enough runs, and judge enough.
     [Theory]
     [Integration]
     [MemberData(nameof(CorrectNames))]
@@ -120,6 +121,15 @@ public sealed class SimulateTests
         Assert.Equal(0, report.GetProperty("notChecked").GetArrayLength());
         if (setup.Options.Contains("--check"))
             return;
+
+        var (settling, judged) = (
+            report.GetProperty("settlingRuns").GetInt64(),
+            report.GetProperty("judgedRuns").GetInt64()
+        );
+        Assert.True(
+            judged > 0 && judged >= LeastShareJudged * settling,
+            $"{judged} of {settling} settling runs were judged"
+        );
 
         var invariants = report.GetProperty("checked").EnumerateArray().Select(name => $" --check {name}");
         var most = Withstand(setup, "--steps 10000" + string.Concat(invariants)).GetProperty("runs").GetInt64();

@@ -141,7 +141,7 @@ internal sealed class DeploymentOracle(
     private static SimulatedRun Run(SimulatedSystem system, int seed, int steps)
     {
         var run = new SimulatedRun(system, (ulong)seed);
-        run.Run(steps, default);
+        run.Run(steps, mostToSettle: steps, default);
         return run;
     }
 

@@ -63,6 +63,7 @@ let private options: LogReplay.Options =
     {
         ChecksInvariants = false
         MaxStates = 2_000
+        Amounts = Map.empty
         StepsShown = Int32.MaxValue
         Progress = fun _ _ _ -> ()
     }

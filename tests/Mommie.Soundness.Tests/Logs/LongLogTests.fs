@@ -53,6 +53,7 @@ let private allocated (text: string) (ending: string list) (rounds: int) : float
         {
             ChecksInvariants = false
             MaxStates = 50_000
+            Amounts = Map.empty
             StepsShown = 0
             Progress = fun _ _ _ -> ()
         }

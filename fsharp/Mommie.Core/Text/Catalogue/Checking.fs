@@ -370,4 +370,11 @@ let entries: CatalogueEntry list =
             "A mutant's name comes from its NODE, its member, its kind and the words that it changes. It changes if one of those does."
             "mommie mutate Election.mommie --write Voter.Cast.condition.0000"
             "mutation.md, Survivors"
+        entry
+            "MOM4114"
+            "a check left something out"
+            "A budget ran out, or a rule excluded something, so the result does not cover it. Text has this as a `left out` line, \
+             and JSON in `leftOut`."
+            "mommie replay Election.mommie logs --invariants --budget pairs=0"
+            "commands.md, What a check left out"
     ]

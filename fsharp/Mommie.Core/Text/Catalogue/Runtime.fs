@@ -141,6 +141,13 @@ let entries: CatalogueEntry list =
             "WHEN [q R == 67, ME, NOONE] Vote v {{ n == *ns; }} WHERE isPrime(SUM(ns))"
             "matching.md, Quorums"
         entry
+            "MOM6028"
+            "no simulated run was judged for delivery"
+            "One run in three goes on without faults until every statement has arrived or nothing moves. No run got that far, \
+             so a deployment that never delivers a statement would have passed."
+            "mommie simulate Election.mommie --deployment macs.deploy --steps 10"
+            "simulation.md"
+        entry
             "MOM6040"
             "backup is not final"
             "The service kept accepting writes after the backup, and the restored service lacks them. To move a \

@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Mommie.Api;
+using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
 using Mommie.Tooling.Input;
 
@@ -36,6 +37,7 @@ internal static class ReplayCommand
             if (result.Tokens is [var given] && !(int.TryParse(given.Value, out var most) && most > 0))
                 result.AddError($"--max-states takes a positive whole number, not '{given.Value}'");
         });
+        var budgets = new BudgetOption(new ReplayOptions().Budgets);
         var command = new Command("replay", "Validate a trace or an implementation's logs against a program")
         {
             program,
@@ -43,6 +45,7 @@ internal static class ReplayCommand
             invariants,
             html,
             maxStates,
+            budgets,
         };
         command.SetAction(parse =>
             session.Run(
@@ -52,18 +55,23 @@ internal static class ReplayCommand
                     var page = parse.GetValue(html);
                     Files.ExpectWritable(page);
                     var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    var paths = TraceCommand.Paths(parse.GetRequiredValue(file));
+                    var paths = LogPaths.Of(parse.GetRequiredValue(file));
                     var options = new ReplayOptions
                     {
                         ChecksInvariants = parse.GetValue(invariants),
                         MaxStates = parse.GetValue(maxStates),
+                        Budgets = budgets.Read(parse),
                         StepsShown = page is null ? 0 : MostStepsDrawn,
                     };
-                    var (report, isPlain) = Replay(session, source, paths, options);
-                    var code = ExitCodes.Of(report.Verdict);
-                    renderer.Diagnostics(report.Diagnostics, code);
-                    foreach (var line in report.Accepted ? Summary(report, paths, isPlain, options) : [])
-                        renderer.Line(Words.Printable(line));
+                    var (report, isPlain) = Replay(session, source, paths.Logs, options);
+                    var summary = new ReplaySummary(
+                        report,
+                        paths.Logs,
+                        isPlain,
+                        options.ChecksInvariants,
+                        [.. paths.LeftOut, .. report.LeftOut]
+                    );
+                    renderer.Replay(summary);
                     if (page is not null && report.Run is { } run)
                     {
                         TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, run, source));
@@ -71,37 +79,11 @@ internal static class ReplayCommand
                             renderer.Line($"the page leaves out the first {Words.Count(report.StepsOmitted, "step")}");
                     }
 
-                    return code;
+                    return summary.Code;
                 }
             )
         );
         return command;
-    }
-
-    private static IEnumerable<string> Summary(
-        ReplayReport report,
-        IReadOnlyList<string> paths,
-        bool isPlain,
-        ReplayOptions options
-    )
-    {
-        var steps = Words.Count(report.Steps, isPlain ? "event" : "step");
-        var what = paths is [var one]
-            ? $"{one}: {steps} of MODEL {report.Model}"
-            : $"{paths.Count} {(isPlain ? "logs" : "traces")} merged: {steps}";
-        var trusted =
-            report.Nodes.Count > 0
-                ? $"; covers {Words.List(report.Nodes)}, and trusts the statements of other nodes"
-                : "";
-        yield return $"{what}, all valid{trusted}";
-        if (report.Holding.Count > 0)
-            yield return $"holds in the runs that were tried: {string.Join(", ", report.Holding)}";
-        if (options.ChecksInvariants && report is { Verdict: Verdict.Ok, Holding.Count: 0 })
-            yield return "the program has no INVARIANT";
-        if (report.Unexercised.Count > 0)
-            yield return $"never exercised: {string.Join(", ", report.Unexercised)}";
-        if (report.Ignored.Count > 0)
-            yield return $"ignored fields: {string.Join(", ", report.Ignored.Take(10))}{(report.Ignored.Count > 10 ? ", ..." : "")}";
     }
 
     private static (ReplayReport Report, bool IsPlain) Replay(
@@ -116,9 +98,9 @@ internal static class ReplayCommand
         try
         {
             foreach (var path in paths)
-                logs.Add(new(path, session.Files.OpenUtf8(path)));
+                logs.Add(new(path, session.Files.OpenUtf8(path, session.Terminal.Interrupted)));
             var isPlain = logs.Exists(Traces.IsPlain);
-            var traces = isPlain ? [] : paths.Select(session.Files.Read).ToList();
+            var traces = isPlain ? [] : paths.Select(session.Files.ReadLog).ToList();
             options.Progress = (doing, count, total) =>
             {
                 session.Terminal.Interrupted.ThrowIfCancellationRequested();

@@ -6,6 +6,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Cluster;
 using Mommie.Cluster.Simulating;
 using Mommie.Runtime.Hosting;
+using Mommie.Simulation;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
@@ -26,7 +27,7 @@ internal static class SimulateCommand
         };
         var steps = new Option<long>("--steps")
         {
-            Description = "Stop after this many node steps, summed over all runs",
+            Description = "Stop after this many node steps, summed over all runs; runs get as many more to settle",
             HelpName = "N",
             DefaultValueFactory = _ => 100_000,
         };
@@ -84,6 +85,7 @@ internal static class SimulateCommand
                     "--no-invariants cannot be combined with --no-faults: the first checks only for attacks, and the second disables attacks"
                 );
         });
+        var budgets = new BudgetOption(Budgets.Usual);
         var command = new Command(
             "simulate",
             "Simulate a deployment deterministically, with faults and Byzantine nodes"
@@ -100,6 +102,7 @@ internal static class SimulateCommand
         command.Add(noInvariants);
         command.Add(noFaults);
         command.Add(logMode);
+        command.Add(budgets);
         command.Add(trace);
         command.SetAction(parse =>
             session.Run(
@@ -119,7 +122,8 @@ internal static class SimulateCommand
                             parse.GetValue(trace),
                             parse.GetValue(logMode),
                             parse.GetValue(runs),
-                            parse.GetValue(noFaults)
+                            parse.GetValue(noFaults),
+                            budgets.Read(parse)
                         )
                     )
             )

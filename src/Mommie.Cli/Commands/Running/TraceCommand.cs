@@ -24,12 +24,15 @@ internal static class TraceCommand
                 renderer =>
                 {
                     Files.ExpectWritable(parse.GetValue(html));
-                    var trace = Read(session, parse.GetRequiredValue(file));
+                    var paths = LogPaths.Of(parse.GetRequiredValue(file));
+                    var trace = Read(session, paths.Logs);
                     var source = Source(session, trace);
                     if (parse.GetValue(html) is { } page)
                         TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, trace, source));
                     else
                         renderer.Trace(session.Compute(() => Traces.Retell(trace, source, namesFields: false)));
+                    foreach (var line in LeftOut.Lines(paths.LeftOut))
+                        renderer.Line(Words.Printable(line));
                     return ExitCode.Ok;
                 }
             )
@@ -49,26 +52,10 @@ internal static class TraceCommand
             }
         );
 
-    /// <summary>The paths of trace files; a directory stands for the traces and logs in it.</summary>
-    internal static IReadOnlyList<string> Paths(IEnumerable<string> paths) =>
-        [.. paths.SelectMany(path => Directory.Exists(path) ? TracesIn(path) : [path])];
-
-    private static List<string> TracesIn(string directory) =>
-        Files.In(directory, "").Where(IsTrace).ToList() is { Count: > 0 } found
-            ? found
-            : throw new InputException(
-                "MOM8002",
-                directory,
-                "this directory contains no trace file",
-                "Name a .jsonl or .ndjson file, or the directory of `mommie run --trace`."
-            );
-
-    private static bool IsTrace(string path) => Path.GetExtension(path).ToUpperInvariant() is ".JSONL" or ".NDJSON";
-
     // What is wrong with the files ends the command.
     private static TraceReport Read(Session session, IEnumerable<string> paths)
     {
-        var texts = Paths(paths).Select(session.Files.Read).ToList();
+        var texts = paths.Select(session.Files.ReadLog).ToList();
         var trace = session.Compute(() => Traces.ReadMerged(texts));
         return trace.Diagnostics.Count > 0 ? throw new InputException(trace.Diagnostics) : trace;
     }

@@ -35,7 +35,14 @@ internal interface IRenderer
 
     /// <summary>What <c>mutate</c> found. <paramref name="listsAll"/>: whether text also lists the mutants that were caught.</summary>
     void Mutation(MutationReport report, bool listsAll) =>
-        Diagnostics([.. report.Diagnostics, .. report.Findings], ExitCodes.Of(report.Verdict));
+        Diagnostics(
+            [.. report.Diagnostics, .. report.Findings, .. LeftOut.Remarks(report.LeftOut)],
+            ExitCodes.Of(report.Verdict)
+        );
+
+    /// <summary>What <c>replay</c> found.</summary>
+    void Replay(ReplaySummary summary) =>
+        Diagnostics([.. summary.Report.Diagnostics, .. LeftOut.Remarks(summary.Shortfalls)], summary.Code);
 
     /// <summary>The result file that a shard has written.</summary>
     void Shard(string file, string summary) =>
@@ -56,7 +63,8 @@ internal interface IRenderer
     void Run(RunReport report);
 
     /// <summary>What simulated runs have shown.</summary>
-    void Simulation(SimulationReport report);
+    void Simulation(SimulationReport report) =>
+        Diagnostics([.. report.Diagnostics, .. LeftOut.Remarks(report.LeftOut)], report.Code);
 
     /// <summary>What <c>optimize</c> chose and wrote to a file.</summary>
     void Optimization(OptimizationReport report, string file);

@@ -1,7 +1,6 @@
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Optimizing;
-using Mommie.Cluster.Simulating;
 using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
@@ -43,9 +42,6 @@ internal sealed class MSBuildRenderer(TextWriter output) : IRenderer
 
     /// <inheritdoc/>
     public void Optimization(OptimizationReport report, string file) => Diagnostics(report.Diagnostics, ExitCode.Ok);
-
-    /// <inheritdoc/>
-    public void Simulation(SimulationReport report) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
     public void Gate(GateReport report) => Diagnostics(report.Findings, report.Code);

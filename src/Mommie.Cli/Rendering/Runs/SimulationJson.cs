@@ -15,6 +15,9 @@ internal static class SimulationJson
         json.WriteNumber("seed", report.Seed);
         json.WriteNumber("runs", report.Result.Runs);
         json.WriteNumber("steps", report.Result.Steps);
+        json.WriteNumber("settlingSteps", report.Result.SettlingSteps);
+        json.WriteNumber("settlingRuns", report.Result.Settling);
+        json.WriteNumber("judgedRuns", report.Result.Judged);
         json.WriteNumber("firings", report.Result.Firings);
         json.WriteNumber("restarts", report.Result.Restarts);
         json.WriteNumber("snapshots", report.Result.Snapshots);
@@ -23,6 +26,7 @@ internal static class SimulationJson
         json.WriteNumber("stalledRuns", report.Result.Stalled);
         JsonRenderer.Strings(json, "checked", report.Checked);
         JsonRenderer.Strings(json, "notChecked", report.NotChecked);
+        LeftOut.Write(json, report.LeftOut);
         if (report.Result.Failure is not { } failure)
         {
             json.WriteNull("failure");

@@ -17,6 +17,10 @@ internal static class SimulationText
             yield return $"{Words.Number(result.Answered)} of {Words.Count(result.Calls, "call")} answered";
         if (report.Checked.Count > 0)
             yield return $"checked after each firing: {Words.List([.. report.Checked])}";
+        if (result is { Judged: > 0, Failure: null })
+            yield return $"checked for delivery: {Words.Count(result.Judged, "run")}";
+        foreach (var line in LeftOut.Lines(report.LeftOut))
+            yield return line;
         foreach (var (number, step) in result.Failure?.Violation.Attack.Index() ?? [])
             yield return $"  {number + 1}. {step}";
         var found =

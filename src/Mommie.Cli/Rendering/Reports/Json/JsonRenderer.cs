@@ -40,6 +40,15 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         });
 
     /// <inheritdoc/>
+    public void Replay(ReplaySummary summary) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(summary.Code));
+            WriteDiagnostics(json, summary.Report.Diagnostics);
+            summary.Write(json);
+        });
+
+    /// <inheritdoc/>
     public void Explanations(IReadOnlyList<Explanation> explanations, IReadOnlyList<Concept> concepts) =>
         Write(json =>
         {

@@ -11,6 +11,7 @@ internal static class MutationJson
         json.WriteString("programName", report.ProgramName);
         Strings(json, "models", report.Models);
         JsonRenderer.List(json, "mutants", report.Mutants, mutant => Write(json, mutant));
+        LeftOut.Write(json, report.LeftOut);
     }
 
     private static void Write(Utf8JsonWriter json, MutantReport mutant)
@@ -33,6 +34,7 @@ internal static class MutationJson
         json.WriteStartObject("proof");
         json.WriteString("verdict", Words.Of(proof.Verdict));
         json.WriteString("refutes", proof.Refutes);
+        json.WriteString("model", proof.Model);
         json.WriteString("modelText", proof.ModelText);
         json.WriteEndObject();
     }

@@ -2,7 +2,6 @@ using System.Text.Json;
 using Mommie.Api;
 using Mommie.Cluster;
 using Mommie.Cluster.Optimizing;
-using Mommie.Cluster.Simulating;
 using Mommie.Cluster.Status;
 using Mommie.Gate;
 using Mommie.Tooling.Health;
@@ -37,9 +36,6 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
 
     /// <inheritdoc/>
     public void Optimization(OptimizationReport report, string file) => Diagnostics(report.Diagnostics, ExitCode.Ok);
-
-    /// <inheritdoc/>
-    public void Simulation(SimulationReport report) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
     public void Gate(GateReport report) =>

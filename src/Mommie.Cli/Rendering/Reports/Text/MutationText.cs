@@ -8,8 +8,13 @@ internal sealed class MutationText(TextWriter output, Style style)
     /// <summary>Writes the report. <paramref name="listsAll"/> adds a line for each other mutant.</summary>
     internal void Write(MutationReport report, bool listsAll)
     {
+        var leftOut = LeftOut.Lines(report.LeftOut).ToList();
         if (report.Mutants.Count == 0)
+        {
+            leftOut.ForEach(Line);
             return;
+        }
+
         foreach (var mutant in report.Mutants.Where(m => listsAll && !IsOpen(m)))
             Line($"{Of(mutant.Result)}  {mutant.Name}  {Place(mutant)}: {Cause(mutant)}");
         foreach (var mutant in report.Mutants.Where(IsOpen))
@@ -20,6 +25,7 @@ internal sealed class MutationText(TextWriter output, Style style)
         Count(report, MutantResult.Survived, _ => "");
         Count(report, MutantResult.Undecided, _ => "");
         Count(report, MutantResult.Skipped, _ => ", which `verify` would refuse");
+        leftOut.ForEach(Line);
         var survivors = report.Mutants.Count(m => m.Result == MutantResult.Survived);
         var models = $"{(report.Models.Count == 1 ? "MODEL" : "MODELs")} {Words.List(report.Models)}";
         var undecided = report.Mutants.Count(m => m.Result == MutantResult.Undecided);
@@ -71,6 +77,9 @@ internal sealed class MutationText(TextWriter output, Style style)
             Line($"  {Cause(mutant)}");
         switch (mutant.Proof)
         {
+            case { Model.Length: > 0 } proof:
+                Line($"  it breaks {proof.Refutes}, and MODEL {proof.Model} catches it");
+                break;
             case { Verdict: ProofVerdict.Refuted } proof:
                 Line($"  it breaks {proof.Refutes}, and this MODEL catches it:");
                 foreach (var line in proof.ModelText.TrimEnd().Split('\n'))

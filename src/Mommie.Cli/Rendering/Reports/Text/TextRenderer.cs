@@ -44,6 +44,14 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     }
 
     /// <inheritdoc/>
+    public void Replay(ReplaySummary summary)
+    {
+        Diagnostics(summary.Report.Diagnostics, summary.Code);
+        foreach (var line in summary.Lines)
+            Line(Words.Printable(line));
+    }
+
+    /// <inheritdoc/>
     public void Verification(VerifyReport report, bool whole = false, bool verbose = false) =>
         VerificationText.Write(report, whole, verbose);
 

@@ -1,0 +1,35 @@
+/// The names of logs and of their rotated parts, as logrotate writes them.
+module Mommie.Checking.Logs.LogParts
+
+open System.Text.RegularExpressions
+
+let private name: Regex =
+    Regex(
+        @"^(?<log>.*\.(jsonl|ndjson))([._-](?<part>[0-9][0-9._T-]*))?(\.(gz|zst|xz|bz2|zip))?$",
+        RegexOptions.IgnoreCase ||| RegexOptions.ExplicitCapture
+    )
+
+/// Whether a directory's file of this name is a log, a trace, or a part of one.
+let isLog (path: string) : bool = name.IsMatch path
+
+/// Sorts a log's parts from the oldest to the current one. A higher counter is older, and a later date is newer.
+let private age (path: string) : int * int * string =
+    match name.Match(path).Groups["part"].Value with
+    | "" -> 2, 0, ""
+    | counter when counter.Length <= 5 && Seq.forall System.Char.IsAsciiDigit counter -> 0, -(int counter), ""
+    | date -> 1, 0, date
+
+/// The files by log, each log's parts in order. Two copies of one part stay separate logs, so that merging refuses them.
+let grouped (pathOf: 'file -> string) (files: 'file list) : 'file list list =
+    let logOf (file: 'file) : string =
+        match name.Match(pathOf file) with
+        | m when m.Success -> m.Groups["log"].Value
+        | _ -> pathOf file
+
+    [
+        for _, parts in List.groupBy logOf files do
+            if (List.distinctBy (pathOf >> age) parts).Length = parts.Length then
+                yield List.sortBy (pathOf >> age) parts
+            else
+                yield! List.map List.singleton parts
+    ]

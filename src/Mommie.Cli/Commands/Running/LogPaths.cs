@@ -1,0 +1,51 @@
+using Mommie.Api;
+using Mommie.Tooling.Input;
+
+namespace Mommie.Cli.Commands;
+
+/// <summary>The traces and logs that arguments name, and the other entries of the directories among them.</summary>
+internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string> Skipped)
+{
+    private const int MostNamed = 10;
+
+    /// <summary>The skipped entries, any of which could have changed the verdict.</summary>
+    internal IEnumerable<Shortfall> LeftOut =>
+        Skipped.Count == 0
+            ? []
+            :
+            [
+                new(
+                    "file-names",
+                    $"{string.Join(", ", Skipped.Take(MostNamed))}{(Skipped.Count > MostNamed ? $" and {Words.Number(Skipped.Count - MostNamed)} more" : "")}, "
+                        + "since a directory stands for its .ndjson and .jsonl files, each part once",
+                    Skipped.Count,
+                    ""
+                ),
+            ];
+
+    internal static LogPaths Of(IEnumerable<string> arguments)
+    {
+        var each = arguments.Select(path => Directory.Exists(path) ? In(path) : new LogPaths([path], [])).ToList();
+        return new([.. each.SelectMany(paths => paths.Logs)], [.. each.SelectMany(paths => paths.Skipped)]);
+    }
+
+    private static LogPaths In(string directory)
+    {
+        var files = Files.In(directory, "");
+
+        // `gzip --keep` leaves both forms of one file.
+        var logs = files.Where(file => Traces.IsLogName(file) && !IsCopy(file)).ToList();
+        return logs.Count > 0
+            ? new(logs, [.. files.Except(logs), .. Directory.GetDirectories(directory).Order(StringComparer.Ordinal)])
+            : throw new InputException(
+                "MOM8002",
+                directory,
+                "this directory contains no trace file",
+                "Name a .jsonl or .ndjson file, or the directory of `mommie run --trace`."
+            );
+
+        bool IsCopy(string file) =>
+            Path.GetExtension(file).ToUpperInvariant() is ".GZ" or ".ZST" or ".XZ" or ".BZ2" or ".ZIP"
+            && files.Contains(Path.ChangeExtension(file, null));
+    }
+}

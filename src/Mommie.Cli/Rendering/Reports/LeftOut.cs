@@ -1,0 +1,37 @@
+using System.Text.Json;
+using Mommie.Api;
+
+namespace Mommie.Cli.Rendering;
+
+/// <summary>What a check left out, in each format. All commands show it alike.</summary>
+internal static class LeftOut
+{
+    internal static IEnumerable<string> Lines(IEnumerable<Shortfall> shortfalls) =>
+        shortfalls.Select(s => $"left out: {s.What}{(s.Option.Length == 0 ? "" : $"; try {s.Option}")}");
+
+    internal static void Write(Utf8JsonWriter json, IReadOnlyList<Shortfall> shortfalls) =>
+        JsonRenderer.List(
+            json,
+            "leftOut",
+            shortfalls,
+            s =>
+            {
+                json.WriteString("budget", s.Budget);
+                json.WriteString("what", s.What);
+                json.WriteNumber("count", s.Count);
+                json.WriteString("option", s.Option);
+            }
+        );
+
+    /// <summary>For the formats that have only diagnostics.</summary>
+    internal static IEnumerable<Diagnostic> Remarks(IEnumerable<Shortfall> shortfalls) =>
+        shortfalls.Select(s =>
+            Diagnostic.Create(
+                "MOM4114",
+                Severity.Info,
+                SourceSpan.WholeFile(""),
+                $"left out: {s.What}",
+                s.Option.Length == 0 ? null : $"Try {s.Option}."
+            )
+        );
+}

@@ -1,0 +1,61 @@
+using System.Text.Json;
+using Mommie.Api;
+
+namespace Mommie.Cli.Rendering;
+
+/// <summary>What <c>replay</c> says besides its diagnostics.</summary>
+/// <param name="Report">The result.</param>
+/// <param name="Paths">The files that were read.</param>
+/// <param name="IsPlain">Whether they are plain logs.</param>
+/// <param name="ChecksInvariants">Whether INVARIANTs were asked for.</param>
+/// <param name="Shortfalls">The report's, and the files that were not read.</param>
+internal sealed record ReplaySummary(
+    ReplayReport Report,
+    IReadOnlyList<string> Paths,
+    bool IsPlain,
+    bool ChecksInvariants,
+    IReadOnlyList<Shortfall> Shortfalls
+)
+{
+    private const int MostFieldsListed = 10;
+
+    internal ExitCode Code => ExitCodes.Of(Report.Verdict);
+
+    internal IEnumerable<string> Lines => [.. Report.Accepted ? OfValid() : [], .. LeftOut.Lines(Shortfalls)];
+
+    internal void Write(Utf8JsonWriter json)
+    {
+        JsonRenderer.Strings(json, "files", Paths);
+        json.WriteBoolean("plain", IsPlain);
+        json.WriteString("model", Report.Model);
+        json.WriteBoolean("valid", Report.Accepted);
+        json.WriteNumber("steps", Report.Steps);
+        JsonRenderer.Strings(json, "covered", Report.Covered);
+        JsonRenderer.Strings(json, "trusted", Report.Trusted);
+        JsonRenderer.Strings(json, "holding", Report.Holding);
+        JsonRenderer.Strings(json, "unexercised", Report.Unexercised);
+        JsonRenderer.Strings(json, "ignoredFields", Report.Ignored);
+        LeftOut.Write(json, Shortfalls);
+    }
+
+    private IEnumerable<string> OfValid()
+    {
+        var steps = Words.Count(Report.Steps, IsPlain ? "event" : "step");
+        var what = Paths is [var one]
+            ? $"{one}: {steps} of MODEL {Report.Model}"
+            : $"{Paths.Count} {(IsPlain ? "logs" : "traces")} merged: {steps}";
+        var trusted =
+            Report.Nodes.Count > 0
+                ? $"; covers {Words.List(Report.Nodes)}, and trusts the statements of other nodes"
+                : "";
+        yield return $"{what}, all valid{trusted}";
+        if (Report.Holding.Count > 0)
+            yield return $"holds in the runs that were tried: {string.Join(", ", Report.Holding)}";
+        if (ChecksInvariants && Report is { Verdict: Verdict.Ok, Holding.Count: 0 })
+            yield return "the program has no INVARIANT";
+        if (Report.Unexercised.Count > 0)
+            yield return $"never exercised: {string.Join(", ", Report.Unexercised)}";
+        if (Report.Ignored.Count > 0)
+            yield return $"ignored fields: {string.Join(", ", Report.Ignored.Take(MostFieldsListed))}{(Report.Ignored.Count > MostFieldsListed ? ", ..." : "")}";
+    }
+}

@@ -1,0 +1,88 @@
+using System.IO.Compression;
+using System.Text;
+using System.Text.Json;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Shortfalls;
+
+/// <summary>Every file of a directory is read or named.</summary>
+public sealed class LogDirectoryTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+    private readonly string program;
+
+    public LogDirectoryTests() => program = scratch.Write("Terms.mommie", ElectionLogs.Program);
+
+    private static string Header => ElectionLogs.Header + "\n";
+
+    public void Dispose() => scratch.Dispose();
+
+    [Theory]
+    [InlineData("p1.ndjson.10.gz", "p1.ndjson.9")]
+    [InlineData("p1.ndjson-20270101.gz", "p1.ndjson-20270102")]
+    [InlineData("p1.ndjson.2027-01-01.GZ", "p1.ndjson.2027-01-02.gz")]
+    public void Rotated_parts_are_read_from_the_oldest(string oldest, string older)
+    {
+        Write(oldest, Header + Stand(1));
+        Write(older, Stand(2));
+        Write("p1.ndjson", Stand(3));
+        Assert.Contains("3 events, all valid", Replay().Output);
+
+        Write(older, Stand(5));
+        Assert.Contains($"{older}(1,1,1,1): error MOM4102", Replay().Output);
+    }
+
+    [Fact]
+    public void Other_entries_are_named_in_text_and_in_JSON()
+    {
+        Write("p1.ndjson", Header + Stand(1).Replace("\"to\"", "\"ts\":1,\"to\""));
+        Write("p1.ndjson.gz", Header + Stand(1));
+        Write("p2.log", Header);
+        Write("old/p3.ndjson", Header);
+        Assert.Matches(@"left out: \S*p1.ndjson.gz, \S*p2.log, \S*old,", Replay().Output);
+
+        var report = JsonElement.Parse(Replay("--format", "json").Output);
+        string Listed(string key) => string.Join(' ', report.GetProperty(key).EnumerateArray());
+        Assert.Equal(3, report.GetProperty("leftOut")[0].GetProperty("count").GetInt32());
+        Assert.Equal(
+            ["p1", "p2 p3 p4 p5", "Grant Win", "sent.ts"],
+            [Listed("covered"), Listed("trusted"), Listed("unexercised"), Listed("ignoredFields")]
+        );
+    }
+
+    [Fact]
+    public void Another_compression_is_named()
+    {
+        Write("p1.ndjson", Header + Stand(1));
+        File.WriteAllBytes(scratch.PathOf("logs", "p1.ndjson.1.zst"), [0x28, 0xB5, 0x2F, 0xFD, 0]);
+        var outcome = Replay();
+        Assert.Contains("compressed with zstd", outcome.Output + outcome.Error);
+    }
+
+    [Fact]
+    public void An_incomplete_gzip_file_is_refused()
+    {
+        var path = Write("p1.ndjson.gz", Header + string.Concat(Enumerable.Range(1, 50).Select(Stand)));
+        File.WriteAllBytes(path, File.ReadAllBytes(path)[..^12]);
+        var outcome = Replay();
+        Assert.Contains("damaged or incomplete", outcome.Output + outcome.Error);
+    }
+
+    private static string Stand(int term) =>
+        $$$"""{"node":"p1","sent":{"value":{"term":{{{term}}} },"to":["p2"],"record":"Ask"}}""" + "\n";
+
+    private string Write(string name, string text)
+    {
+        var path = scratch.Write($"logs/{name}", text);
+        if (name.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
+        {
+            using var gzip = new GZipStream(File.Create(path), CompressionLevel.Optimal);
+            gzip.Write(Encoding.UTF8.GetBytes(text));
+        }
+
+        return path;
+    }
+
+    private Outcome Replay(params string[] options) =>
+        Tool.Run(["replay", program, scratch.PathOf("logs"), .. options]);
+}
