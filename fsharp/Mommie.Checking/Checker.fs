@@ -288,8 +288,8 @@ let private explored
                        Omissions.find resolved plan
                    else
                        [])
-                @ (if verdict.IsHolds && not options.SafetyOnly && options.Resume.IsNone then
-                       Omissions.unpassed plan
+                @ (if verdict.IsHolds && not options.SafetyOnly then
+                       Omissions.unpassed model (e.Wanted :: [ for _, a in answers -> a.Wanted ])
                    else
                        [])
                 @ (if verdict.IsHolds && not options.SafetyOnly then

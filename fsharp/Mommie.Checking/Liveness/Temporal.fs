@@ -39,6 +39,8 @@ type Answer =
         Remarks: string list
         /// what the property asks about and never comes up
         Unmet: Unmet list
+        /// if it holds: the integers that its triggers asked of lies
+        Wanted: WantedIntegers.Seen
         /// whether a random walk found the violation
         ByWalk: bool
         /// if it holds: how often each transition fired, by role and name
@@ -377,6 +379,7 @@ let answer verdict violation states bounds =
         Bounds = bounds
         Remarks = []
         Unmet = []
+        Wanted = WantedIntegers.together []
         ByWalk = false
         Fired = Map.empty
         Fix = None
@@ -648,6 +651,7 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                { answer Verdict.Holds None states (dropped @ [ how ]) with
                    Fired = fired
                    Unmet = untested |> List.map _.Unmet
+                   Wanted = plan.Wanted.Seen
                }
 
 /// Owed steps may never end, as with a retry that is FAIR.

@@ -1,6 +1,7 @@
 /// What a search for invariants has established, as plain data. Searches of disjoint parts of a MODEL add up to the search of the whole.
 module internal Mommie.Checking.Search.Established
 
+open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
 open Mommie.Checking
@@ -18,6 +19,7 @@ type Established =
         Fired: Map<string * int, int64>
         /// as `Exercise.Met`
         Met: bool list
+        Wanted: WantedIntegers.Seen
         /// whether some run completed the script of the MODEL's START, if it has one
         Completed: bool
         /// the states with the least fingerprints
@@ -50,6 +52,7 @@ let private total (leader: Established) (parts: Established list) : Established 
         Cut = List.exists _.Cut parts
         Fired = leader.Fired |> Map.map (fun key _ -> parts |> List.sumBy _.Fired[key])
         Met = parts |> List.map _.Met |> List.reduce (List.map2 (||))
+        Wanted = parts |> List.map _.Wanted |> WantedIntegers.together
         Completed = List.exists _.Completed parts
         Sample =
             parts

@@ -39,6 +39,17 @@ public sealed class ResumeTests
     }
 
     [Fact]
+    public void A_resumed_search_warns_of_an_integer_that_no_lie_has()
+    {
+        using var scratch = new Scratch();
+        var program = Walk.Replace("NODE", "ROLE Liar L; FAULTS { L BYZANTINE; } RECORD Mark { Int n; } NODE")
+            .Replace("TRANSITION Up", "TRANSITION Hear WHEN [_, ME, NOONE] Mark(7) @@{ marked <- 1; @@} TRANSITION Up")
+            .Replace("R = {", "L = { l1 }; R = {");
+        string[] verify = ["verify", scratch.Write("Walk.mommie", program), "--model", "m"];
+        Assert.Contains("MOM4034", Tool.Run([.. verify, "--resume", Interrupted(scratch, verify)]).Output);
+    }
+
+    [Fact]
     public void An_edit_of_the_proof_file_invalidates_the_checkpoint()
     {
         using var scratch = new Scratch();

@@ -152,13 +152,13 @@ let find (resolved: ResolvedModel) (first: Plan) : Diagnostic list =
            @ List.collect ofAuditors plans)
     |> List.distinct
 
-/// The triggers that no lie has passed in a complete search with this plan.
-let unpassed (plan: Plan) : Diagnostic list =
+/// The triggers that no lie has passed in the complete searches of a MODEL.
+let unpassed (model: Model) (searches: WantedIntegers.Seen list) : Diagnostic list =
     [
-        for want in plan.Wanted.Unmet do
+        for want in WantedIntegers.unmet (WantedIntegers.together searches) do
             Diagnostic.warning
                 "MOM4034"
                 want.Pattern
-                $"in MODEL {plan.Model.Name}, no lie passes this pattern: {want.Record}.{want.Field} needs the integer {want.Integer}, and Byzantine nodes have only 0 and 1"
+                $"in MODEL {model.Name}, no lie passes this pattern: {want.Record}.{want.Field} needs the integer {want.Integer}, and Byzantine nodes have only 0 and 1"
             |> Diagnostic.withMend $"Write INT {min want.Integer 0L} .. {max want.Integer 1L}; in the MODEL."
     ]

@@ -39,6 +39,26 @@ let private comparisons: (BinaryOp * BinaryOp) list =
         BinaryOp.GreaterEqual, BinaryOp.LessEqual
     ]
 
+/// Each level of calls may double the size of a condition.
+let private deepestCall: int = 8
+
+/// The conjuncts of a condition, and those of the FUNCTIONs that it calls. `depth` keeps the names of nested calls apart.
+let rec private conjunctsOf (program: Program) (depth: int) (condition: Expr) : Expr list =
+    let ofCall (f: Function) (arguments: Expr list) : Expr list =
+        Inline.call (fun name -> $"{name} {depth}") (fun _ _ -> Inline.Passing.ByCopy) f arguments
+        |> snd
+        |> conjunctsOf program (depth + 1)
+
+    [
+        for e in Walk.conjuncts condition do
+            match e.Node with
+            | _ when depth = deepestCall -> e
+            | CallFunction(name, arguments) -> yield! ofCall (program.FindFunction name) arguments
+            | CallNodeFunction(role, name, arguments) ->
+                yield! ofCall ((program.FindNode role).FindFunction name) arguments
+            | _ -> e
+    ]
+
 /// The fields that conditions compare with a value which depends on no statement, and cannot choose a result.
 let private compared (request: Request) (record: Binder) : (int * Code) list =
     let own = Set.ofList [ for b in patternBinders request.Pattern -> b.Name ]
@@ -58,7 +78,10 @@ let private compared (request: Request) (record: Binder) : (int * Code) list =
         | _ -> None
 
     [
-        for condition in List.collect Walk.conjuncts request.Pattern.Where @ request.Demand.Conjuncts do
+        for condition in
+            List.collect
+                (conjunctsOf request.Compiler.World.Program 0)
+                (request.Pattern.Where @ request.Demand.Conjuncts) do
             match condition.Node with
             | Binary(op, a, b) ->
                 for _, mirrored in List.filter (fst >> (=) op) comparisons do
