@@ -413,9 +413,12 @@ let tests =
                         if count > 0 && recording.Trace.Cycle = Some count then
                             for cycle in [ 0; count - 1 ] do
                                 let found = refused program (from cycle recording) $"seed {seed}, cycle {cycle}"
-                                Expect.stringContains found.Message "the cycle does not close" "said"
-                                kinds.Add (List.last recording.Trace.Steps).Kind |> ignore
-                                Seeds.Judged()
+
+                                // The walks ignore BOUND, so a run may be refused before its cycle is read.
+                                if found.Message <> "the step leads out of BOUND" then
+                                    Expect.stringContains found.Message "the cycle does not close" $"seed {seed}"
+                                    kinds.Add (List.last recording.Trace.Steps).Kind |> ignore
+                                    Seeds.Judged()
 
                 if Seeds.AreFixed then
                     for kind in wanted do

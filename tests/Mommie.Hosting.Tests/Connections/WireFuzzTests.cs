@@ -126,7 +126,9 @@ public sealed class WireFuzzTests : IDisposable
                     var body = i < frames.Count ? frames[i] : Corruption.Apply(frames[i % frames.Count], random);
                     byte[] frame = [.. BitConverter.GetBytes(body.Length), .. body];
                     node.Connected(link);
-                    link.Arrive(random.Next(4) == 0 ? Corruption.Apply(frame, random) : frame, node);
+                    // Each valid frame arrives intact once, so that the sealed request must be executed.
+                    var isDamaged = random.Next(4) == 0 && i >= frames.Count;
+                    link.Arrive(isDamaged ? Corruption.Apply(frame, random) : frame, node);
                     node.Turn();
                     node.Disconnected(link);
                 }
