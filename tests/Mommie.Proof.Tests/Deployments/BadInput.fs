@@ -183,12 +183,10 @@ let tests =
             }
 
             oracleTest Campaigns.Fuzz Tier.quick "a mangled file is proved only where it has no error" {
-                let r = Random 11
-
-                for _ in 1..40 do
+                for seed in Seeds.Draw 40 do
                     let text =
                         mangled
-                            r
+                            (Random seed)
                             (TableTests.hmac
                              + "[Non-repudiation]\nC -> * : RSA;\n[Timeouts]\norderTimeout = 1s;\n")
 
@@ -198,6 +196,7 @@ let tests =
 
                         if List.exists Diagnostic.isError result.Diagnostics then
                             Expect.notEqual result.Verdict DeploymentVerdict.Proved text
+                            Seeds.Judged()
                     | _ -> ()
             }
 
