@@ -40,7 +40,7 @@ type Answer =
         /// what the property asks about and never comes up
         Unmet: Unmet list
         /// if it holds: the integers that its triggers asked of lies
-        Wanted: WantedIntegers.Seen
+        Wanted: LieLog.Seen
         /// whether a random walk found the violation
         ByWalk: bool
         /// if it holds: how often each transition fired, by role and name
@@ -379,7 +379,7 @@ let answer verdict violation states bounds =
         Bounds = bounds
         Remarks = []
         Unmet = []
-        Wanted = WantedIntegers.together []
+        Wanted = LieLog.together []
         ByWalk = false
         Fired = Map.empty
         Fix = None

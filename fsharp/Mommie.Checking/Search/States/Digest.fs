@@ -16,7 +16,7 @@ let private isA (definition: Type) (t: Type) : bool =
 let private partsOf (t: Type) : obj -> (obj | null)[] =
     if
         t = typeof<Span>
-        || t = typeof<Mommie.Core.Semantics.WantedIntegers.Log>
+        || t = typeof<Mommie.Core.Semantics.LieLog.Log>
         || isA typedefof<Lazy<_>> t
     then
         fun _ -> [||]

@@ -229,7 +229,7 @@ type Plan =
         /// those of the bounds that a line of the MODEL widens, but for `Sizes`
         Limits: Restrictions.Limit list
         /// the integers that triggers have asked of lies, in the searches with this plan
-        Wanted: WantedIntegers.Log
+        Wanted: LieLog.Log
         /// triggers that cannot be matched in any order, and the like
         Problems: Diagnostic list
     }

@@ -153,9 +153,9 @@ let find (resolved: ResolvedModel) (first: Plan) : Diagnostic list =
     |> List.distinct
 
 /// The triggers that no lie has passed in the complete searches of a MODEL.
-let unpassed (model: Model) (searches: WantedIntegers.Seen list) : Diagnostic list =
+let unpassed (model: Model) (searches: LieLog.Seen list) : Diagnostic list =
     [
-        for want in WantedIntegers.unmet (WantedIntegers.together searches) do
+        for want in LieLog.unmet (LieLog.together searches) do
             Diagnostic.warning
                 "MOM4034"
                 want.Pattern

@@ -1,4 +1,4 @@
-/// Tells the plan's `WantedIntegers.Log` which integers a trigger's pattern asks of a lie.
+/// Tells the plan's `LieLog.Log` which integers a trigger's pattern asks of a lie.
 module internal Mommie.Core.Semantics.Wanting
 
 open Mommie.Core.Text

@@ -1,5 +1,5 @@
 /// Notes the triggers that no lie passes, because they wait for an integer outside the default INT.
-module Mommie.Core.Semantics.WantedIntegers
+module Mommie.Core.Semantics.LieLog
 
 open System.Collections.Concurrent
 open Mommie.Core.Text
