@@ -202,6 +202,12 @@ let private explored
         else
             []
 
+    let lies =
+        if verdict.IsHolds then
+            e.Lies @ List.collect (fun (_, a: Liveness.Temporal.Answer) -> a.Lies) answers
+        else
+            []
+
     let silent =
         if complete && e.Generated > 0L then
             silent model covered
@@ -285,11 +291,12 @@ let private explored
                 @ (unmet |> List.map (Search.VacuityWarnings.describe model))
                 @ oversized started
                 @ (if violation.IsNone && not options.SafetyOnly then
-                       Omissions.find resolved plan
+                       Omissions.find resolved plan lies
                    else
                        [])
                 @ (if verdict.IsHolds && not options.SafetyOnly then
-                       Omissions.unpassed model (e.Wanted :: [ for _, a in answers -> a.Wanted ])
+                       Omissions.unpassed model lies
+                       @ MissedIntegers.find started placements lies sample
                    else
                        [])
                 @ (if verdict.IsHolds && not options.SafetyOnly then

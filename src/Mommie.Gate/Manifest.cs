@@ -18,7 +18,7 @@ internal sealed record Manifest(
     /// What counts and generated texts are compared under. Raise it with every change that gives an unchanged program or
     /// deployment another count, depth or generated text.
     /// </summary>
-    internal const int Present = 11;
+    internal const int Present = 12;
 
     /// <summary>The name that the gate looks for.</summary>
     internal const string FileName = "manifest.json";

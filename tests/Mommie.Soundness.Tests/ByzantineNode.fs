@@ -70,9 +70,26 @@ let private admission (started: Start.Started) (restriction: LieRestriction) : S
         with NoValue _ ->
             false
 
-/// Builds lies for the machine of a program whose MODEL states SEQ and DEPTH.
+/// Every digest and EXTERN result that an expression has in the state space of the plan. None if that is too large.
+let foresee (plan: Plan.Plan) : (Type * Value) list option =
+    let found = Collections.Generic.HashSet<Type * Value>()
+
+    let observe (e: Expr) : (Value -> unit) option =
+        match e.Type with
+        | TDigest _
+        | TOpaque _ ->
+            Some(fun v ->
+                if v.Items.Length > 0 || v.Kind = Kind.Term then
+                    found.Add(e.Type, v) |> ignore)
+        | _ -> None
+
+    Exploration.explore observe 400 plan
+    |> Option.filter _.Ending.IsExhausted
+    |> Option.map (fun _ -> List.sortBy snd (List.ofSeq found))
+
+/// Builds lies for the machine of a program whose MODEL states SEQ and DEPTH. It knows the `foreseen` values from the start.
 [<Sealed>]
-type Forger(program: Program, started: Start.Started, random: Random) =
+type Forger(program: Program, started: Start.Started, random: Random, foreseen: (Type * Value) list) =
     let world: World = started.World
     let strings: Value[] = stringsOf program
 
@@ -93,7 +110,7 @@ type Forger(program: Program, started: Start.Started, random: Random) =
             Some(Array.ofList (List.choose id parts))
 
     let constants: (Type * Value) list =
-        [ for c in program.Constants -> c.Type, world.Constants[c.Name] ]
+        foreseen @ [ for c in program.Constants -> c.Type, world.Constants[c.Name] ]
 
     /// The values that it has found in honest nodes' variables during this walk.
     let spied = ResizeArray<Type * Value>()

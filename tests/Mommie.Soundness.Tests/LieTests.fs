@@ -4,11 +4,11 @@ module Mommie.Soundness.Tests.LieTests
 open System
 open Expecto
 open Mommie.Core.Semantics
-open Mommie.Checking
 open Mommie.Checking.Result
 open Mommie.Checking.Tlc
 open Mommie.Testing
 open Mommie.Soundness.Tests.Oracles
+open Mommie.Soundness.Tests.MissedLies.Guesses
 open Mommie.Seeding
 
 /// How a follower names the block that the next one must extend.
@@ -99,23 +99,6 @@ let private sample (count: int) : string seq =
     else
         Seeds.Sample(chains, count)
 
-let private check (reductions: Set<Plan.Reduction>) (text: string) : ModelResult =
-    let program = FeatureRewrites.retyped text
-
-    Checker.check
-        { defaults with
-            Reductions = reductions
-            Workers = 1
-            MaxStates = Some 50_000L
-        }
-        program
-        program.Models.Head
-
-let private codes (result: ModelResult) : string list =
-    result.Diagnostics
-    |> List.map _.Code
-    |> List.filter _.StartsWith("MOM403", StringComparison.Ordinal)
-
 /// The oracles' outcomes, but for those that were skipped.
 let private compared (oracles: Subject.Oracle list) (texts: string seq) : Subject.Outcome list =
     [
@@ -132,18 +115,11 @@ let private compared (oracles: Subject.Oracle list) (texts: string seq) : Subjec
                         outcome
     ]
 
-/// A follower of a Byzantine leader, with these declarations, members and MODEL items.
-let private follower (declarations: string) (members: string) (claim: string) (items: string) : string =
-    $"PROGRAM T ROLE Leader L; ROLE Follower F; FAULTS {{ L BYZANTINE; }} {declarations}
-      NODE Follower IN F {{ {members} }}
-      INVARIANT Claim : FORALL f IN F : {claim}
-      MODEL m {{ L = {{ l1 }}; F = {{ f1 }}; {items} }}"
-
 let private verdict (name: string) (expected: Verdict) (warnings: string list) (text: string) : Test =
     test name {
         let result = check Plan.allReductions text
         Expect.equal result.Verdict expected "the verdict"
-        Expect.equal (codes result) warnings "the warnings about omissions"
+        Expect.equal (omissions result) warnings "the warnings about omissions"
     }
 
 /// Each accepted lie enables another, for ever. `n` counts them.
@@ -251,7 +227,7 @@ let private dags: Test list =
         }
     ]
 
-let private omissions: Test list =
+let private omitted: Test list =
     let hashed =
         "TYPE Hash; EXTERN PURE Hash link(Hash after, Bool good); EXTERN PURE Hash origin();"
 
@@ -358,7 +334,7 @@ let private lateTests: Test list =
                         program (take "" $"apply(e.op); head <- root(); fooled <- {test};") "!f.fooled"
                     ] do
                     let result = check Plan.allReductions text
-                    Expect.isTrue (result.Verdict.IsViolated || List.contains "MOM4033" (codes result)) text
+                    Expect.isTrue (result.Verdict.IsViolated || List.contains "MOM4033" (omissions result)) text
         }
 
         for name, declarations, members in
@@ -389,7 +365,7 @@ let private lateTests: Test list =
                         "!f.fooled"
                         ""
 
-                Expect.contains (codes (check Plan.allReductions text)) "MOM4033" "the warning"
+                Expect.contains (omissions (check Plan.allReductions text)) "MOM4033" "the warning"
             }
 
         program
@@ -449,6 +425,6 @@ let all: Test =
             }
             yield! limits
             yield! dags
-            yield! omissions
+            yield! omitted
             yield! lateTests
         ]

@@ -140,6 +140,7 @@ let private initialStatesLike (started: Started) (state: State) : State list =
 /// initial states, as a PURE EXTERN's does, so each case applies only to runs that start with the values it folded. Raises `NoValue`, `Unsupported`.
 let violations (started: Started) (state: State) (property: Expr) : Case list * Condition[] =
     let ctx = context started
+    ctx.Watch()
     let conditions = List<Condition>()
     let initialStates = initialStatesLike started state
 

@@ -58,6 +58,7 @@ let exploreAmong
     (placement: Value * Value)
     : Graph =
     let machine = LiveMachine started
+    machine.Watch()
     let ctx = context started
     let world = started.World
 

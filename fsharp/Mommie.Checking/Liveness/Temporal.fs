@@ -40,7 +40,7 @@ type Answer =
         /// what the property asks about and never comes up
         Unmet: Unmet list
         /// if it holds: the integers that its triggers asked of lies
-        Wanted: LieLog.Seen
+        Lies: LieLog.Note list
         /// whether a random walk found the violation
         ByWalk: bool
         /// if it holds: how often each transition fired, by role and name
@@ -379,7 +379,7 @@ let answer verdict violation states bounds =
         Bounds = bounds
         Remarks = []
         Unmet = []
-        Wanted = LieLog.together []
+        Lies = []
         ByWalk = false
         Fired = Map.empty
         Fix = None
@@ -651,7 +651,7 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                { answer Verdict.Holds None states (dropped @ [ how ]) with
                    Fired = fired
                    Unmet = untested |> List.map _.Unmet
-                   Wanted = plan.Wanted.Seen
+                   Lies = plan.LieLog.Notes
                }
 
 /// Owed steps may never end, as with a retry that is FAIR.

@@ -45,6 +45,7 @@ let private outcome (id: StepId) (next: View) (failure: Failure option) : Outcom
 [<Sealed>]
 type MoveEvaluator(store: Store, alike: Alike, started: Started) =
     let machine = Machine started
+    do machine.Context.Watch()
     let stepClaims = StepCheck.claimsOf started
     let reads = ReadLog()
     let partReads = ReadLog()

@@ -19,7 +19,7 @@ type Established =
         Fired: Map<string * int, int64>
         /// as `Exercise.Met`
         Met: bool list
-        Wanted: LieLog.Seen
+        Lies: LieLog.Note list
         /// whether some run completed the script of the MODEL's START, if it has one
         Completed: bool
         /// the states with the least fingerprints
@@ -52,7 +52,7 @@ let private total (leader: Established) (parts: Established list) : Established 
         Cut = List.exists _.Cut parts
         Fired = leader.Fired |> Map.map (fun key _ -> parts |> List.sumBy _.Fired[key])
         Met = parts |> List.map _.Met |> List.reduce (List.map2 (||))
-        Wanted = parts |> List.map _.Wanted |> LieLog.together
+        Lies = List.collect _.Lies parts
         Completed = List.exists _.Completed parts
         Sample =
             parts

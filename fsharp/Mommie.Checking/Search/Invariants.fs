@@ -194,6 +194,7 @@ type InvariantEvaluator
     let store = shared.Store
     let world = started.World
     let ctx = context started
+    do ctx.Watch()
     let notes = ReadLog()
     let isInScript = ref false
     let completion = lazy Completion.Completion started

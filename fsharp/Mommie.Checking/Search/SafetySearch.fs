@@ -257,7 +257,7 @@ let private conclude (task: Task) (options: Options) (settled: Settled) : Establ
         Cut = e.Cut
         Fired = Map [ for KeyValue(struct (role, index), count) in e.Fired -> (role, index), count ]
         Met = e.Met
-        Wanted = task.Started.World.Plan.Wanted.Seen
+        Lies = task.Started.World.Plan.LieLog.Notes
         Completed = e.Completed
         Sample = [ for state in e.Sample -> e.Fingerprint state, state ]
         Stopped = e.Stopped

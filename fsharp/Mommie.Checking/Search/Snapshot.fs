@@ -2,8 +2,6 @@
 module internal Mommie.Checking.Search.Snapshot
 
 open System
-open Mommie.Core.Text
-open Mommie.Core.Model
 open Mommie.Core.Semantics
 open Mommie.Checking
 open Mommie.Checking.Reductions
@@ -68,57 +66,14 @@ let readAttempt (from: IO.BinaryReader) : Attempt =
         DropsDead = from.ReadBoolean()
     }
 
-/// A checkpoint names a pattern by its place in this list, since the program may be resumed from another path.
-let private patternsOf (plan: Plan.Plan) : Span list =
-    let found = ResizeArray<Span>()
-
-    List.iter
-        (Walk.node
-            { Walk.nothing with
-                Pattern = _.Span >> found.Add
-            })
-        plan.Program.Nodes
-
-    List.ofSeq found
-
-let private writeWanted (out: IO.BinaryWriter) (plan: Plan.Plan) : unit =
-    let seen = plan.Wanted.Seen
-
-    for pattern in patternsOf plan do
-        let want = seen.Wants |> List.tryFind (_.Pattern >> Span.same pattern)
-        out.Write(List.exists (Span.same pattern) seen.Passed)
-        out.Write want.IsSome
-
-        for w in Option.toList want do
-            out.Write w.Record
-            out.Write w.Field
-            out.Write w.Integer
-
-let private readWanted (from: IO.BinaryReader) (plan: Plan.Plan) : unit =
-    for pattern in patternsOf plan do
-        if from.ReadBoolean() then
-            plan.Wanted.Pass pattern
-
-        if from.ReadBoolean() then
-            let record = from.ReadString()
-            let field = from.ReadString()
-
-            plan.Wanted.Add
-                {
-                    Pattern = pattern
-                    Record = record
-                    Field = field
-                    Integer = from.ReadInt64()
-                }
-
-/// What the report's warnings come from: the vacuity checks, the integers that lies lacked, and the sample of states.
+/// What the report's warnings come from: the vacuity checks, the notes on lies, and the sample of states.
 let private writeFindings (out: IO.BinaryWriter) (s: SearchState) : unit =
     out.Write s.Common.Completed
 
     for isMet in s.Common.Exercise.Met do
         out.Write isMet
 
-    writeWanted out s.Request.Started.World.Plan
+    StoredNotes.write out s.Request.Started.World.Plan
 
     let sampled =
         s.Workers |> Seq.collect _.Sample.States |> Seq.sortBy fst |> Array.ofSeq
@@ -132,7 +87,7 @@ let private writeFindings (out: IO.BinaryWriter) (s: SearchState) : unit =
 let private readFindings (from: IO.BinaryReader) (s: SearchState) : unit =
     s.Common.Completed <- from.ReadBoolean()
     s.Common.Exercise.Met <- [ for _ in s.Common.Exercise.Met -> from.ReadBoolean() ]
-    readWanted from s.Request.Started.World.Plan
+    StoredNotes.read from s.Request.Started.World.Plan
 
     for _ in 1 .. from.ReadInt32() do
         let fingerprint = from.ReadUInt64()

@@ -305,10 +305,18 @@ type Transition =
 let isPeriodic (t: Transition) : bool =
     t.On.IsNone && t.Delay |> Option.exists _.IsPeriodic
 
+/// The start of the name that a pass gives to the issuer of a `_`. No program can spell it.
+let hiddenIssuer: string = "issuer'"
+
+/// Such a name is in no instance and no trace.
+let isHiddenIssuer (b: Binder) : bool =
+    b.Name.StartsWith(hiddenIssuer, System.StringComparison.Ordinal)
+
 /// The names that make an instance of a transition: the call's arguments, record binders, issuers bound by `c C == 1`, FOR names.
 let instanceBinders (t: Transition) : Binder list =
     let fromPattern (p: Pattern) =
         (match p.Issuer with
+         | OneOf(b, _) when isHiddenIssuer b -> []
          | OneOf(b, _) -> [ b ]
          | AnyIssuer
          | ThePrincipal _

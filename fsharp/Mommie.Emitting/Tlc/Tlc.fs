@@ -632,6 +632,6 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
             @ (if results |> List.exists _.Verdict.IsViolated then
                    []
                else
-                   Omissions.find resolved safety.Head.Plan)
+                   Omissions.find resolved safety.Head.Plan [])
             |> Diagnostic.sort
     }

@@ -2,6 +2,7 @@
 module internal Mommie.Soundness.Tests.Oracles.Adversary
 
 open System
+open Mommie.Core.Model
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
@@ -34,12 +35,14 @@ let private variablesOf (started: Start.Started) (state: State) : Exploration.Va
     |> int64
 
 /// Random runs of a machine without *lies*, in which only a `Forger` speaks for the Byzantine nodes.
-/// `variables`: what the model reaches of `variablesOf`, unless it has too many states without *sinks*.
+/// `variables`: what the model reaches of `variablesOf`, if that is to be compared. `foreseen`: what the forger knows from the start.
 [<Sealed>]
-type private Walker(subject: Subject, variables: Exploration.Space option, started: Start.Started) =
+type private Walker
+    (subject: Subject, variables: Exploration.Space option, foreseen: (Types.Type * Value) list, started: Start.Started)
+    =
     let world: World = started.World
     let random = Random(int subject.Space.States)
-    let forger = ByzantineNode.Forger(subject.Program, started, random)
+    let forger = ByzantineNode.Forger(subject.Program, started, random, foreseen)
     let machine = Step.Machine started
     let isWithinBound: View.View -> Truth = bound started (Start.context started)
 
@@ -52,6 +55,15 @@ type private Walker(subject: Subject, variables: Exploration.Space option, start
     let report (what: string) : unit =
         let sent = lies |> Seq.map (Show.value subject.Program) |> String.concat ", "
         raise (StrongerException $"Byzantine nodes that send {sent} reach {what}, the model does not")
+
+    // The model withholds values from here on, as its `bound` line says.
+    let isPastLimit (state: State) : bool =
+        world.Instances
+        |> Array.exists (fun node ->
+            node.Plan.Node.Variables
+            |> List.tryFindIndex (fun v -> v.Name = Learnable.acceptedLies)
+            |> Option.map (fun index -> state[node.Base + index])
+            |> Option.exists (fun count -> not (isAbsent count) && count.Number > int64 spiedFirings))
 
     let examine (state: State) : unit =
         for bits in valuationsOf state do
@@ -107,7 +119,12 @@ type private Walker(subject: Subject, variables: Exploration.Space option, start
             else
                 state
 
-        match successors before with
+        match
+            (if foreseen.IsEmpty || not (isPastLimit before) then
+                 successors before
+             else
+                 [||])
+        with
         | [||] -> before
         | options ->
             let id, next = options[random.Next options.Length]
@@ -132,7 +149,12 @@ let private reachableVariables (subject: Subject) : Exploration.Space option =
     |> Exploration.exploreFor (fun started -> variablesOf started >> Seq.singleton) (fun _ -> None) variantStates
     |> Option.filter _.Ending.IsExhausted
 
-let private attack (subject: Subject) (started: Start.Started) (deadline: Threading.CancellationToken) : Outcome =
+let private attack
+    (subject: Subject)
+    (walkerOf: Start.Started -> Walker)
+    (started: Start.Started)
+    (deadline: Threading.CancellationToken)
+    : Outcome =
     let initial = ResizeArray<State>()
 
     let placements =
@@ -148,7 +170,7 @@ let private attack (subject: Subject) (started: Start.Started) (deadline: Thread
         if initial.Count = 0 || started.World.Plan.Looked.IsEmpty then
             Outcome.Skipped
         else
-            let walker = Walker(subject, reachableVariables subject, started)
+            let walker = walkerOf started
             List.replicate walks (initial.ToArray()) |> List.iter walker.Walk
             Outcome.Agrees
     with
@@ -158,16 +180,46 @@ let private attack (subject: Subject) (started: Start.Started) (deadline: Thread
     | Interrupted
     | TooLarge _ -> Outcome.Skipped
 
+let private hasLiars (subject: Subject) : bool =
+    subject.Space.Ending.IsExhausted
+    && subject.Program.Faults |> List.exists _.Kind.IsByzantine
+
 /// *Sinks* is off too, because a Byzantine node learns from statements that no honest node reads.
+let private walking (subject: Subject) (walkerOf: Start.Started -> Walker) : Outcome =
+    startOf (Plan.stateReductions - Set [ Plan.Lies; Plan.Sinks ]) subject.Program
+    |> Option.fold (fun _ -> attack subject walkerOf >> Exploration.timed) Outcome.Skipped
+
 let private noStronger (subject: Subject) : Outcome =
-    if
-        subject.Space.Ending.IsExhausted
-        && subject.Program.Faults |> List.exists _.Kind.IsByzantine
-    then
-        startOf (Plan.stateReductions - Set [ Plan.Lies; Plan.Sinks ]) subject.Program
-        |> Option.fold (fun _ -> attack subject >> Exploration.timed) Outcome.Skipped
+    if hasLiars subject then
+        walking subject (fun started -> Walker(subject, reachableVariables subject, [], started))
     else
         Outcome.Skipped
 
+/// A real Byzantine node can compute ahead. If that lets it reach other probes than the model does, the checker must warn.
+let private foresightIsReported (subject: Subject) : Outcome =
+    let foreseen () : (Types.Type * Value) list option =
+        ByzantineNode.foresee (safetyPlan (Plan.stateReductions.Remove Plan.Sinks) subject.Program)
+
+    match (if hasLiars subject then foreseen () else None) with
+    | None
+    | Some [] -> Outcome.Skipped
+    | Some values ->
+        match walking subject (fun started -> Walker(subject, None, values, started)) with
+        | Outcome.Differs _ as difference ->
+            let result = verify subject.Program
+
+            if not result.Verdict.IsHolds then
+                Outcome.Skipped
+            elif result.Diagnostics |> List.exists (fun d -> d.Code = "MOM4033") then
+                Outcome.Excused "the checker warns that it lacks a lie"
+            else
+                difference
+        | outcome -> outcome
+
+/// The oracle for the warning about missing lies.
+let foresight: Oracle =
+    oracle 1 "Byzantine nodes that compute ahead" foresightIsReported
+
 /// The oracles for programs with Byzantine nodes.
-let oracles: Oracle list = [ oracle 1 "concrete Byzantine nodes" noStronger ]
+let oracles: Oracle list =
+    [ oracle 1 "concrete Byzantine nodes" noStronger; foresight ]

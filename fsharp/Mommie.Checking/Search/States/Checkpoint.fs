@@ -13,7 +13,7 @@ open Mommie.Core.Semantics.Value
 let private magic = "mommie checkpoint "
 
 /// What stands in a checkpoint, and in what order.
-let private version = "6"
+let private version = "7"
 
 /// Writes values, each different one once.
 [<Sealed>]

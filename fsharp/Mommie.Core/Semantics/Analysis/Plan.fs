@@ -228,8 +228,8 @@ type Plan =
         Bounds: string list
         /// those of the bounds that a line of the MODEL widens, but for `Sizes`
         Limits: Restrictions.Limit list
-        /// the integers that triggers have asked of lies, in the searches with this plan
-        Wanted: LieLog.Log
+        /// what the searches with this plan have observed about their lies
+        LieLog: LieLog.Log
         /// triggers that cannot be matched in any order, and the like
         Problems: Diagnostic list
     }

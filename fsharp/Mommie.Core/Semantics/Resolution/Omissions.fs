@@ -133,32 +133,61 @@ let private ofDefinitions (plan: Plan) : Diagnostic list =
                 |> Diagnostic.withMend $"Leave {defined} undefined, or define {others} too."
     ]
 
-/// The omissions of the machine `first` and of the MODEL's PROPERTYs.
-let find (resolved: ResolvedModel) (first: Plan) : Diagnostic list =
-    let plans =
-        first
-        :: [
-            for check in resolved.OtherChecks do
-                if check.IsProperty then
-                    resolved.Plan(check, allReductions)
-        ]
+/// The machine `first`, and those of the MODEL's PROPERTYs.
+let private plansOf (resolved: ResolvedModel) (first: Plan) : Plan list =
+    first
+    :: [
+        for check in resolved.OtherChecks do
+            if check.IsProperty then
+                resolved.Plan(check, allReductions)
+    ]
 
-    List.collect ofDefinitions plans
-    @ (match byzantineSets first with
-       | [] -> []
-       | placements ->
-           ofResults resolved plans
-           @ ofLateTests resolved placements plans
-           @ List.collect ofAuditors plans)
-    |> List.distinct
+let private ofMissed (plans: Plan list) (notes: LieLog.Note list) : Diagnostic list =
+    let mayBeInvented (record: string) : bool =
+        plans |> List.exists (fun plan -> mayInvent plan record)
+
+    [
+        for at, value, isStored in LieLog.missed mayBeInvented notes ->
+            if isStored then
+                $"a lie that was stored earlier could equal {value} here, but the search lets no lie hold that value in time"
+            else
+                $"a lie could hold {value} to pass this test, but the search does not give that value to Byzantine nodes"
+            |> Diagnostic.warning "MOM4033" at
+            |> Diagnostic.withMend
+                "For a digest, state an INT and a DEPTH that include its record. For an EXTERN's result, write DIGEST instead, or list the values of its type in the MODEL."
+    ]
+
+/// The omissions of the machine `first` and of the MODEL's PROPERTYs. `notes` are those of their searches, if these are complete.
+let find (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list) : Diagnostic list =
+    let plans = plansOf resolved first
+
+    let predicted: Diagnostic list =
+        match byzantineSets first with
+        | [] -> []
+        | placements ->
+            ofResults resolved plans
+            @ ofLateTests resolved placements plans
+            @ List.collect ofAuditors plans
+
+    let isPredicted (detected: Diagnostic) : bool =
+        predicted
+        |> List.exists (fun d -> d.Span.File = detected.Span.File && d.Span.StartLine = detected.Span.StartLine)
+
+    List.distinct (List.collect ofDefinitions plans @ predicted)
+    @ List.filter (isPredicted >> not) (ofMissed plans notes)
+
+/// The fix for a missing integer.
+let widened (integers: int64 list) (warning: Diagnostic) : Diagnostic =
+    warning
+    |> Diagnostic.withMend $"Write INT {List.min (0L :: integers)} .. {List.max (1L :: integers)}; in the MODEL."
 
 /// The triggers that no lie has passed in the complete searches of a MODEL.
-let unpassed (model: Model) (searches: LieLog.Seen list) : Diagnostic list =
+let unpassed (model: Model) (notes: LieLog.Note list) : Diagnostic list =
     [
-        for want in LieLog.unmet (LieLog.together searches) do
+        for pattern, (integer, field) in LieLog.unpassed notes ->
             Diagnostic.warning
                 "MOM4034"
-                want.Pattern
-                $"in MODEL {model.Name}, no lie passes this pattern: {want.Record}.{want.Field} needs the integer {want.Integer}, and Byzantine nodes have only 0 and 1"
-            |> Diagnostic.withMend $"Write INT {min want.Integer 0L} .. {max want.Integer 1L}; in the MODEL."
+                pattern
+                $"in MODEL {model.Name}, no lie passes this pattern: {field} needs the integer {integer}, and Byzantine nodes have only 0 and 1"
+            |> widened [ integer ]
     ]

@@ -73,7 +73,20 @@ type Value(kind: Kind, number: int64, text: string, items: Value[]) =
 
         tallest + 1
 
+    let hasJunk: bool =
+        let mutable found =
+            (kind = Kind.Atom && number = -1L)
+            || (kind = Kind.Digest && items.Length = 0 && text = "junk")
+
+        for i in items do
+            found <- found || i.HasJunk
+
+        found
+
     member private _.Height: int = height
+
+    /// Whether `junkDigest`, or the junk of an opaque type, is anywhere in it.
+    member _.HasJunk: bool = hasJunk
 
     /// What orders values of one kind and size before their items do. Two long chains differ only at their ends, so comparing their
     /// items would follow both to the end. Every chain passes through one of these kinds; the others stay in the order of their items.

@@ -268,16 +268,16 @@ let entries: CatalogueEntry list =
             "internals/features.md"
         entry
             "MOM4033"
-            "a MODEL omits behaviour, whatever its bounds"
-            "The MODEL cannot produce the behaviour that the message names, even with a larger INT, SEQ or DEPTH, so a \
+            "a MODEL omits Byzantine behaviour"
+            "The MODEL cannot produce the behaviour that the message names, such as a lie with some digest or hash, so a \
              verdict of holds does not cover it. With --strict, the result is undecided."
             "WHEN [_, ME, _] Entry e WHERE e.hash == link(e.previous, e.op)"
             "model-checking.md, What a MODEL leaves out"
         entry
             "MOM4034"
-            "no Byzantine statement can match a trigger"
-            "The trigger accepts a Byzantine issuer, but waits for an integer outside the default range INT 0 .. 1, \
-             from which Byzantine statements take their values. The search therefore never tried a Byzantine statement \
+            "a Byzantine statement needs another integer"
+            "A Byzantine statement gets through this pattern or into this branch only with an integer outside the default \
+             range INT 0 .. 1, from which such statements take their values. The search therefore never tried one \
              there. With --strict, the result is undecided, unless the MODEL sets INT."
             "WHEN [leader, ME, _] Block b {{ height == 5; }}"
             "model-checking.md, What a MODEL leaves out"

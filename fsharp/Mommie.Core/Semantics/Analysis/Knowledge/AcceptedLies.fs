@@ -148,6 +148,21 @@ let private usesLie
             [])
     |> List.distinctBy (Show.expr program)
 
+/// The transition with a name for each `_` that may issue it a learned value, so that it can tell a lie from an honest statement.
+let private namingIssuers (program: Program) (learned: Type list) (t: Transition) : Transition =
+    let naming (index: int) (p: Pattern) : Pattern =
+        if p.Issuer.IsAnyIssuer && List.exists (carries program learned) (Views.typesOf p) then
+            { p with
+                Issuer =
+                    OneOf(named $"{hiddenIssuer}{index + 1}" TPrincipal, call Builtin.Universe (TSet TPrincipal) [])
+            }
+        else
+            p
+
+    { t with
+        When = List.mapi naming t.When
+    }
+
 /// The condition that a node has accepted at most so many lies.
 let isWithin (most: int) : Expr =
     test BinaryOp.LessEqual count (integer (int64 most))
@@ -163,8 +178,13 @@ let counting (program: Program) (learned: Type list) (most: int) (limited: Expr 
         else
             reactions program learned
 
-    let transition (t: Transition) : Transition =
-        match usesLie program node (learned, reacting) t with
+    let named =
+        { node with
+            Transitions = List.map (namingIssuers program learned) node.Transitions
+        }
+
+    let transition (written: Transition) (t: Transition) : Transition =
+        match usesLie program named (learned, reacting) t with
         | first :: others when not (Set.intersect variables (Tested.assignedIn t.Body)).IsEmpty ->
             let counts =
                 test BinaryOp.And (isWithin most) (List.fold (test BinaryOp.Or) first others)
@@ -178,9 +198,9 @@ let counting (program: Program) (learned: Type list) (most: int) (limited: Expr 
                 }
 
             { t with Body = step :: t.Body }
-        | _ -> t
+        | _ -> written
 
-    let transitions = List.map transition node.Transitions
+    let transitions = List.map2 transition node.Transitions named.Transitions
 
     if List.forall2 LanguagePrimitives.PhysicalEquality transitions node.Transitions then
         None

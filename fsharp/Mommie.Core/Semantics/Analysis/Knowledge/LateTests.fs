@@ -28,6 +28,8 @@ type private Origin =
 type private Place =
     | Variable of role: string * name: string
     | Statements of record: string
+    /// the lies that nodes of the role hold
+    | Known of role: string * record: string
     /// one field of all the records of a type that nodes have built
     | Field of record: Type * index: int
     /// the application behind the stateful EXTERNs
@@ -95,6 +97,17 @@ type private Flow
     let equations = Equations.Finder(program, model)
     let inLies = Learnable.typesInLies program
     let followed = derived program [ opaque ]
+
+    // Where it matters which statements a node holds already. Elsewhere a new lie can take the place of an old one.
+    let readsHeld: Span list =
+        [
+            for node in program.Nodes do
+                let ofInit, ofTransitions = Polarity.ofNode node
+
+                for look in ofInit @ List.collect snd ofTransitions do
+                    if not look.Sense.IsPositive then
+                        look.Pattern.Span
+        ]
 
     let holds (t: Type) : bool =
         Restrictions.typesIn program t
@@ -260,7 +273,7 @@ type private Flow
         match q with
         | Generate g -> generate scope g
         | Condition condition -> assume true scope condition
-        | FromKnown p -> require (receive (mayLie p) scope p) p
+        | FromKnown p -> require (receive (mayLie p) scope p) p |> holding p
         | FromPublished p -> require (receive (fun _ -> false) scope p) p
 
     /// A part of a statement that equals something else is no more a lie than that is.
@@ -290,9 +303,23 @@ type private Flow
                     $"{record}.{field}", wanted
         ]
 
+    /// Notes what the node holds once it has used a statement that passed the conditions of the scope.
+    and holding (p: Pattern) (scope: Scope) : Scope =
+        for path, _ in fieldsOf p do
+            for record in Views.typesOf p do
+                store (Place.Known(scope.Role, record)) (defaultArg (ofPath scope path TBottom) Set.empty)
+
+        scope
+
     /// Binds the pattern's names.
     and receive (isLie: FieldConstraint -> bool) (scope: Scope) (p: Pattern) : Scope =
         let honest = Views.typesOf p |> List.map (Place.Statements >> load) |> Set.unionMany
+
+        let held =
+            if List.exists (Span.same p.Span) readsHeld then
+                load (Place.Known(scope.Role, p.Record))
+            else
+                Set.empty
 
         (scope, fieldsOf p)
         ||> List.fold (fun known (path, wanted) ->
@@ -300,7 +327,11 @@ type private Flow
             if wanted.IsUnivalent && (Failures.quorumSize p).IsSome then
                 meet p.Span honest honest
 
-            let origins = if isLie wanted then honest.Add Origin.Lie else honest
+            let origins =
+                if isLie wanted then
+                    honest.Add Origin.Lie + held
+                else
+                    honest
 
             match wanted with
             | MultivalentBind map -> known |> rebind path origins |> rebind map.Name origins
@@ -387,8 +418,11 @@ type private Flow
         let received = t.When |> List.fold (fun known p -> receive (mayLie p) known p) scope
         let matched = List.fold require (List.fold generate received t.Picks) t.When
         let enabled = Option.fold (assume true) matched t.Where
-        t.Unless |> Option.iter (FromKnown >> qualify enabled >> ignore)
-        block enabled t.Body |> ignore
+        // A firing holds nothing for its UNLESS.
+        t.Unless
+        |> Option.iter (fun p -> require (receive (mayLie p) enabled p) p |> ignore)
+
+        block (List.foldBack holding t.When enabled) t.Body |> ignore
 
     /// The tests in the nodes and the claims. Initial values are lies from the start, and so have no origin.
     member this.Tests(claims: Expr list) : LateTest list =

@@ -23,6 +23,25 @@ let acceptedLies: string = "accepted lies"
 let isAdded (variable: Variable) : bool =
     isStore variable || variable.Name = acceptedLies
 
+/// The ways in which `Learning` gives values to Byzantine nodes.
+[<RequireQualifiedAccess>]
+type Source =
+    | Published
+    | Held
+    | Constants
+    /// what a node could test for in its present state
+    | Tests
+    /// what it tests for in a firing
+    | Firings
+    /// what a receiver tests for, given only a published statement
+    | Receipts
+    /// what EXTERNs return
+    | Results
+
+/// A source that is left out, so that tests can show that a gap in `Learning` costs a warning and not a verdict.
+let disabled: System.Threading.AsyncLocal<Source option> =
+    System.Threading.AsyncLocal()
+
 let private isBound (model: Model) (opaque: string) : bool =
     model.Carriers |> List.exists (fst >> (=) opaque)
 

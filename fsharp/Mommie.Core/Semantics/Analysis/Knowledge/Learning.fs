@@ -31,6 +31,9 @@ type private Disclosure =
         Before: Statement -> Expr list
     }
 
+let private from (source: Learnable.Source) (sets: Expr list) : Expr list =
+    if Learnable.disabled.Value = Some source then [] else sets
+
 let private distinct (program: Program) (sets: Expr list) : Expr list =
     List.distinctBy (Show.expr program) sets
 
@@ -126,7 +129,15 @@ let private disclosure
     let finder = Tested.Finder(program, universes.In, node, isSought)
 
     let solved (trigger: Trigger) (tests: Tested.Test list) : Expr list =
-        tests |> List.choose (values universes node trigger) |> distinct program
+        tests
+        |> List.choose (values universes node trigger)
+        |> distinct program
+        |> from (
+            if trigger.IsFired then
+                Learnable.Source.Firings
+            else
+                Learnable.Source.Tests
+        )
 
     let dependsOnTrigger (test: Tested.Test) : bool =
         (values universes node Trigger.Unused test).IsNone
@@ -147,7 +158,8 @@ let private disclosure
 
             [
                 for set in
-                    contents program t (local name) @ distinct program ofReceivers
+                    from Learnable.Source.Published (contents program t (local name))
+                    @ from Learnable.Source.Receipts (distinct program ofReceivers)
                     |> unionOf
                     |> Option.toList ->
                     { set with
@@ -164,13 +176,13 @@ let private disclosure
                 [
                     for v in node.Variables do
                         if not v.Ghost then
-                            yield! contents program t (make v.Type (Variable v.Name))
+                            yield! from Learnable.Source.Held (contents program t (make v.Type (Variable v.Name)))
                     yield! solved Trigger.Any tests
                 ]
             Initially =
                 [
                     for c in program.Constants do
-                        yield! contents program t (make c.Type (Constant c.Name))
+                        yield! from Learnable.Source.Constants (contents program t (make c.Type (Constant c.Name)))
                 ]
             OnFiring = fun _ -> []
             Before = ofPublication
@@ -192,14 +204,17 @@ let private disclosure
             Limited =
                 distinct program (standing @ solved Trigger.Any tests)
                 |> List.skip standing.Length
-            Initially = node.Variables |> List.collect (_.Initial >> results.Evaluated)
+            Initially =
+                node.Variables
+                |> List.collect (_.Initial >> results.Evaluated)
+                |> from Learnable.Source.Results
             OnFiring =
                 fun transition ->
                     (finder.InTransition transition
                      |> List.filter dependsOnTrigger
                      |> solved Trigger.Fired)
-                    @ List.collect (_.Source >> results.Evaluated) transition.Picks
-            Before = fun s -> results.OfStatement s @ ofPublication s
+                    @ from Learnable.Source.Results (List.collect (_.Source >> results.Evaluated) transition.Picks)
+            Before = fun s -> from Learnable.Source.Results (results.OfStatement s) @ ofPublication s
         }
 
 let private addTo (t: Type) (span: Span) (sets: Expr list) : Statement list =

@@ -1,70 +1,108 @@
-/// Notes the triggers that no lie passes, because they wait for an integer outside the default INT.
+/// What a search has observed about its lies, from which `Omissions` tells which ones it lacked.
 module Mommie.Core.Semantics.LieLog
 
 open System.Collections.Concurrent
 open Mommie.Core.Text
 
-/// A field that a pattern requires to hold an integer which no lie has.
-type Want =
-    {
-        Pattern: Span
-        Record: string
-        Field: string
-        Integer: int64
-    }
+/// An observation at some place in the program. A `shape` identifies a digest or EXTERN result up to symmetry.
+[<RequireQualifiedAccess>]
+type Fact =
+    /// At a pattern: a lie had all the integers that it asked for.
+    | Passed
+    /// At a pattern: no lie had this integer for the field, which is written `Record.field`.
+    | NeedsInteger of field: string * integer: int64
+    /// At a transition or the first statement of a branch: a firing got here with an invented lie for the trigger's pattern with this
+    /// index. At a KNOWN, with the index -1: such a lie matched.
+    | Reached of pattern: int
+    /// At a comparison or pattern: no lie could hold this value. `record` is the pattern's, or empty.
+    | Lacks of record: string * shown: string
+    /// At a comparison: stored junk of the type could have been this value. If `record` is not empty, that needs `Mixes record`.
+    | Awaits of junk: string * record: string * shape: int64 * shown: string
+    /// At a transition: it stored junk of the type.
+    | Keeps of junk: string
+    /// At a transition: it fired in a state in which a statement with this value matched.
+    | Accepts of shape: int64
+    /// Anywhere: honest nodes published, held or looked for a statement of this type with junk in it.
+    | Mixes of record: string
 
-/// What a search has seen, as plain data. That of a whole MODEL is that of its parts together.
+/// The notes of a whole MODEL are those of its parts together.
 [<NoEquality; NoComparison>]
-type Seen =
-    {
-        Wants: Want list
-        /// the patterns for which a lie had all the integers
-        Passed: Span list
-    }
-
-/// What all these searches have seen.
-let together (parts: Seen list) : Seen =
-    {
-        Wants = List.collect _.Wants parts
-        Passed = List.collect _.Passed parts
-    }
+type Note = { At: Span; Fact: Fact }
 
 /// All spans are equal, so one cannot be a key.
-let private keyOf (pattern: Span) : string * int * int =
-    pattern.File, pattern.StartLine, pattern.StartColumn
+let placeOf (span: Span) : string * int * int * int * int =
+    span.File, span.StartLine, span.StartColumn, span.EndLine, span.EndColumn
 
-/// The least, so that the result does not depend on the order of the search.
-let private least (wants: Want list) : Want =
-    List.minBy (fun w -> w.Integer, w.Field) wants
-
-/// One want for each pattern that never passed.
-let unmet (seen: Seen) : Want list =
-    let passed = Set(List.map keyOf seen.Passed)
-
-    [
-        for key, wants in seen.Wants |> List.groupBy (_.Pattern >> keyOf) |> List.sortBy fst do
-            if not (passed.Contains key) then
-                least wants
-    ]
-
-/// What the threads of one search have seen. It never affects the search.
+/// The notes of all the threads of one search. They never affect the search.
 [<Sealed>]
 type Log() =
-    let wants = ConcurrentDictionary<string * int * int, Want>()
-    let passed = ConcurrentDictionary<string * int * int, Span>()
+    let notes =
+        ConcurrentDictionary<(string * int * int * int * int) * Fact, Note>(HashIdentity.Structural)
 
-    /// A lie had all the integers that the pattern asked for.
-    member _.Pass(pattern: Span) : unit =
-        passed.TryAdd(keyOf pattern, pattern) |> ignore
+    member _.Add(at: Span, fact: Fact) : unit =
+        notes.TryAdd((placeOf at, fact), { At = at; Fact = fact }) |> ignore
 
-    /// No lie had this integer.
-    member _.Add(want: Want) : unit =
-        wants.AddOrUpdate(keyOf want.Pattern, want, fun _ (old: Want) -> least [ old; want ])
-        |> ignore
+    /// In an order that does not depend on the search's.
+    member _.Notes: Note list =
+        notes.ToArray() |> Seq.sortBy _.Key |> Seq.map _.Value |> List.ofSeq
 
-    /// What it has been told so far.
-    member _.Seen: Seen =
-        {
-            Wants = List.ofSeq wants.Values
-            Passed = List.ofSeq passed.Values
-        }
+/// The first note at each place for which `choose` gives something, in the order of that. The result is the same for any division of a search.
+let private leastAtEachPlace (choose: Note -> 'a option) (notes: Note list) : (Span * 'a) list =
+    notes
+    |> List.choose (fun note -> choose note |> Option.map (fun chosen -> note.At, chosen))
+    |> List.groupBy (fst >> placeOf)
+    |> List.sortBy fst
+    |> List.map (snd >> List.minBy snd)
+
+/// The places at which the fact was observed.
+let placesOf (fact: Fact) (notes: Note list) : Set<string * int * int * int * int> =
+    set
+        [
+            for note in notes do
+                if note.Fact = fact then
+                    placeOf note.At
+        ]
+
+/// The patterns that never passed, each with an integer that it needs and the field.
+let unpassed (notes: Note list) : (Span * (int64 * string)) list =
+    let passed = placesOf Fact.Passed notes
+
+    notes
+    |> leastAtEachPlace (fun note ->
+        match note.Fact with
+        | Fact.NeedsInteger(field, integer) when not (passed.Contains(placeOf note.At)) -> Some(integer, field)
+        | _ -> None)
+
+/// The shapes of the values that some transition which stores junk of the type could have stored instead. None if there is no such transition.
+let private storable (notes: Note list) (junk: string) : Set<int64> option =
+    let keepers = placesOf (Fact.Keeps junk) notes
+
+    let accepted (note: Note) : int64 option =
+        match note.Fact with
+        | Fact.Accepts shape when keepers.Contains(placeOf note.At) -> Some shape
+        | _ -> None
+
+    if keepers.IsEmpty then
+        None
+    else
+        Some(set (List.choose accepted notes))
+
+/// The comparisons that no lie could pass, each with the shortest value that it needs, and whether the lie was a stored one.
+/// `mayInvent` says whether LIES admits any record of a type.
+let missed (mayInvent: string -> bool) (notes: Note list) : (Span * string * bool) list =
+    let facts = List.map _.Fact notes
+    let mixed = set (List.filter (fun (fact: Fact) -> fact.IsMixes) facts)
+    let stored = ConcurrentDictionary<string, Set<int64> option>()
+
+    notes
+    |> leastAtEachPlace (fun note ->
+        match note.Fact with
+        | Fact.Lacks(record, shown) when record = "" || mayInvent record -> Some(false, shown.Length, shown)
+        | Fact.Awaits(junk, record, shape, shown) when
+            (record = "" || mixed.Contains(Fact.Mixes record))
+            && stored.GetOrAdd(junk, storable notes)
+               |> Option.exists (Set.contains shape >> not)
+            ->
+            Some(true, shown.Length, shown)
+        | _ -> None)
+    |> List.map (fun (at, (isStored, _, shown)) -> at, shown, isStored)

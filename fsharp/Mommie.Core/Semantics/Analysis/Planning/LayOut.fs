@@ -201,7 +201,7 @@ let plan (given: Given) (requested: Set<Reduction>) (check: Lowering.LoweredChec
                 byzantine
                 looked
                 (externs.AnsweredBy Choice)
-        Wanted = LieLog.Log()
+        LieLog = LieLog.Log()
         Problems =
             (nodes |> List.collect _.Unordered |> List.map PlanProblems.unordered)
             @ PlanProblems.tooWide program byzantine looked

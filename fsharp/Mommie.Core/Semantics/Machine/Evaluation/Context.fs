@@ -47,6 +47,12 @@ type Context(world: World, liar: Universe.Liar) =
     /// Set by the model checker alone, which lets matches take `Shortcuts`. The reference semantics takes none.
     member val Memoiser: IMemoiser voption = ValueNone with get, set
 
+    /// Present once `Watch` has been called.
+    member val Detector: Detector.Detector voption = ValueNone with get, set
+
+    /// Whether `State` has the writes of a running body, so that the step's lies were drawn from `Before`.
+    member val IsInBody: bool = false with get, set
+
     /// The values of the local names of the unit being evaluated, by slot.
     member val Frame: Value[] = [||] with get, set
 
@@ -115,6 +121,14 @@ type Context(world: World, liar: Universe.Liar) =
 
     /// The DEADLINEs that the running body has assigned.
     member val AssignedDeadlines = List<string>() with get
+
+    /// Makes evaluations note what lies lack. Only an exhaustive search can draw conclusions from that.
+    member this.Watch() : unit =
+        if world.Plan.Byzantine && this.Detector.IsNone then
+            this.Detector <- ValueSome(Detector.Detector(world, liar))
+
+    /// The operands of the comparison that is being watched.
+    member val Operands: struct (Value * Value) = struct (absent, absent) with get, set
 
     /// A choice among `count` alternatives: the scripted one, or the first.
     member _.Choose(count: int) : int =

@@ -73,6 +73,8 @@ type Compiler(world: World) =
             n.Role, table)
         |> Map.ofList
 
+    member val Watcher: Watching.Watcher = Watching.Watcher world
+
     /// Patterns to matchers; set by `Matching` (the two need each other).
     member val Match: Scope -> Source -> Pattern -> Matcher =
         (fun _ _ _ -> invalidOp "Matching.install was not called") with get, set
@@ -245,13 +247,16 @@ type Compiler(world: World) =
 
             fun ctx ->
                 let evaluate (view: View) =
-                    let outer = ctx.State
+                    let outer, isInBody = ctx.State, ctx.IsInBody
                     ctx.State <- view
+                    // A memoised answer may read nothing but its own view.
+                    ctx.IsInBody <- false
 
                     try
                         run ctx (fun () -> true)
                     finally
                         ctx.State <- outer
+                        ctx.IsInBody <- isInBody
 
                 ofBool (ctx.State.Known(inquiry, ctx.Me, names |> Array.map (fun name -> name ctx), evaluate))
         | _ -> fun ctx -> ofBool (run ctx (fun () -> true))
@@ -447,6 +452,9 @@ type Compiler(world: World) =
         let constant v : Code = fun _ -> v
         let all es = es |> List.map compile |> Array.ofList
 
+        let operation (operands: Expr list) (build: Code[] -> Code) : Code =
+            this.Watcher.Operation(e, all operands, build)
+
         match e.Node with
         | IntLiteral i -> constant (ofInt i)
         | StringLiteral s -> constant (ofString s)
@@ -569,7 +577,7 @@ type Compiler(world: World) =
         | BuiltinCall(Builtin.Digest, [ named ]) ->
             let value = compile named
             fun ctx -> world.Hashes.Digest(named.Type, value ctx)
-        | BuiltinCall(b, args) -> Operators.builtin span b (all args)
+        | BuiltinCall(b, args) -> operation args (Operators.builtin span b)
         | Unary(UnaryOp.Not, a) ->
             let a = compile a
             fun ctx -> if isTrue (a ctx) then no else yes
@@ -589,12 +597,10 @@ type Compiler(world: World) =
                 | TDigest named -> named
                 | other -> other
 
-            let descendant, ancestor = compile a, compile b
-
-            fun ctx ->
-                let first = descendant ctx
-                ofBool (Operators.extends world named first (ancestor ctx))
-        | Binary(op, a, b) -> Operators.binary span op (compile a) (compile b)
+            operation [ a; b ] (fun operands ctx ->
+                let first = operands[0] ctx
+                ofBool (Operators.extends world named first (operands[1] ctx)))
+        | Binary(op, a, b) -> operation [ a; b ] (fun operands -> Operators.binary span op operands[0] operands[1])
         | Quantified(q, generators, body) ->
             let run =
                 this.Qualifiers scope (generators |> List.map Generate)
@@ -657,17 +663,14 @@ type Compiler(world: World) =
             let a = compile a
             fun ctx -> (a ctx).Items[i - 1]
         | MapAt(m, k) ->
-            let m = compile m
-            let k = compile k
-
-            fun ctx ->
-                let m = m ctx
-                let k = k ctx
+            operation [ m; k ] (fun operands ctx ->
+                let m = operands[0] ctx
+                let k = operands[1] ctx
 
                 match lookup m k with
                 | v when isAbsent v ->
                     noValue ErrorKind.MissingKey span (sprintf "the map has no key %s" (Show.value program k))
-                | v -> v
+                | v -> v)
         | SeqAt(s, i) ->
             let s = compile s
             let i = compile i

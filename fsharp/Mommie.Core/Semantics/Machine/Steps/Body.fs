@@ -150,7 +150,14 @@ and private call (compiler: Compiler) (scope: Scope) (name: string) (args: Expr 
 
     let e = world.Program.FindExtern name
 
-    let args = args |> List.map (compiler.Expr scope) |> Array.ofList
+    // The application remembers the arguments of a stateful call.
+    let argument (a: Expr) : Code =
+        if e.Kind.IsPure || e.Kind.IsReads then
+            compiler.Expr scope a
+        else
+            compiler.Watcher.Stored(a, compiler.Expr scope a)
+
+    let args = args |> List.map argument |> Array.ofList
     let answer = compiler.Answer(e, span)
 
     match world.Plan.Answers[name] with
@@ -206,6 +213,26 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
     let variable name =
         scope.Node.Value.Node.Variables |> List.findIndex (fun v -> v.Name = name)
 
+    let stored (name: string) (e: Expr) : Code =
+        if
+            scope.Node.Value.Node.Variables
+            |> List.exists (fun v -> v.Name = name && Learnable.isAdded v)
+        then
+            expr e
+        else
+            compiler.Watcher.Stored(e, expr e)
+
+    let branch (body: Statement list) : Action =
+        match body, compile compiler scope body with
+        | first :: _, action when world.Plan.Byzantine ->
+            fun ctx ->
+                match ctx.Detector with
+                | ValueSome detector -> detector.Reach first.Span
+                | ValueNone -> ()
+
+                action ctx
+        | _, action -> action
+
     // A proof's HISTORY is a copy of the node's history.
     let mirroring (action: Action) : Action =
         if Proofs.adds world.Program scope.Node.Value.Node.Role Proofs.History then
@@ -230,10 +257,10 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         let call = call compiler scope f args s.Span
         mirroring (fun ctx -> call ctx |> ignore)
     | Assign(x, e) when world.SharedAt.ContainsKey x ->
-        let e = expr e
+        let e = stored x e
         fun ctx -> ctx.State[world.SharedAt[x]] <- e ctx
     | AssignAt(x, k, e) when world.SharedAt.ContainsKey x ->
-        let place, k, e = world.SharedAt[x], expr k, expr e
+        let place, k, e = world.SharedAt[x], stored x k, stored x e
         fun ctx -> ctx.State[place] <- put ctx.State[place] (k ctx) (e ctx)
     // An error in a monitor's FUNCTION keeps its own span.
     | Annotation(GhostCode code) when Monitors.isCode world.Program s -> compile compiler scope code
@@ -247,12 +274,12 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             ctx.AssignedDeadlines.Add x
     | Assign(x, e) ->
         let i = variable x
-        let e = expr e
+        let e = stored x e
         fun ctx -> ctx.State[ctx.Base + i] <- e ctx
     | AssignAt(x, k, e) ->
         let i = variable x
-        let k = expr k
-        let e = expr e
+        let k = stored x k
+        let e = stored x e
 
         fun ctx ->
             let k = k ctx
@@ -260,8 +287,8 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             ctx.State[ctx.Base + i] <- put ctx.State[ctx.Base + i] k v
     | If(c, a, b) ->
         let c = expr c
-        let a = compile compiler scope a
-        let b = compile compiler scope b
+        let a = branch a
+        let b = branch b
         fun ctx -> if isTrue (c ctx) then a ctx else b ctx
     | ForEach(b, source, inner) ->
         let isOrdered = source.Type.IsTSeq
@@ -337,7 +364,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
     | PublishStatement p ->
         let verifiers = expr p.Verifiers
         let auditors = expr p.Auditors
-        let record = expr p.Record
+        let record = compiler.Watcher.Published(p, expr p.Record)
         let place = world.PublishedAt[p.RecordType]
         let tracked = scope.Node.Value.Tracked |> List.tryFindIndex ((=) p.RecordType)
 

@@ -231,6 +231,8 @@ type Firing(started: Started) =
         ctx.Used.Clear()
         ctx.Emitted.Clear()
         ctx.Answers.Clear()
+        ctx.IsInBody <- false
+        ctx.Detector |> ValueOption.iter _.Begin(Span.none)
 
     /// What comes next happens at the node, and is no transition.
     member this.Enter(instance: Instance, state: View) =
@@ -324,6 +326,7 @@ type Firing(started: Started) =
         this.EnterHolding(instance, state)
         ctx.Frame <- Array.zeroCreate (max 1 t.Scope.Size)
         current <- t.Names
+        ctx.Detector |> ValueOption.iter _.Begin(t.Plan.Transition.Span)
         this.Opens t
 
     /// Runs a body on a copy of the state, once for each combination of its choices; what is held goes into `known`, and of what the node publishes to itself
@@ -339,6 +342,7 @@ type Firing(started: Started) =
         ) =
         let held = ctx.Held
         ctx.Before <- state
+        ctx.Detector |> ValueOption.iter _.Fire()
 
         ctx.EveryChoice(fun () ->
             let next = state.Copy()
@@ -352,6 +356,8 @@ type Firing(started: Started) =
 
             for k in 0 .. instance.Known.Length - 1 do
                 next[instance.Known[k]] <- held[k]
+
+            ctx.IsInBody <- true
 
             let failure =
                 try
@@ -367,6 +373,8 @@ type Firing(started: Started) =
                             Assertion = Some condition
                             Cause = None
                         }
+
+            ctx.IsInBody <- false
 
             // A FOREACH may have replaced the copy by an equal one.
             let next = ctx.State

@@ -57,6 +57,9 @@ type LiveMachine(started: Started) =
 
     member _.World = world
 
+    /// See `Context.Watch`.
+    member _.Watch() : unit = ctx.Watch()
+
     /// The statements of the node's k-th tracked type that it holds or is promised.
     member _.Sure(instance: Instance, state: State, k: int) : Value = holdings.Sure(instance, state, k)
 

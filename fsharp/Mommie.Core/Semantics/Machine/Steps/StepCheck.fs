@@ -17,6 +17,7 @@ let isRestart (kind: Trace.StepKind) : bool = kind.IsRestart || kind.IsAmnesia
 type StepClaim(started: Started, claim: Property) =
     let world: World = started.World
     let ctx: Context = context started
+    do ctx.Watch()
     let scope = Evaluate.Scope None
 
     // A search asks to be told what comes up only after it has made its machines.

@@ -182,9 +182,8 @@ let private matcher
                 fun (ctx: Context) ->
                     let r = ctx.Frame[slot]
 
-                    match d.Field with
-                    | Some i -> Value.Same(r.Items[i], value ctx)
-                    | None -> Value.Same(r, value ctx))
+                    let actual = Option.fold (fun (whole: Value) i -> whole.Items[i]) r d.Field
+                    Watching.same ctx d.Value.Span d.Value.Type actual (value ctx))
 
         fun ctx -> valueOr false ctx (fun () -> checks |> List.forall (fun c -> c ctx))
 
@@ -292,6 +291,7 @@ let compile (compiler: Compiler) (reading: Reading) (node: NodePlan) index (t: T
             (arguments
              @ List.collect patternBinders transition.When
              @ (transition.Picks |> List.map _.Binder))
+            |> List.filter (isHiddenIssuer >> not)
             |> List.distinctBy _.Name
             |> List.map (fun b -> b.Name, scope.Slot b.Name)
         Body = Body.compile compiler scope transition.Body

@@ -556,5 +556,8 @@ type Liar(world: World) =
         let f = (fieldsOf world name)[i]
         says s [ name ] f.Type v
 
+    /// Whether a lie can hold the value.
+    member _.Says(s: View, t: Type, v: Value) : bool = says s [] t v
+
     /// What LIES says about the record type.
     member _.Restriction(name: string) : Restriction option = restriction name

@@ -98,6 +98,14 @@ type Conditions(request: Request) =
         | UniversallyAuditable -> false
         | AllAuditors e -> dependsOnCandidate e
 
+    let isWatched: bool = request.Compiler.Watcher.Follows(Types.TRecord p.Record)
+
+    let fieldTypes: Types.Type[] =
+        [| for field in request.Compiler.World.Records[p.Record].Fields -> field.Type |]
+
+    let isField (ctx: Context) (c: Candidate) (index: int) (value: Value) : bool =
+        Watching.same ctx p.Span fieldTypes[index] c.Value.Items[index] value
+
     // Binds the record binder to the whole record, ISSUER to the issuer.
     let satisfies (ctx: Context) (wanted: Wanted) (c: Candidate) =
         let mutable ok = true
@@ -113,14 +121,14 @@ type Conditions(request: Request) =
         && (if binderSlot >= 0 then
                 ctx.Frame[binderSlot] <- c.Value
 
-            perCandidate
-            |> Array.forall (fun e -> Value.Same(c.Value.Items[e.Field], e.Value ctx)))
+            perCandidate |> Array.forall (fun e -> isField ctx c e.Field (e.Value ctx)))
         && same
            |> Array.forall (fun (struct (i, m)) ->
                match lookup (m ctx) c.Issuer with
                | v when isAbsent v -> false
-               | v -> Value.Same(v, c.Value.Items[i]))
-        && wholePerCandidate |> List.forall (fun e -> Value.Same(e ctx, c.Value))
+               | v -> isField ctx c i v)
+        && wholePerCandidate
+           |> List.forall (fun e -> Watching.same ctx p.Span (Types.TRecord p.Record) (e ctx) c.Value)
         && (wheres.Length = 0
             || (let outer = ctx.Issuer
                 ctx.Issuer <- c.Issuer
@@ -155,21 +163,43 @@ type Conditions(request: Request) =
             Whole = wholeEarly |> List.map (fun e -> e ctx)
         }
 
+    /// Tells the detector that statements are looked up by these fields. `isOpen`: Byzantine nodes alone could supply the match.
+    member _.Seek(ctx: Context, fields: struct (int * Value)[], isOpen: unit -> bool) : unit =
+        match ctx.Detector with
+        | ValueSome detector when isWatched && fields.Length > 0 ->
+            let receiver = Watching.receiverOf ctx
+
+            for record in Views.typesOf p do
+                for struct (index, value) in fields do
+                    detector.Index(p.Span, receiver, record, fieldTypes[index], value)
+
+            if receiver.IsSome && request.Source <> Source.Published && isOpen () then
+                detector.Require(p, receiver.Value, fields)
+        | _ -> ()
+
     /// Whether one candidate passes; the record binder then has the record as its value.
     member _.Passes(ctx: Context, wanted: Wanted, c: Candidate) =
-        if c.Passed then
-            if binderSlot >= 0 then
-                ctx.Frame[binderSlot] <- c.Value
+        let passes =
+            if c.Passed then
+                if binderSlot >= 0 then
+                    ctx.Frame[binderSlot] <- c.Value
 
-            true
-        else
-            let outer = ctx.Issuer
+                true
+            else
+                let outer = ctx.Issuer
 
-            // A caller may catch an evaluation error and carry on.
-            try
-                valueOr false ctx (fun () -> satisfies ctx wanted c)
-            finally
-                ctx.Issuer <- outer
+                // A caller may catch an evaluation error and carry on.
+                try
+                    valueOr false ctx (fun () -> satisfies ctx wanted c)
+                finally
+                    ctx.Issuer <- outer
+
+        match ctx.Detector with
+        | ValueSome detector when passes && isWatched ->
+            detector.Match(c.Stated, c.Lie && (request.Use = Use.Keep || request.Source = Source.Held))
+        | _ -> ()
+
+        passes
 
 /// Whether what the members of a quorum say may differ in the field.
 let isMultivalent (f: FieldConstraint) =

@@ -68,7 +68,7 @@ let private searched (request: Request) (conditions: Conditions) =
         |> Array.filter (fun e -> fieldsRead e.Expression <> 0L)
         |> Array.map (fun e ->
             let isEqual (ctx: Context) (_: Value) : bool =
-                Value.Same(ctx.Frame[binderSlot].Items[e.Field], e.Value ctx)
+                Watching.same ctx p.Span e.Expression.Type ctx.Frame[binderSlot].Items[e.Field] (e.Value ctx)
 
             isEqual, (1L <<< e.Field) ||| fieldsRead e.Expression)
         |> List.ofArray
@@ -76,7 +76,10 @@ let private searched (request: Request) (conditions: Conditions) =
     let wholes =
         conditions.WholePerCandidate
         |> List.filter (fun _ -> binderSlot >= 0)
-        |> List.map (fun code -> (fun (ctx: Context) (_: Value) -> Value.Same(ctx.Frame[binderSlot], code ctx)), -1L)
+        |> List.map (fun code ->
+            (fun (ctx: Context) (_: Value) ->
+                Watching.same ctx p.Span (Types.TRecord p.Record) ctx.Frame[binderSlot] (code ctx)),
+            -1L)
 
     let issuer: ((Context -> Value -> bool) * int64) list =
         match p.Issuer with
@@ -213,6 +216,13 @@ type Lies(request: Request, conditions: Conditions) =
                     |> List.map (valueFor ctx liar wanted.Fields)
                 else
                     wanted.Whole
+
+            // The caller has reported what does not depend on the issuer.
+            match whole with
+            | v :: _ when wanted.Whole.IsEmpty && not (isAbsent v) ->
+                conditions.Seek(ctx, (exactly v).Fields, fun () -> true)
+            | [] when own.Length > 0 -> conditions.Seek(ctx, sought.Fields, fun () -> true)
+            | _ -> ()
 
             let repeats (v: Value) : bool =
                 watch |> Option.iter _.Pass()

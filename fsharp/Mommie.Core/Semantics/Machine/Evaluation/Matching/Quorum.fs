@@ -406,19 +406,39 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         let members = wantedOf ctx asked members
         let distinct = members |> Array.map _.Issuer |> Array.distinct |> Array.sort
 
-        needed > 0L
-        && sizeOf asked distinct >= needed
-        && Shortcuts.firings request ctx (key, needed, members, slots.Maps) (fun () ->
+        let fire () : bool =
             if slots.Issuers >= 0 || slots.Maps.Length > 0 || request.Use = Use.Keep then
                 choose request slots isExact (ctx, asked) key members distinct needed next
             else
                 not (awaitsOthers ctx asked key members needed)
-                && goOn request ctx (sufficient request ctx asked members needed) next)
+                && goOn request ctx (sufficient request ctx asked members needed) next
+
+        // If the match binds a map, one member's lie can decide what the body does.
+        let isInvented () : bool =
+            match Array.filter (Wanting.isInvention request ctx) members with
+            | [||] -> false
+            | lies ->
+                slots.Maps.Length > 0
+                || sizeOf asked (Array.distinct (Array.map _.Issuer lies)) >= needed
+
+        needed > 0L
+        && sizeOf asked distinct >= needed
+        && Shortcuts.firings request ctx (key, needed, members, slots.Maps) (fun () ->
+            if isInvented () then
+                Wanting.withInvention request ctx fire
+            else
+                fire ())
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with
         | ValueSome _ when Shortcuts.isFutile request ctx -> false
         | ValueSome asked ->
+            conditions.Seek(
+                ctx,
+                asked.Wanted.Sought,
+                fun () -> sizeOf asked (byzantine ctx asked) >= max 1L asked.Needed
+            )
+
             let groups = collect ctx asked statements (lies.Liars(ctx, asked.Issuers))
             groups.Keys.Exists(fun key -> matches ctx asked groups next key)
         | ValueNone -> false

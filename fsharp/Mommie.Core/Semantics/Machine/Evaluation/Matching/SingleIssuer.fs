@@ -127,14 +127,28 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
                     ctx.Used.RemoveRange(before, ctx.Used.Count - before)
                     stop
 
-                if not (isNoted request ctx) then
-                    next ()
-                elif auditorsPerCandidate then
-                    lies.Forms(ctx, c, conditions.Auditors ctx) |> List.exists using
+                let goOn () : bool =
+                    if not (isNoted request ctx) then
+                        next ()
+                    elif auditorsPerCandidate then
+                        lies.Forms(ctx, c, conditions.Auditors ctx) |> List.exists using
+                    else
+                        using c
+
+                if Wanting.isInvention request ctx c then
+                    Wanting.withInvention request ctx goOn
                 else
-                    using c
+                    goOn ()
             else
                 false
+
+        conditions.Seek(
+            ctx,
+            asked.Wanted.Sought,
+            fun () ->
+                ctx.State[World.Place.byz].Items
+                |> Array.exists (fun liar -> isAbsent asked.Issuers || contains asked.Issuers liar)
+        )
 
         statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, take)
         || lies.Liars(ctx, asked.Issuers)

@@ -1,4 +1,4 @@
-/// Tells the plan's `LieLog.Log` which integers a trigger's pattern asks of a lie.
+/// Tells the plan's `LieLog.Log` which integers a trigger's pattern asks of a lie, and how far invented lies get.
 module internal Mommie.Core.Semantics.Wanting
 
 open Mommie.Core.Text
@@ -19,6 +19,19 @@ let rec private outside (world: World) (v: Value) : int64 option =
     | Kind.Term
     | Kind.Digest -> None
     | _ -> Array.tryPick (outside world) v.Items
+
+/// Whether the candidate is a lie whose integers are all in INT, at a pattern for which it matters how far such lies get. One with
+/// other integers only repeats an honest statement.
+let isInvention (request: Request) (ctx: Context) (c: Candidate) : bool =
+    c.Lie
+    && ctx.Detector.IsSome
+    && (request.IsTrigger
+        || request.Index < 0 && request.Source = Evaluate.Source.Available)
+    && (outside ctx.World c.Stated).IsNone
+
+/// Goes on with a match that `isInvention`.
+let withInvention (request: Request) (ctx: Context) (next: unit -> bool) : bool =
+    ctx.Detector.Value.WithInvention(request.Pattern.Span, request.Index, next)
 
 /// The integer nearest to 0 that satisfies the comparison with the value. If it is outside the default INT, so are all the others.
 let private nearest (op: BinaryOp) (value: int64) : int64 =
@@ -114,7 +127,7 @@ type Watch(request: Request) =
     member _.Pass() : unit =
         if not hasPassed then
             hasPassed <- true
-            world.Plan.Wanted.Pass p.Span
+            world.Plan.LieLog.Add(p.Span, LieLog.Fact.Passed)
 
     /// A lie with these fields is sought. What this reads of the state does not depend on earlier calls, since moves are memoised by their reads.
     member this.Ask(ctx: Context, fields: struct (int * Value)[]) : unit =
@@ -136,10 +149,5 @@ type Watch(request: Request) =
             with
             | None -> this.Pass()
             | Some(index, integer) ->
-                world.Plan.Wanted.Add
-                    {
-                        Pattern = p.Span
-                        Record = p.Record
-                        Field = world.Records[p.Record].Fields[index].Name
-                        Integer = integer
-                    }
+                let field = world.Records[p.Record].Fields[index].Name
+                world.Plan.LieLog.Add(p.Span, LieLog.Fact.NeedsInteger($"{p.Record}.{field}", integer))
