@@ -62,3 +62,29 @@ module Replay =
         }
 
     let all: Budget list = [ pairs; cuts; confirmations; combinations ]
+
+/// The budgets of `verify`, for each MODEL.
+module Verify =
+    /// The effort of each search for a warning, in percent of the usual.
+    let warnings: Budget = { Name = "warnings"; Usual = 100L }
+
+    let all: Budget list = [ warnings ]
+
+/// What the searches for one MODEL's warnings may take, and which of them needed more.
+[<Sealed>]
+type Allowance(amounts: Amounts) =
+    let codes =
+        System.Collections.Generic.SortedSet<string>(System.StringComparer.Ordinal)
+
+    member _.Of(usual: int64) : int64 =
+        usual * amount amounts Verify.warnings / Verify.warnings.Usual
+
+    /// The search for the warning with this code has not covered the MODEL.
+    member _.RanOut(code: string) : unit = codes.Add code |> ignore
+
+    member _.Shortfalls: Shortfall list =
+        [
+            if codes.Count > 0 then
+                $"""a part of the search for {counted codes.Count "warning"}: {String.concat ", " codes}"""
+                |> ranOut amounts Verify.warnings codes.Count
+        ]

@@ -45,6 +45,7 @@ let private nothing (options: Options) (plan: Plan) (lines: BoundLines.Lines) (r
         ByWalk = false
         Unmet = []
         Spent = []
+        LeftOut = []
         Explosion = None
         CollisionProbability = 0.0
         Diagnostics = refusal.Errors
@@ -182,6 +183,8 @@ let private explored
                 | Verdict.Violated -> None)
             |> Option.defaultValue Verdict.Holds
 
+    let allowance = Budgets.Allowance options.Amounts
+
     let unmet =
         if verdict = Verdict.Holds && not options.SafetyOnly then
             // A PROPERTY reads the lies that *sinks* leaves out.
@@ -192,13 +195,13 @@ let private explored
 
             unmetInvariants options plan placements e.Met
             @ (answers |> List.collect (fun (_, a) -> a.Unmet))
-            @ Search.EmptyLies.find whole placements
+            @ Search.EmptyLies.find allowance whole placements
         else
             []
 
     let spent =
         if verdict = Verdict.Holds && not options.SafetyOnly then
-            Recurrence.SpentInstances.find started options.Cancel e.Generated sample
+            Recurrence.SpentInstances.find allowance started options.Cancel e.Generated sample
         else
             []
 
@@ -207,6 +210,25 @@ let private explored
             e.Lies @ List.collect (fun (_, a: Liveness.Temporal.Answer) -> a.Lies) answers
         else
             []
+
+    let sampled =
+        if verdict.IsHolds && not options.SafetyOnly then
+            Omissions.unpassed model lies
+            @ MissedIntegers.find allowance started placements lies sample
+            @ RetiredReads.find allowance started sample
+            @ RepeatedResults.find plan
+            @ Recurrence.RepeatedStatements.find allowance resolved plan placements options.Cancel e
+        else
+            []
+
+    let beyondLimit =
+        [
+            for most in Option.toList options.MaxStates do
+                let largest = List.max (e.Distinct :: [ for _, a in answers -> a.States ])
+
+                if verdict.IsUndecided && not simulated && largest >= most then
+                    Budgets.outOfStates most most $"""what lies beyond the first {Budgets.counted most "state"}"""
+        ]
 
     let silent =
         if complete && e.Generated > 0L then
@@ -274,6 +296,7 @@ let private explored
         ByWalk = e.ByWalk || (answers |> List.exists (fun (_, a) -> a.ByWalk))
         Unmet = unmet
         Spent = spent
+        LeftOut = beyondLimit @ allowance.Shortfalls
         Explosion =
             if violation.IsSome then
                 None
@@ -294,17 +317,7 @@ let private explored
                        Omissions.find resolved plan lies
                    else
                        [])
-                @ (if verdict.IsHolds && not options.SafetyOnly then
-                       Omissions.unpassed model lies
-                       @ MissedIntegers.find started placements lies sample
-                   else
-                       [])
-                @ (if verdict.IsHolds && not options.SafetyOnly then
-                       RetiredReads.find started sample
-                       @ RepeatedResults.find plan
-                       @ Recurrence.RepeatedStatements.find resolved plan placements options.Cancel e
-                   else
-                       [])
+                @ sampled
             )
     }
 

@@ -50,6 +50,8 @@ type Options =
         MaxStates: int64 option
         /// with one worker, cancel the safety search, or that of a scenario, once it has tried this many matches and lies
         MaxEffort: int64
+        /// of `Budgets.Verify`
+        Amounts: Budgets.Amounts
         /// stop a breadth-first safety search at this depth
         MaxDepth: int
         Manner: Manner
@@ -89,6 +91,7 @@ let defaults =
         Reductions = allReductions
         MaxStates = None
         MaxEffort = System.Int64.MaxValue
+        Amounts = Map.empty
         MaxDepth = System.Int32.MaxValue
         Manner = Manner.BreadthFirst
         FirstWalk = 0L
@@ -293,6 +296,7 @@ type ModelResult =
         Unmet: Unmet list
         /// transitions that fire once where more may have been meant
         Spent: Spent list
+        LeftOut: Budgets.Shortfall list
         /// present if the search for invariants stopped early without a violation
         Explosion: Explosion option
         /// the chance that two different states were taken for one (64-bit fingerprints): distinct * generated / 2^64 at most

@@ -68,7 +68,7 @@ type Request =
         /// for the search, of all claims together; the phases before and after it have their `allowance`
         TimeLimit: TimeSpan
         Workers: int
-        /// whether to look for counterexamples to induction and for `Result.Hazards`
+        /// whether to look for counterexamples to induction and for `Result.Overflows`
         Explains: bool
         Cancel: CancellationToken
         /// called often, from any thread
@@ -248,8 +248,8 @@ type Result =
         Cache: string
         /// the scripts of the obligations in `Cache` that are part of no proof yet
         Pending: Script list
-        /// of the whole program, whatever the claims
-        Hazards: Hazard list
+        /// of the whole program, whatever the claims; None if the time for their search ran out
+        Overflows: Hazard list option
         /// the ASSUMEs and FAULTS of which no instance was found; no proof uses them
         Doubtful: Premise list
     }

@@ -142,17 +142,17 @@ let private conclude
 
     goal.Claim, verdict, goal.Clock.Elapsed
 
-/// Empty if the phase is stopped. Proofs list the absence of overflow as a premise all the same.
-let private hazards (problem: Problem) (request: Request) : Hazard list =
+/// None if the phase is stopped. Proofs list the absence of overflow as a premise all the same.
+let private hazards (problem: Problem) (request: Request) : Hazard list option =
     use session = new Session(problem)
 
     try
         if request.Explains then
-            within problem request (allowance request.TimeLimit) (fun () -> Hazards.find session)
+            within problem request (allowance request.TimeLimit) (fun () -> Some(Hazards.find session))
         else
-            []
+            Some []
     with :? OperationCanceledException ->
-        []
+        None
 
 let private checkWritten (sessions: Session list) (request: Request) (aids: Aids) (judge: Certificates.Judge) : Result =
     let problem = sessions.Head.Problem
@@ -191,7 +191,11 @@ let private checkWritten (sessions: Session list) (request: Request) (aids: Aids
         Uses = checker.Uses
         Cache = cache
         Pending = reporter.Pending verdicts
-        Hazards = if aids.Only.IsSome then [] else hazards problem request
+        Overflows =
+            if aids.Only.IsSome then
+                Some []
+            else
+                hazards problem request
         Doubtful = []
     }
 
@@ -238,7 +242,7 @@ let private decide (sessions: Session list) (request: Request) (judge: Certifica
         Uses = ""
         Cache = ""
         Pending = []
-        Hazards = hazards problem request
+        Overflows = hazards problem request
         Doubtful = []
     }
 
@@ -253,7 +257,7 @@ let private refuse (request: Request) (obstacle: Obstacle) : Result =
         Uses = ""
         Cache = ""
         Pending = []
-        Hazards = []
+        Overflows = Some []
         Doubtful = []
     }
 

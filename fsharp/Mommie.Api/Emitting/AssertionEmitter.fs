@@ -63,10 +63,19 @@ type AssertionEmitter =
         let tests (options: CSharp.Emit.Options) (program: Model.Tree.Program) =
             CSharp.Emit.asserts options program
             |> Result.bind (fun _ ->
-                let bodies = Collection.collect 100 cancel program
+                let remarks = ResizeArray()
+
+                let leaveOut (scenario: Model.Tree.Scenario) : unit =
+                    Shortfalls.remark
+                        scenario.DeclaredAt
+                        $"the firings after SCENARIO {scenario.Title}, of which no match was found"
+                        "`mommie verify` shows whether it has one."
+                    |> remarks.Add
+
+                let bodies = Collection.collect 100 leaveOut cancel program
                 cancel.ThrowIfCancellationRequested()
 
                 CSharp.Emit.tests options program bodies
-                |> Result.map (fun files -> files, Collection.warnings program bodies))
+                |> Result.map (fun files -> files, List.ofSeq remarks @ Collection.warnings program bodies))
 
         AssertionEmitter.Report(source, space, tests)

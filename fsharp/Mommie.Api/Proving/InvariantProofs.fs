@@ -147,6 +147,15 @@ let private untouched (job: Job) (result: Outcome.Result) : LemmaObligation list
                     ClaimReports.withoutObligation job.Typed name step
     ]
 
+let private hazards (job: Job) (result: Outcome.Result) : Diagnostic list =
+    match result.Overflows with
+    | Some found -> List.map (ClaimReports.hazard job.Typed) found
+    | None when job.Cancel.IsCancellationRequested -> []
+    | None ->
+        [
+            Shortfalls.remark (Load.wholeFile job.Source.Path) "the search for overflow (MOM3206)" "Raise --time-limit."
+        ]
+
 let private conclude
     (job: Job)
     (solver: Solver.ISolver)
@@ -251,7 +260,7 @@ let private conclude
     },
     ClaimReports.impossibleSteps job.Typed (List.map snd accepted)
     @ ClaimReports.doubtful result
-    @ List.map (ClaimReports.hazard job.Typed) result.Hazards
+    @ hazards job result
     @ unconfirmed job second (opinions |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
 
 /// The verdicts and the remarks on them; no verdicts if there is no solver. `known` claims are refuted already.

@@ -85,6 +85,10 @@ type VerifyOptions() =
     /// The distinct states after which a MODEL is undecided; 0 for no bound.
     member val MaxStates = 0L with get, set
 
+    /// The budgets of each MODEL, by name.
+    member val Budgets: System.Collections.Generic.IReadOnlyDictionary<string, int64> =
+        readOnlyDict [ for b in Mommie.Checking.Budgets.Verify.all -> b.Name, b.Usual ] with get, set
+
     /// Take so many random walks instead of searching; 0 for none. Nothing is said to hold then.
     member val Simulate = 0L with get, set
 

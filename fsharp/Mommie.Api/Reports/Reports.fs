@@ -334,6 +334,8 @@ type ModelReport =
         Restrictions: IReadOnlyList<string>
         /// Those of the restrictions that only say how the search was made.
         Remarks: IReadOnlyList<string>
+        /// What a budget has cut from the search, or from the searches for warnings.
+        LeftOut: IReadOnlyList<Shortfall>
         /// Whether the program allows Byzantine nodes.
         HasByzantine: bool
         /// Those of the restrictions that a line of the program widens.

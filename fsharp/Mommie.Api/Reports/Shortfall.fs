@@ -23,3 +23,8 @@ module internal Shortfalls =
                     Option = s.Option
                 }
         |]
+
+    /// For a command whose report has only diagnostics.
+    let remark (span: Mommie.Core.Text.Span) (what: string) (fix: string) : Mommie.Core.Text.Diagnostic =
+        Mommie.Core.Text.Diagnostic.info "MOM4114" span $"left out: {what}"
+        |> Mommie.Core.Text.Diagnostic.withMend fix

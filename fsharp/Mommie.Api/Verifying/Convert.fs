@@ -387,6 +387,7 @@ let model
         Reductions = strings r.Reductions
         Restrictions = strings r.Bounds
         Remarks = strings r.Remarks
+        LeftOut = Shortfalls.convert r.LeftOut
         HasByzantine = program.Faults |> List.exists _.Kind.IsByzantine
         Limits = r.Limits |> list (fun l -> { Text = l.Text; Widen = l.Widen })
         Coverage =

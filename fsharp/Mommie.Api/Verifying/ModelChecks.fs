@@ -30,6 +30,7 @@ let request
                 Some options.MaxStates
             else
                 None
+        Amounts = Map [ for KeyValue(name, amount) in options.Budgets -> name, amount ]
         Manner =
             let steps (n: int64) = int (min n (int64 Int32.MaxValue))
 

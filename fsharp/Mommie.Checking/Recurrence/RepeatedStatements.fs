@@ -314,6 +314,7 @@ let private mayRefire (t: Plan.TransitionPlan) : bool = t.Memory.IsIdempotent
 
 /// The warnings of walks under one plan.
 let private walk
+    (allowance: Budgets.Allowance)
     (cancel: CancellationToken)
     (budget: int)
     (allowsRetries: bool)
@@ -321,7 +322,7 @@ let private walk
     : Diagnostic list =
     let stepper = Stepper plan
     let world = stepper.Started.World
-    world.Left <- 200_000L
+    world.Left <- allowance.Of 200_000L
     world.Interrupt <- Result.interrupt cancel
 
     let isWatched (repeat: Repeat) : bool =
@@ -333,17 +334,23 @@ let private walk
 
     let walker = Walker(stepper, isWatched, budget)
 
-    try
-        walker.Run(starts stepper.Started)
-    with
-    | Interrupted
-    | TooLarge _
-    | NoValue _ -> ()
+    let isFinished: bool =
+        try
+            walker.Run(starts stepper.Started)
+            stepper.Work < budget
+        with
+        | Interrupted
+        | TooLarge _ -> false
+        | NoValue _ -> true
+
+    if not isFinished then
+        List.iter allowance.RanOut [ "MOM4028"; "MOM4036" ]
 
     walker.Warnings
 
 /// The warnings for a MODEL that holds. A program that has a MODEL with DUPLICATES checks second copies itself, and gets none.
 let find
+    (allowance: Budgets.Allowance)
     (resolved: ResolvedModel.ResolvedModel)
     (plan: Plan.Plan)
     (placements: (Value * Value) list)
@@ -367,10 +374,14 @@ let find
             else
                 plan
 
+        let budget: int64 = allowance.Of(min 15_000L (2_000L + explored.Generated / 200L))
+
         [
             exact, (fun started -> initialStates started placements)
             plan, (fun _ -> Array.ofList (List.map snd explored.Sample))
         ]
         // Under LOSSES, a retry has a purpose.
-        |> List.collect (walk cancel (int (min 15_000L (2_000L + explored.Generated / 200L))) (states RunBudget.Losses))
+        |> List.collect (
+            walk allowance cancel (int (min budget (int64 System.Int32.MaxValue))) (states RunBudget.Losses)
+        )
         |> List.distinctBy (fun d -> d.Span.File, d.Span.StartLine, d.Span.StartColumn)

@@ -142,6 +142,8 @@ let private effects (site: Site) (before: State) (next: Successor) : int seq =
 
 /// Expands each state once, lowest rank first, while `goesOn`. `rank` gets the number of states seen, and can leave a state out.
 let private walk
+    (allowance: Budgets.Allowance)
+    (isNeeded: unit -> bool)
     (rank: int -> State -> uint64 option)
     (goesOn: unit -> bool)
     (expand: State -> 'path -> (State * 'path) list)
@@ -160,6 +162,9 @@ let private walk
     while waiting.Count > 0 && goesOn () do
         let state, path = waiting.Dequeue()
         List.iter enqueue (expand state path)
+
+    if waiting.Count > 0 && isNeeded () then
+        allowance.RanOut "MOM4018"
 
 /// An instance that fired on the way to a state, and the statements that made it fire.
 type private Earlier =
@@ -196,7 +201,12 @@ let private novelty (t: Transition) (first: Used list) (second: Used list) : Spe
 
 /// Finds instances that another record, issuer or state would fire again. A state does not say why its instances fired, so this walk
 /// remembers it along each path. It goes breadth first through 300 states and 5,000 firings, and checks every path into a state.
-let private findNewCauses (started: Started) (states: State seq) (found: List<Spent>) : unit =
+let private findNewCauses
+    (allowance: Budgets.Allowance)
+    (started: Started)
+    (states: State seq)
+    (found: List<Spent>)
+    : unit =
     let stepper = Stepper(started, 8, true)
 
     let mayDiffer (site: Site) : bool =
@@ -207,7 +217,7 @@ let private findNewCauses (started: Started) (states: State seq) (found: List<Sp
         Watch(stepper.Moves |> Seq.choose (siteOf started.World) |> Seq.filter mayDiffer, found)
 
     let goesOn () : bool =
-        not watch.Sites.IsEmpty && stepper.Firings < 5_000
+        not watch.Sites.IsEmpty && int64 stepper.Firings < allowance.Of 5_000L
 
     let cause (state: State) (path: Earlier list) (site: Site) : SpentCause option =
         match path |> List.filter (fun e -> e.FiredAt = site.Place) with
@@ -243,21 +253,35 @@ let private findNewCauses (started: Started) (states: State seq) (found: List<Sp
         ]
 
     let rank (seen: int) (_: State) : uint64 option =
-        if seen <= 300 then Some(uint64 seen) else None
+        if int64 seen <= allowance.Of 300L then
+            Some(uint64 seen)
+        else
+            if not watch.Sites.IsEmpty then
+                allowance.RanOut "MOM4018"
 
-    states |> Seq.map (fun state -> Array.copy state, []) |> walk rank goesOn expand
+            None
+
+    states
+    |> Seq.map (fun state -> Array.copy state, [])
+    |> walk allowance (fun () -> not watch.Sites.IsEmpty) rank goesOn expand
 
 /// Finds instances that were disabled and are enabled again, which can hide a second vote after a restart, or end a livelock. One step
 /// is evidence enough, so this walk needs no paths. It goes in the order of fingerprints, which reaches deep states early and is
 /// reproducible, and it takes a small share of the time of a search that generated so many states.
-let private findReenabled (started: Started) (generated: int64) (states: State seq) (found: List<Spent>) : unit =
+let private findReenabled
+    (allowance: Budgets.Allowance)
+    (started: Started)
+    (generated: int64)
+    (states: State seq)
+    (found: List<Spent>)
+    : unit =
     let stepper = Stepper(started, 32, false)
-    let budget: int = int (min 30_000L (3_000L + generated / 100L))
+    let budget: int64 = allowance.Of(min 30_000L (3_000L + generated / 100L))
     let within = StateConditions.bound started (context started)
     let watch = Watch(Seq.choose (siteOf started.World) stepper.Moves, found)
 
     let goesOn () : bool =
-        not watch.Sites.IsEmpty && stepper.Work < budget
+        not watch.Sites.IsEmpty && int64 stepper.Work < budget
 
     // An incomplete list of firings does not show that an instance is disabled, nor does a script that leaves it out.
     let disabled (state: State) (site: Site) : Value =
@@ -305,25 +329,38 @@ let private findReenabled (started: Started) (generated: int64) (states: State s
         else
             None
 
-    states |> Seq.map (fun state -> Array.copy state, ()) |> walk rank goesOn expand
+    states
+    |> Seq.map (fun state -> Array.copy state, ())
+    |> walk allowance (fun () -> not watch.Sites.IsEmpty) rank goesOn expand
 
 /// Runs a walk until it ends, is cancelled or has tried 500,000 lies and matches.
-let private bounded (world: World) (cancel: CancellationToken) (action: unit -> unit) : unit =
-    world.Left <- 500_000L
+let private bounded
+    (allowance: Budgets.Allowance)
+    (world: World)
+    (cancel: CancellationToken)
+    (action: unit -> unit)
+    : unit =
+    world.Left <- allowance.Of 500_000L
     world.Interrupt <- interrupt cancel
 
     try
         action ()
     with Interrupted ->
-        ()
+        allowance.RanOut "MOM4018"
 
     world.Left <- System.Int64.MaxValue
     world.Interrupt <- CancellationToken.None
 
 /// At most one finding for each transition, from the given states and their successors: a search that defers firings has few of its own.
-let find (started: Started) (cancel: CancellationToken) (generated: int64) (states: State seq) : Spent list =
+let find
+    (allowance: Budgets.Allowance)
+    (started: Started)
+    (cancel: CancellationToken)
+    (generated: int64)
+    (states: State seq)
+    : Spent list =
     let found = List<Spent>()
     // A new cause says what to name in the trigger, so it goes first.
-    bounded started.World cancel (fun () -> findNewCauses started states found)
-    bounded started.World cancel (fun () -> findReenabled started generated states found)
+    bounded allowance started.World cancel (fun () -> findNewCauses allowance started states found)
+    bounded allowance started.World cancel (fun () -> findReenabled allowance started generated states found)
     found |> Seq.sortBy (fun s -> s.Role, s.Transition) |> List.ofSeq

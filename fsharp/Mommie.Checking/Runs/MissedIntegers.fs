@@ -23,15 +23,15 @@ open Mommie.Checking
 let private budget: int64 = 20_000L
 
 /// The integers that are tried besides INT.
-let private mostIntegers: int = 12
+let private mostIntegers: int64 = 12L
 
 /// The steps of each walk, which adds early states to the sample.
-let private walkLength: int = 16
+let private walkLength: int64 = 16L
 
 /// A place, and the index of the pattern whose lie gets there.
 type private Target = (string * int * int * int * int) * int
 
-/// The transitions with this role and index.
+/// A transition, by role and index.
 type private Subject = string * int
 
 let private reachedIn (notes: Note list) : Map<Target, Span> =
@@ -72,8 +72,14 @@ let private targetsOf (plan: Plan.Plan) (node: Node) (t: Transition) : Target li
                     yield placeOf look.Pattern.Span, -1
     ]
 
+let private code: string = "MOM4034"
+
 /// The first states of a random run under each placement.
-let private earlyStates (started: Start.Started) (placements: (Value * Value) list) : State list =
+let private earlyStates
+    (allowance: Budgets.Allowance)
+    (started: Start.Started)
+    (placements: (Value * Value) list)
+    : State list =
     let machine, random = Machine started, Random 1
     let bound = StateConditions.bound started (Start.context started)
     let found = List<State>()
@@ -97,12 +103,12 @@ let private earlyStates (started: Start.Started) (placements: (Value * Value) li
     let walk (first: State) : unit =
         if (bound (Plain first)).IsTrue then
             Seq.unfold (Option.map (fun state -> state, step state)) (Some(Array.copy first))
-            |> Seq.truncate walkLength
+            |> Seq.truncate (int (min (allowance.Of walkLength) 100_000L))
             |> Seq.iter found.Add
 
             raise Start.Enough
 
-    started.World.Left <- budget
+    started.World.Left <- allowance.Of budget
 
     for placement in placements do
         try
@@ -132,41 +138,40 @@ let private withIntegers
     |> Start.startObserved observe
     |> Result.defaultWith (fun _ -> invalidOp "internal error: a plan that has been searched does not start")
 
-/// Makes the moves of the transitions in the states, and returns how far invented lies get.
-let private attempt (started: Start.Started) (subjects: Subject list) (states: State list) : Map<Target, Span> =
+/// Makes the moves of the transition in the states, and returns how far invented lies get.
+let private attempt
+    (allowance: Budgets.Allowance)
+    (started: Start.Started)
+    (role: string, index: int)
+    (states: State list)
+    : Map<Target, Span> =
     let world = started.World
+
+    let isOwn (move: StepId) : bool =
+        move.Kind.IsTransition
+        && move.Transition = index
+        && world.Instances[move.Instance].Plan.Node.Role = role
 
     try
         let machine = Machine started
         machine.Context.Watch()
+        world.Left <- allowance.Of budget
 
-        for role, index in subjects do
-            let moves =
-                machine.Moves
-                |> Array.filter (fun move ->
-                    move.Kind.IsTransition
-                    && move.Transition = index
-                    && world.Instances[move.Instance].Plan.Node.Role = role)
-
-            world.Left <- budget
-
-            try
-                for state in states do
-                    for move in moves do
-                        machine.Move(move, Plain state, ViewVisit(fun _ _ _ -> ()))
-            with
-            | Interrupted
-            | OrderMatters
-            | TooLarge _ -> ()
-    with TooLarge _ ->
-        ()
+        for state in states do
+            for move in Array.filter isOwn machine.Moves do
+                machine.Move(move, Plain state, ViewVisit(fun _ _ _ -> ()))
+    with
+    | Interrupted
+    | OrderMatters
+    | TooLarge _ -> allowance.RanOut code
 
     reachedIn world.Plan.LieLog.Notes
 
-/// The integers outside INT that the transitions compute, and then their neighbours; and how far lies get without them.
+/// The integers outside INT that the transition computes, and then their neighbours; and how far lies get without them.
 let private survey
+    (allowance: Budgets.Allowance)
     (started: Start.Started)
-    (subjects: Subject list)
+    (subject: Subject)
     (states: State list)
     : int64 list * Map<Target, Span> =
     let seen = HashSet<int64>()
@@ -185,7 +190,9 @@ let private survey
         else
             Some note
 
-    let reached = attempt (withIntegers started.World.Plan [] observe) subjects states
+    let reached =
+        attempt allowance (withIntegers started.World.Plan [] observe) subject states
+
     let computed = seen |> Seq.sortBy (fun n -> abs (float n), n) |> List.ofSeq
 
     let neighbours =
@@ -198,11 +205,16 @@ let private survey
                     n - 1L
         ]
 
-    computed @ neighbours
-    |> List.distinct
-    |> List.filter (fun n -> not (Array.contains (ofInt n) started.World.Ints))
-    |> List.truncate mostIntegers,
-    reached
+    let others =
+        List.distinct (computed @ neighbours)
+        |> List.filter (fun n -> not (Array.contains (ofInt n) started.World.Ints))
+
+    let most = int (min (allowance.Of mostIntegers) (int64 others.Length))
+
+    if most < others.Length then
+        allowance.RanOut code
+
+    List.take most others, reached
 
 let private warning (model: Model) (t: Transition) (place: Span, index: int) (integers: int64 list) : Diagnostic =
     let what =
@@ -216,13 +228,14 @@ let private warning (model: Model) (t: Transition) (place: Span, index: int) (in
         | several -> "integers among " + String.concat ", " (List.map string (List.sort several))
 
     Diagnostic.warning
-        "MOM4034"
+        code
         (if Span.same place t.Span then t.When[index].Span else place)
         $"in MODEL {model.Name}, no invented lie {what}: that needs {needed}, and Byzantine nodes have only 0 and 1"
     |> Omissions.widened integers
 
 /// The warnings for a MODEL that holds, given the notes and a sample of the states of its search.
 let find
+    (allowance: Budgets.Allowance)
     (started: Start.Started)
     (placements: (Value * Value) list)
     (notes: Note list)
@@ -248,16 +261,16 @@ let find
             (let lying =
                 placements |> List.filter (fun (byzantine, _) -> byzantine.Items.Length > 0)
 
-             earlyStates (withIntegers plan [] (fun _ -> None)) (List.truncate 8 lying)
+             earlyStates allowance (withIntegers plan [] (fun _ -> None)) (List.truncate 8 lying)
              @ sample
              |> List.filter (fun state -> state[Place.byz].Items.Length > 0))
 
     let examine (subject: Subject, t: Transition, targets: Target list) : Diagnostic option =
-        let integers, before = survey started [ subject ] states.Value
+        let integers, before = survey allowance started subject states.Value
 
         let gained (tried: int64 list) : (Span * int) option =
             let after =
-                attempt (withIntegers plan tried (fun _ -> None)) [ subject ] states.Value
+                attempt allowance (withIntegers plan tried (fun _ -> None)) subject states.Value
 
             targets
             |> List.tryFind (fun target -> after.ContainsKey target && not (before.ContainsKey target))
@@ -272,5 +285,8 @@ let find
         |> Option.map (fun found ->
             let needed, place = List.foldBack fewer integers (integers, found)
             warning plan.Model t place needed)
+
+    if not uncovered.IsEmpty && sample.Length >= Search.Worker.sampleSize then
+        allowance.RanOut code
 
     List.choose examine uncovered

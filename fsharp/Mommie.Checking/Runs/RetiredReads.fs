@@ -43,7 +43,7 @@ let private warning (t: Mommie.Core.Model.Tree.Transition) (record: string) : Di
     |> Diagnostic.withMend $"RETIRE the {record} later, or keep what {t.Name} needs of it in a variable."
 
 /// The warnings for these reachable states. A citation may bring a statement back, so cited types are left out.
-let find (started: Start.Started) (sample: State seq) : Diagnostic list =
+let find (allowance: Mommie.Checking.Budgets.Allowance) (started: Start.Started) (sample: State seq) : Diagnostic list =
     let world = started.World
     let cited = RetireCheck.cited world.Program.Nodes
     let machine = lazy (Machine started)
@@ -61,14 +61,14 @@ let find (started: Start.Started) (sample: State seq) : Diagnostic list =
                     found.Add(warning instance.Plan.Transitions[move.Transition].Transition record)
 
     let left = world.Left
-    world.Left <- budget
+    world.Left <- allowance.Of budget
 
     try
         for index, instance in Array.indexed world.Instances do
             for record in RetireCheck.droppedButKnown instance.Plan.Node - cited do
                 examine record index instance
     with Interrupted ->
-        ()
+        allowance.RanOut "MOM4023"
 
     world.Left <- left
     found |> Seq.distinctBy _.Message |> List.ofSeq

@@ -11,10 +11,11 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Evaluate
 open Mommie.Core.Semantics.Start
+open Mommie.Checking
 open Mommie.Checking.Result
 
 /// With more combinations of field values than this, nothing is claimed.
-let private maxCandidates: int = 200_000
+let private maxCandidates: int64 = 200_000L
 
 /// Whether the lies of a type are the same in every state: publications and EXTERN results add none.
 let rec private isFixed (world: World) (enclosing: Set<string>) (t: Type) : bool =
@@ -71,7 +72,12 @@ let rec private combinations (choices: Value[] list) : Value list seq =
         combinations rest
         |> Seq.collect (fun tail -> first |> Seq.map (fun head -> head :: tail))
 
-let private admitsNothing (started: Started) (state: State) (lies: LieRestriction) : bool =
+let private admitsNothing
+    (allowance: Budgets.Allowance)
+    (started: Started)
+    (state: State)
+    (lies: LieRestriction)
+    : bool =
     let fields = List.indexed started.World.Records[lies.Record].Fields
 
     let varying =
@@ -90,13 +96,20 @@ let private admitsNothing (started: Started) (state: State) (lies: LieRestrictio
 
     let isAdmitted = mayAdmit started state lies conditions
 
+    let giveUp () : bool =
+        allowance.RanOut "MOM4021"
+        false
+
     try
         combinations (List.map (fst >> values) fields)
         |> Seq.indexed
         |> Seq.forall (fun (n, items) ->
-            n < maxCandidates && not (isAdmitted (record lies.Record (Array.ofList items))))
+            if int64 n >= allowance.Of maxCandidates then
+                giveUp ()
+            else
+                not (isAdmitted (record lies.Record (Array.ofList items))))
     with
-    | TooLarge _
+    | TooLarge _ -> giveUp ()
     | NoValue _ -> false
 
 let private initialState (started: Started) (placement: Value * Value) : State option =
@@ -144,14 +157,14 @@ let private uninhabited (world: World) (record: string) : Unmet option =
         })
 
 /// The findings for a MODEL with these placements of faults. `WHERE FALSE` is taken as intended while another record type can still be invented.
-let find (started: Started) (placements: (Value * Value) list) : Unmet list =
+let find (allowance: Budgets.Allowance) (started: Started) (placements: (Value * Value) list) : Unmet list =
     let world = started.World
 
     let empty: LieRestriction list =
         placements
         |> List.tryFind (fun (byzantine, _) -> byzantine.Items.Length > 0 && not world.Model.Lies.IsEmpty)
         |> Option.bind (initialState started)
-        |> Option.map (fun state -> List.filter (admitsNothing started state) world.Model.Lies)
+        |> Option.map (fun state -> List.filter (admitsNothing allowance started state) world.Model.Lies)
         |> Option.defaultValue []
 
     let others = world.Plan.Looked |> List.except [ for lies in empty -> lies.Record ]

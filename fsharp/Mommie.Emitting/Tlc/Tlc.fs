@@ -174,6 +174,7 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
         ByWalk = false
         Unmet = []
         Spent = []
+        LeftOut = []
         LivenessStates = None
         Explosion = None
         CollisionProbability = min 1.0 (float report.Distinct * float report.Generated / 18446744073709551616.0)
@@ -624,6 +625,7 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
         ByWalk = false
         Unmet = []
         Spent = []
+        LeftOut = []
         LivenessStates = None
         Explosion = None
         CollisionProbability = results |> List.sumBy _.CollisionProbability |> min 1.0

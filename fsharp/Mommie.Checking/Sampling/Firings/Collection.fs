@@ -28,7 +28,11 @@ let private maxScenarioStates: int64 = 200_000L
 let private maxScenarioEffort: int64 = 5_000_000L
 
 /// The instances to walk, with their titles: the MODELs as written, from each SCENARIO, with more calls, and other sizes.
-let private instances (cancel: CancellationToken) (program: Program) : (string * Model) list =
+let private instances
+    (leaveOut: Scenario -> unit)
+    (cancel: CancellationToken)
+    (program: Program)
+    : (string * Model) list =
     let synthesiser = Instances.Synthesiser program
 
     let options =
@@ -45,7 +49,7 @@ let private instances (cancel: CancellationToken) (program: Program) : (string *
             for s in program.Scenarios |> List.filter (fun s -> s.RunsIn = m.Name) do
                 match Resolving.resolve options program (ResolvedModel.searching m s) with
                 | resolved, Some { Problem = None } -> $"MODEL {m.Name} after SCENARIO {s.Title}", resolved
-                | _ -> ()
+                | _ -> leaveOut s
 
         for m in synthesiser.Widened do
             "a MODEL with more calls", m
@@ -138,8 +142,13 @@ let private explore (effort: int64) (walkers: Swarm.Walker list) : unit =
     for walker in walkers do
         walker.Explore(effort / int64 walkers.Length, maxLength, ignore)
 
-/// The firings of every body. `percent` scales the effort.
-let collect (percent: int) (cancel: CancellationToken) (program: Program) : SampledFirings.Body list =
+/// The firings of every body. `percent` scales the effort. `leaveOut` is told of each SCENARIO for which no match is found.
+let collect
+    (percent: int)
+    (leaveOut: Scenario -> unit)
+    (cancel: CancellationToken)
+    (program: Program)
+    : SampledFirings.Body list =
     let selections =
         Map
             [
@@ -167,7 +176,7 @@ let collect (percent: int) (cancel: CancellationToken) (program: Program) : Samp
         / 100L
 
     let usual =
-        walkers cancel program (watch Recorder.Purpose.Coverage) (instances cancel program)
+        walkers cancel program (watch Recorder.Purpose.Coverage) (instances leaveOut cancel program)
 
     for factor, isNeeded in rounds do
         if Seq.exists isNeeded selections.Values then

@@ -49,6 +49,7 @@ internal static class VerifyCommand
             HelpName = "N",
         };
         Arguments.AtLeast(maxStates, 0);
+        var budgets = new BudgetOption(new VerifyOptions().Budgets);
         var order = new SearchOptions();
         var crossCheck = new CrossCheckOptions();
         var workers = new Option<long>("--workers")
@@ -116,6 +117,7 @@ internal static class VerifyCommand
             noReduce,
             goOn,
             maxStates,
+            budgets,
             order.Simulate,
             order.Seed,
             order.Depth,
@@ -171,6 +173,7 @@ internal static class VerifyCommand
                             NoReduce = parse.GetRequiredValue(noReduce),
                             ContinueAfterViolation = parse.GetValue(goOn),
                             MaxStates = parse.GetValue(maxStates),
+                            Budgets = budgets.Read(parse),
                             Simulate = parse.GetValue(order.Simulate),
                             Seed = parse.GetValue(order.Seed),
                             Depth = parse.GetValue(order.Depth),

@@ -7,7 +7,10 @@ namespace Mommie.Cli.Rendering;
 internal static class LeftOut
 {
     internal static IEnumerable<string> Lines(IEnumerable<Shortfall> shortfalls) =>
-        shortfalls.Select(s => $"left out: {s.What}{(s.Option.Length == 0 ? "" : $"; try {s.Option}")}");
+        shortfalls.Select(s => $"left out: {Text(s)}");
+
+    internal static string Text(Shortfall shortfall) =>
+        shortfall.Option.Length == 0 ? shortfall.What : $"{shortfall.What}; try {shortfall.Option}";
 
     internal static void Write(Utf8JsonWriter json, IReadOnlyList<Shortfall> shortfalls) =>
         JsonRenderer.List(

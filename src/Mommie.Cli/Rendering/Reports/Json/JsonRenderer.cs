@@ -286,6 +286,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         json.WriteNumber("seconds", Math.Round(m.Seconds, 3));
         Strings(json, "reductions", m.Reductions);
         Strings(json, "restrictions", m.Restrictions);
+        LeftOut.Write(json, m.LeftOut);
         List(
             json,
             "limits",
