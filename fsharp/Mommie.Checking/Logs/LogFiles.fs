@@ -477,12 +477,24 @@ type private Indexer() =
             Warnings = List.ofSeq warnings
         }
 
+/// The events after a gap in a log's parts would be judged without those in it.
+let private refuseGap (log: Source list) : unit =
+    match LogParts.gapIn (List.map _.Path log) with
+    | None -> ()
+    | Some(older, newer) ->
+        let problem =
+            Diagnostic.error "MOM4105" { Span.none with File = newer } $"a part of this log is missing, after {older}"
+            |> Diagnostic.withMend "Give all the parts, or only those before the gap."
+
+        raise (UnusableException problem)
+
 /// Indexes one log or more, and their rotated parts. `progress` takes a file's path and a line's number.
 let index (progress: string -> int -> unit) (sources: Source list) : Result<Index, Diagnostic> =
     try
         let indexer = Indexer()
 
         for log in LogParts.grouped (fun (source: Source) -> source.Path) sources do
+            refuseGap log
             indexer.Add(log, fun line -> progress line.Source.Path line.Number)
 
         Ok indexer.Index

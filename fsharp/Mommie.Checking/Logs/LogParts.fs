@@ -33,3 +33,13 @@ let grouped (pathOf: 'file -> string) (files: 'file list) : 'file list list =
             else
                 yield! List.map List.singleton parts
     ]
+
+/// Two parts of a log, in the order of `grouped`, between which a numbered one is missing.
+let gapIn (paths: string list) : (string * string) option =
+    paths
+    |> List.pairwise
+    |> List.tryFind (fun (older, newer) ->
+        match age older, age newer with
+        | (0, first, _), (0, second, _) -> second <> first + 1
+        | (0, first, _), (2, _, _) -> first < -1
+        | _ -> false)

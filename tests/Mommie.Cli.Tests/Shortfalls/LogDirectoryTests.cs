@@ -18,7 +18,7 @@ public sealed class LogDirectoryTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
-    [InlineData("p1.ndjson.10.gz", "p1.ndjson.9")]
+    [InlineData("p1.ndjson.2.gz", "p1.ndjson.1")]
     [InlineData("p1.ndjson-20270101.gz", "p1.ndjson-20270102")]
     [InlineData("p1.ndjson.2027-01-01.GZ", "p1.ndjson.2027-01-02.gz")]
     public void Rotated_parts_are_read_from_the_oldest(string oldest, string older)
@@ -30,6 +30,18 @@ public sealed class LogDirectoryTests : IDisposable
 
         Write(older, Stand(5));
         Assert.Contains($"{older}(1,1,1,1): error MOM4102", Replay().Output);
+    }
+
+    [Fact]
+    public void A_missing_part_is_refused()
+    {
+        Write("p1.ndjson.10", Header + Stand(1));
+        Write("p1.ndjson.9", Stand(2));
+        Assert.Contains("2 events, all valid", Replay().Output);
+
+        Write("p1.ndjson", Stand(3));
+        var outcome = Replay();
+        Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
     }
 
     [Fact]
