@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Simulation;
@@ -23,37 +24,21 @@ public static class Simulator
         ArgumentNullException.ThrowIfNull(system);
         ArgumentNullException.ThrowIfNull(progress);
         var result = new SimulationResult();
-        for (
-            var next = seed;
-            result.Steps < steps && result.Runs < system.MostRuns && !cancel.IsCancellationRequested;
-            next = unchecked(next + 1)
+        List<Series> all = [.. FastTimers.Thresholds(system).Select(timersOff => new Series(timersOff))];
+        while (
+            !cancel.IsCancellationRequested
+            && all.Where(s => s.Steps < steps && s.Runs < system.MostRuns).MinBy(s => s.Steps) is { } series
         )
         {
-            var run = new SimulatedRun(system, (ulong)next);
-            run.Run(Left(result.Steps), Left(result.SettlingSteps), cancel);
-            var settlingSteps = run.Settling?.Steps ?? 0;
-            result = result with
+            var next = unchecked(seed + series.Runs);
+            var run = new SimulatedRun(system, (ulong)next, timersOff: series.TimersOff);
+            run.Run(Left(series.Steps), Left(series.SettlingSteps), cancel);
+            all[all.IndexOf(series)] = series.After(run);
+            result = WithFindings(series.TimersOff == 0 ? Counted(result, all[0], run, next) : result, run, next) with
             {
-                Runs = result.Runs + 1,
-                Steps = result.Steps + Math.Max(run.Steps - settlingSteps, 1),
-                SettlingSteps = result.SettlingSteps + settlingSteps,
-                Settling = result.Settling + (run.Settling is null ? 0 : 1),
-                Judged = result.Judged + (run.Settling?.IsJudged == true ? 1 : 0),
-                OutOfOwnBudget = result.OutOfOwnBudget + (run.Settling?.Cut == SettlingCut.OwnBudget ? 1 : 0),
-                OutOfSharedSteps = result.OutOfSharedSteps + (run.Settling?.Cut == SettlingCut.SharedSteps ? 1 : 0),
-                Firings = result.Firings + run.Firings,
-                Restarts = result.Restarts + run.Restarts,
-                Snapshots = result.Snapshots + run.Snapshots,
-                Attacked = result.Attacked + (run.IsAttacked ? 1 : 0),
-                Refusals = result.Refusals + run.Refusals,
-                Calls = result.Calls + run.Calls.Made,
-                Answered = result.Answered + run.Calls.Answered,
-                Stalled = result.Stalled + (run.IsStalled ? 1 : 0),
-                FirstStalled = result.FirstStalled ?? (run.IsStalled ? new(next, [.. run.Calls.Awaited]) : null),
-                Undone = WithUndone(result.Undone, run, next),
-                Cuts = [.. result.Cuts.UnionBy(run.Cuts.Select(c => new CutInRun(next, c.Node, c.Cut)), c => c.Cut)],
+                WithoutTimers = [.. all.Skip(1).Where(s => s.Runs > 0)],
             };
-            progress(result.Steps);
+            progress(all.Sum(s => s.Steps) / all.Count);
             if (run.Violation is { } violation)
             {
                 return result with { Failure = Failure(system, next, run, violation, cancel) };
@@ -64,6 +49,39 @@ public static class Simulator
 
         int Left(long used) => (int)Math.Clamp(steps - used, 0, int.MaxValue);
     }
+
+    // The figures are those of the runs that have all their timers.
+    private static SimulationResult Counted(SimulationResult result, Series series, SimulatedRun run, long seed) =>
+        result with
+        {
+            Runs = series.Runs,
+            Steps = series.Steps,
+            SettlingSteps = series.SettlingSteps,
+            Settling = result.Settling + (run.Settling is null ? 0 : 1),
+            Judged = result.Judged + (run.Settling?.IsJudged == true ? 1 : 0),
+            OutOfOwnBudget = result.OutOfOwnBudget + (run.Settling?.Cut == SettlingCut.OwnBudget ? 1 : 0),
+            OutOfSharedSteps = result.OutOfSharedSteps + (run.Settling?.Cut == SettlingCut.SharedSteps ? 1 : 0),
+            CutOff = result.CutOff + (run.IsCutOff ? 1 : 0),
+            LatestCut = Math.Max(result.LatestCut, run.IsCutOff ? run.Length : 0),
+            Firings = result.Firings + run.Firings,
+            Restarts = result.Restarts + run.Restarts,
+            Snapshots = result.Snapshots + run.Snapshots,
+            Attacked = result.Attacked + (run.IsAttacked ? 1 : 0),
+            Refusals = result.Refusals + run.Refusals,
+            Calls = result.Calls + run.Calls.Made,
+            Answered = result.Answered + run.Calls.Answered,
+            Stalled = result.Stalled + (run.IsStalled ? 1 : 0),
+            FirstStalled = result.FirstStalled ?? (run.IsStalled ? new(seed, [.. run.Calls.Awaited]) : null),
+        };
+
+    private static SimulationResult WithFindings(SimulationResult result, SimulatedRun run, long seed) =>
+        result with
+        {
+            Transitions = result.Transitions.Union(run.Transitions),
+            Fired = result.Fired.Union(run.Fired),
+            Undone = WithUndone(result.Undone, run, seed),
+            Cuts = [.. result.Cuts.UnionBy(run.Cuts.Select(c => new CutInRun(seed, c.Node, c.Cut)), c => c.Cut)],
+        };
 
     // Keeps one example per transition and line, from a run without Byzantine nodes if there is one.
     private static List<UndoneInRun> WithUndone(IEnumerable<UndoneInRun> known, SimulatedRun run, long seed) =>
@@ -131,6 +149,22 @@ public sealed record SimulationResult
 
     /// <summary>How many of those ended with <see cref="SettlingCut.SharedSteps"/>.</summary>
     internal long OutOfSharedSteps { get; init; }
+
+    /// <summary>How many runs were still busy at the end of their length.</summary>
+    internal long CutOff { get; init; }
+
+    /// <summary>The length of the longest of those.</summary>
+    internal int LatestCut { get; init; }
+
+    /// <summary>The further runs, in which fast timers were off.</summary>
+    internal IReadOnlyList<Series> WithoutTimers { get; init; } = [];
+
+    /// <summary>The transitions of honest nodes, as <c>Role.Name</c>.</summary>
+    internal ImmutableSortedSet<string> Transitions { get; init; } =
+        ImmutableSortedSet.Create<string>(StringComparer.Ordinal);
+
+    /// <summary>Those that fired in some run.</summary>
+    internal ImmutableHashSet<string> Fired { get; init; } = [];
 
     /// <summary>How often a full quota has refused a correct sender.</summary>
     internal long Refusals { get; init; }

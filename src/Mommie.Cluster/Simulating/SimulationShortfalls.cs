@@ -8,6 +8,26 @@ internal static class SimulationShortfalls
 {
     internal static IEnumerable<Shortfall> Of(SimulatedSystem system, SimulationResult result)
     {
+        if (result.Transitions.Except(result.Fired) is { Count: > 0 } idle)
+            yield return new(
+                "steps",
+                $"{Words.List([.. idle])}, which never fired",
+                idle.Count,
+                "more --steps or --members, or --calls"
+            );
+        if (system.IsFaultless)
+            yield return new("no-faults", "the check of delivery", result.Runs, "it without --no-faults");
+        if (result.CutOff > 0 && system.IsFaultless)
+            yield return new("steps", "the rest of the last run, which was still busy", 1, "more --steps");
+        else if (result.CutOff > 0)
+            yield return new(
+                Budgets.Length,
+                $"the rest of {Words.Count(result.CutOff, "busy run")}, cut off after at most {Words.Count(result.LatestCut, "step")}",
+                result.CutOff,
+                $"{Raised(Budgets.Length)} with more --steps"
+            );
+        if (!system.LooksAtDeployment)
+            yield return new("check", "the checks of the deployment's promises", result.Runs, "it without --check");
         if (result.OutOfOwnBudget > 0)
             yield return Unsettled(Budgets.Settling, result.OutOfOwnBudget, Raised(Budgets.Settling));
         if (result.OutOfSharedSteps > 0)

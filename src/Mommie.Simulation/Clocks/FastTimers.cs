@@ -3,36 +3,39 @@ using Mommie.Runtime.Modules.Plans;
 namespace Mommie.Simulation;
 
 /// <summary>
-/// Slows a program's fast timers in most runs. A heartbeat would keep every run busy to its full length, and leave the rest of
-/// the program few of the steps. A timer may always be late, so these are still runs of the program.
+/// Turns a program's fast timers off. A heartbeat keeps every run busy to its full length, and leaves the rest of the program
+/// few of the steps. A timer may always be late, so a run without it is still a run of the program.
 /// </summary>
 internal static class FastTimers
 {
     private const long Fast = 100 * TimeSpan.MicrosecondsPerMillisecond;
     private const long Off = 2 * TimeSpan.MicrosecondsPerDay;
-    private const long Stretch = 10;
 
-    /// <summary>The plan of one run: half of the runs turn fast timers off, and a quarter stretch them.</summary>
-    internal static Plan PlanOf(SimulatedSystem system, Dice dice)
+    /// <summary>Zero, and then the distinct durations of the fast timers, in microseconds and in ascending order.</summary>
+    internal static IEnumerable<long> Thresholds(SimulatedSystem system) =>
+        Timers(system)
+            .Select(timer => timer.Value)
+            .Where(duration => system.AlsoDropsTimers && duration <= Fast)
+            .Prepend(0)
+            .Distinct()
+            .Order();
+
+    /// <summary>The plan without the timers of at most this many microseconds.</summary>
+    internal static Plan Without(SimulatedSystem system, long longest)
     {
-        var (plan, choice) = (system.Plan, dice.Next(4));
+        if (longest == 0)
+        {
+            return system.Plan;
+        }
 
-        // The durations of a program with DEADLINEs may be assumed to have an order.
-        return
-            !system.SlowsTimers
-            || system.Program.DeadlineDurations.Count > 0
-            || choice == 0
-            || plan.Timeouts.Values.All(duration => duration > Fast)
-            ? plan
-            : plan with
-            {
-                Timeouts = plan.Timeouts.ToDictionary(
-                    timeout => timeout.Key,
-                    timeout =>
-                        timeout.Value > Fast ? timeout.Value
-                        : choice == 1 ? timeout.Value * Stretch
-                        : Off
-                ),
-            };
+        var off = Timers(system).Where(timer => timer.Value <= longest).Select(timer => timer.Key).ToHashSet();
+        return system.Plan with
+        {
+            Timeouts = system.Plan.Timeouts.ToDictionary(t => t.Key, t => off.Contains(t.Key) ? Off : t.Value),
+        };
     }
+
+    // A DEADLINE may not be late, so its duration stays.
+    private static IEnumerable<KeyValuePair<string, long>> Timers(SimulatedSystem system) =>
+        system.Plan.Timeouts.Where(timeout => !system.Program.DeadlineDurations.Contains(timeout.Key));
 }

@@ -56,6 +56,9 @@ internal sealed class Watch : INodeWitness
     /// <summary>How many transitions have fired.</summary>
     internal long Firings { get; private set; }
 
+    /// <summary>The transitions that have fired.</summary>
+    internal HashSet<(string Role, string Name)> Transitions { get; } = [];
+
     /// <summary>Sees everything that this sees.</summary>
     internal INodeWitness? Other { get; set; }
 
@@ -107,6 +110,7 @@ internal sealed class Watch : INodeWitness
         }
 
         Firings++;
+        Transitions.Add((roles[firing.Node], firing.Transition));
         judge.Stepped(firing, isRestart: false);
         var variables = readers[firing.Node];
         for (var i = 0; i < variables.Length; i++)

@@ -15,11 +15,15 @@ internal static class Rehearsal
     internal static IReadOnlyList<Statement> Of(SimulatedSystem system)
     {
         var said = new List<Statement>();
-        for (var seed = 0; seed < Math.Max(Runs / system.Scale.Nodes, 1); seed++)
+        // A heartbeat may take all the steps of a run, so that nothing else is said.
+        foreach (var timersOff in FastTimers.Thresholds(system).Reverse())
         {
-            var run = new SimulatedRun(system, (ulong)seed, said.Add);
-            run.Run(Steps * system.Scale.Steps, mostToSettle: 0, default);
-            system.Recorded.AddRange(run.Overheard);
+            for (var seed = 0; seed < Math.Max(Runs / system.Scale.Nodes, 1); seed++)
+            {
+                var run = new SimulatedRun(system, (ulong)seed, said.Add, timersOff);
+                run.Run(Steps * system.Scale.Steps, mostToSettle: 0, default);
+                system.Recorded.AddRange(run.Overheard);
+            }
         }
 
         return [.. said.Distinct().GroupBy(s => s.Record.RecordName).SelectMany(s => s.Take(MostOfAKind))];

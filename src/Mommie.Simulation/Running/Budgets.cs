@@ -3,6 +3,9 @@ namespace Mommie.Simulation;
 /// <summary>The names of the budgets that end a check within a run. Users and tests can set each.</summary>
 internal static class Budgets
 {
+    /// <summary>The steps of the longest runs of a small cluster.</summary>
+    internal const string Length = "length";
+
     /// <summary>The steps in which one run of a small cluster has to settle.</summary>
     internal const string Settling = "settling";
 
@@ -10,5 +13,10 @@ internal static class Budgets
     internal const string Histories = "histories";
 
     internal static IReadOnlyDictionary<string, long> Usual { get; } =
-        new Dictionary<string, long> { [Settling] = 20_000, [Histories] = 20_000 };
+        new Dictionary<string, long>
+        {
+            [Length] = 3_200,
+            [Settling] = 20_000,
+            [Histories] = 20_000,
+        };
 }

@@ -15,8 +15,7 @@ namespace Mommie.Simulation;
 /// </summary>
 internal sealed class SimulatedRun
 {
-    private const int ShortestLength = 50;
-    private const ulong LongestLength = 1 << 6;
+    private const int LengthDoublings = 6;
     private const int MostShown = 100;
 
     // With tiny quotas, a run needs calls and steps to fill them, and may then retransmit for ever.
@@ -64,7 +63,8 @@ internal sealed class SimulatedRun
     /// <param name="system">The program and its deployment.</param>
     /// <param name="seed">Decides everything.</param>
     /// <param name="rehearsed">Takes what is said in a run in which nobody fails; null for any other run.</param>
-    internal SimulatedRun(SimulatedSystem system, ulong seed, Action<Statement>? rehearsed = null)
+    /// <param name="timersOff">The timers of at most this many microseconds never fire.</param>
+    internal SimulatedRun(SimulatedSystem system, ulong seed, Action<Statement>? rehearsed = null, long timersOff = 0)
     {
         this.system = system;
         var dice = new Dice(seed);
@@ -75,7 +75,7 @@ internal sealed class SimulatedRun
         Clocks = new(system.Plan, dice.Other(-3));
         watch = new(system, judge, Clocks);
         var hasFaults = rehearsed is null && !system.IsFaultless;
-        TimedPlan = FastTimers.PlanOf(system, dice.Other(-5));
+        TimedPlan = FastTimers.Without(system, timersOff);
         var weather = Weather.Of(TimedPlan, system.Scale, dice.Other(1));
         weather = system.IsFaultless ? weather.Healthy(system.Plan) : weather;
         Faults = Faults.Of(hasFaults ? judge.Faults : [], dice.Other(2));
@@ -103,10 +103,7 @@ internal sealed class SimulatedRun
             (rest, patience) = (rest + silence, patience + silence);
         }
 
-        // As many steps in short runs as in long ones.
-        Length = system.IsFaultless
-            ? int.MaxValue
-            : (ShortestLength * system.Scale.Steps) << BitOperations.TrailingZeroCount(dice.Next() | LongestLength);
+        Length = system.IsFaultless ? int.MaxValue : DrawLength(system, dice);
         Length = hasTinyQuotas ? Math.Max(Length, StepsToFillQuotas * system.Scale.Steps) : Length;
         var hasLogs = hasFaults && (system.LogMode is { } mode ? mode == LogMode.Group : dice.Other(0).Next(4) == 0);
         var number = 10;
@@ -182,6 +179,18 @@ internal sealed class SimulatedRun
 
     /// <summary>How many there were.</summary>
     internal int Steps { get; private set; }
+
+    /// <summary>Whether it was still busy at the end of its <see cref="Length"/>.</summary>
+    internal bool IsCutOff { get; private set; }
+
+    /// <summary>The transitions of honest nodes, as <c>Role.Name</c>.</summary>
+    internal IEnumerable<string> Transitions =>
+        from core in honest
+        from part in ((NodeCore)core).DeclaredState?.Transitions ?? []
+        select $"{core.Role}.{part.Transition.Name}";
+
+    /// <summary>Those that have fired.</summary>
+    internal IEnumerable<string> Fired => watch.Transitions.Select(fired => $"{fired.Role}.{fired.Name}");
 
     /// <summary>How it has settled, in the last of those steps; null if it is not a run that does.</summary>
     internal Settling? Settling { get; private set; }
@@ -264,6 +273,7 @@ internal sealed class SimulatedRun
             && scheduler.Next()
         ) { }
 
+        IsCutOff = Steps >= (system.IsFaultless ? most : Length);
         if (isPatient && Violation is null && !cancel.IsCancellationRequested)
         {
             Settling = Settle(mostToSettle, cancel);
@@ -288,6 +298,14 @@ internal sealed class SimulatedRun
         {
             seat.Stop();
         }
+    }
+
+    // As many steps in short runs as in long ones.
+    private static int DrawLength(SimulatedSystem system, Dice dice)
+    {
+        var longest = Math.Min(system.Amounts[Budgets.Length], int.MaxValue) * system.Scale.Steps;
+        var halvings = LengthDoublings - BitOperations.TrailingZeroCount(dice.Next() | (1UL << LengthDoublings));
+        return (int)Math.Clamp(longest >> halvings, 1, int.MaxValue);
     }
 
     private HashSet<Principal> Living() =>

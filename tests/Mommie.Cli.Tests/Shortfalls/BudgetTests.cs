@@ -109,6 +109,57 @@ public sealed class BudgetTests
         Assert.Contains("warning MOM6028", Tool.Run([.. SimulateBeats(scratch), "--steps", "100"]).Output);
     }
 
+    [Fact]
+    [Integration]
+    public void A_fault_past_the_longest_run_is_left_out_until_the_length_is_raised()
+    {
+        using var scratch = new Scratch();
+        var late = Beats
+            .Replace("TRANSITION Read WHEN [_, ME, NOONE] Note", "TRANSITION Read WHERE round > 150")
+            .Replace("p.round >= 0", "!p.noted");
+        string[] command =
+        [
+            .. SimulateBeats(scratch, late, members: 2),
+            "--check",
+            "Counts",
+            "--steps",
+            "5000",
+            "--budget",
+        ];
+
+        var cut = Tool.Run([.. command, "length=64"]).Output;
+        Assert.Contains("left out: Peer.Read, which never fired", cut);
+        Assert.Contains("cut off after at most 64 steps; try --budget length=640", cut);
+        Assert.Contains("left out: the checks of the deployment's promises", cut);
+        Assert.Contains("INVARIANT Counts is false", Tool.Run([.. command, "length=200000"]).Output);
+    }
+
+    [Fact]
+    [Integration]
+    public void A_heartbeat_takes_no_run_from_the_rest_of_the_program()
+    {
+        using var scratch = new Scratch();
+        JsonElement Report(string interval) =>
+            JsonElement.Parse(
+                Tool.Run([
+                    .. SimulateBeats(scratch),
+                    "--timeout",
+                    $"interval={interval}",
+                    "--check",
+                    "Counts",
+                    "--steps",
+                    "2000",
+                    "--format",
+                    "json",
+                ]).Output
+            );
+
+        var (beating, quiet) = (Report("10ms"), Report("48h"));
+        var usual = quiet.GetProperty("runs").GetInt64();
+        Assert.InRange(beating.GetProperty("runs").GetInt64(), 1, usual / 2);
+        Assert.InRange(beating.GetProperty("runsWithoutFastTimers").GetInt64(), usual * 3 / 4, usual * 3 / 2);
+    }
+
     [Theory]
     [Long]
     [MemberData(nameof(OfSimulate))]
@@ -143,14 +194,14 @@ public sealed class BudgetTests
         Assert.Contains("the names are pairs, cuts", outcome.Output + outcome.Error);
     }
 
-    private static string[] SimulateBeats(Scratch scratch) =>
+    private static string[] SimulateBeats(Scratch scratch, string program = Beats, int members = 4) =>
         [
             "simulate",
-            scratch.Write("Beats.mommie", Beats),
+            scratch.Write("Beats.mommie", program),
             "--deployment",
             scratch.Write("beats.deploy", BeatsDeployment),
             "--members",
-            "P=4",
+            $"P={members}",
             "--allow-unproved",
         ];
 

@@ -18,6 +18,7 @@ internal static class SimulationJson
         json.WriteNumber("settlingSteps", report.Result.SettlingSteps);
         json.WriteNumber("settlingRuns", report.Result.Settling);
         json.WriteNumber("judgedRuns", report.Result.Judged);
+        json.WriteNumber("runsWithoutFastTimers", report.Result.WithoutTimers.Sum(series => series.Runs));
         json.WriteNumber("firings", report.Result.Firings);
         json.WriteNumber("restarts", report.Result.Restarts);
         json.WriteNumber("snapshots", report.Result.Snapshots);

@@ -13,6 +13,9 @@ internal static class SimulationText
         yield return $"{Words.Count(result.Runs, "run")} with {(result.Runs == 1 ? "seed" : "seeds")} "
             + $"{report.Seed}{(result.Runs == 1 ? "" : $" to {last}")}: {Words.Count(result.Steps, "step")}, "
             + $"{Words.Number(result.Firings)} firings, {Words.Count(result.Restarts, "restart")}";
+        foreach (var series in result.WithoutTimers)
+            yield return $"{Words.Count(series.Runs, "further run")} without the timers of at most "
+                + FormattableString.Invariant($"{series.TimersOff / 1000.0} ms");
         if (result.Calls > 0)
             yield return $"{Words.Number(result.Answered)} of {Words.Count(result.Calls, "call")} answered";
         if (report.Checked.Count > 0)
