@@ -68,7 +68,13 @@ module Verify =
     /// The effort of each search for a warning, in percent of the usual.
     let warnings: Budget = { Name = "warnings"; Usual = 100L }
 
-    let all: Budget list = [ warnings ]
+    /// The states of each search with more integers.
+    let integers: Budget = { Name = "integers"; Usual = 2_000L }
+
+    let all: Budget list = [ warnings; integers ]
+
+/// The budget of `emit-asserts --tests`: the effort of its walks and searches, in percent of the usual.
+let sampling: Budget = { Name = "sampling"; Usual = 100L }
 
 /// What the searches for one MODEL's warnings may take, and which of them needed more.
 [<Sealed>]

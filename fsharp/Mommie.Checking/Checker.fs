@@ -403,6 +403,9 @@ let internal searchBy (searches: Searches) (options: Options) (resolved: Resolve
     let searchSample (limited: Options) (sample: ResolvedModel) : ModelResult =
         searchPlan (onDemand sample) limited sample (sample.Plan(check, options.Reductions))
 
+    let searchWider (limited: Options) (wider: ResolvedModel) : ModelResult =
+        searchPlan (onDemand wider) limited wider (wider.Plan(check, limited.Reductions))
+
     let refuted: ModelResult option =
         if plan.PureChoices.IsEmpty then
             None
@@ -414,6 +417,10 @@ let internal searchBy (searches: Searches) (options: Options) (resolved: Resolve
     let result =
         refuted
         |> Option.defaultWith (fun () -> searchPlan searches options resolved plan)
+        |> if check.IsInvariants then
+               Search.WiderIntegers.examine searchWider options (resolved, plan)
+           else
+               id
 
     { result with
         Diagnostics = result.Diagnostics @ Explosion.CollectedStatements.advice plan result

@@ -116,8 +116,8 @@ type Proof =
         Parts: Claim list
         /// already answered by the prover's solver
         Script: Script
-        /// transitions, as `Role.Name`, that the lemmas show can never fire
-        ImpossibleSteps: string list
+        /// transitions, as `Role.Name`, that the lemmas show can never fire; None if the time ran out
+        ImpossibleSteps: string list option
     }
 
 /// An unproved formula that excludes the first state of a counterexample.

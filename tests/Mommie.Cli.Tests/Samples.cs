@@ -234,7 +234,6 @@ internal static class Samples
             [],
             null,
             [],
-            [],
             false,
             "(assert false)\n",
             "z3 4.8.12",

@@ -1,9 +1,12 @@
 namespace Mommie.Api
 
+open System.Collections.Generic
 open System.Threading
 open Mommie.Core
 open Mommie.Core.Text
 open Mommie.Checking.Firings
+
+module Budgets = Mommie.Checking.Budgets
 
 /// C# assertions for hand-written transition bodies.
 [<AbstractClass; Sealed>]
@@ -60,6 +63,23 @@ type AssertionEmitter =
 
     /// Emits xunit tests that run the bodies on sampled firings. Throws `OperationCanceledException` if cancelled.
     static member EmitTests(source: SourceText, space: string | null, cancel: CancellationToken) : EmitReport =
+        AssertionEmitter.EmitTests(source, space, AssertionEmitter.Budgets, cancel)
+
+    /// The budgets of `EmitTests`, with their usual amounts.
+    static member Budgets: IReadOnlyDictionary<string, int64> =
+        readOnlyDict [ Budgets.sampling.Name, Budgets.sampling.Usual ]
+
+    /// The same, with an amount for each of the `Budgets`.
+    static member EmitTests
+        (
+            source: SourceText,
+            space: string | null,
+            budgets: IReadOnlyDictionary<string, int64>,
+            cancel: CancellationToken
+        ) : EmitReport =
+        let percent =
+            budgets.GetValueOrDefault(Budgets.sampling.Name, Budgets.sampling.Usual)
+
         let tests (options: CSharp.Emit.Options) (program: Model.Tree.Program) =
             CSharp.Emit.asserts options program
             |> Result.bind (fun _ ->
@@ -69,10 +89,10 @@ type AssertionEmitter =
                     Shortfalls.remark
                         scenario.DeclaredAt
                         $"the firings after SCENARIO {scenario.Title}, of which no match was found"
-                        "`mommie verify` shows whether it has one."
+                        "`mommie verify` shows whether it has one. If so, raise --budget sampling."
                     |> remarks.Add
 
-                let bodies = Collection.collect 100 leaveOut cancel program
+                let bodies = Collection.collect percent leaveOut cancel program
                 cancel.ThrowIfCancellationRequested()
 
                 CSharp.Emit.tests options program bodies

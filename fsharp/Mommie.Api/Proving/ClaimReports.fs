@@ -323,10 +323,14 @@ let undecided
     }
 
 /// A warning for each transition that one of the proofs shows to be disabled forever.
-let impossibleSteps (program: Program) (proofs: Outcome.Proof list) : Diagnostic list =
-    let impossible = proofs |> List.collect _.ImpossibleSteps |> Set.ofList
+let impossibleSteps (file: Mommie.Core.Text.Span) (program: Program) (proofs: Outcome.Proof list) : Diagnostic list =
+    let impossible =
+        proofs |> List.choose _.ImpossibleSteps |> List.concat |> Set.ofList
 
     [
+        if proofs |> List.exists _.ImpossibleSteps.IsNone then
+            Shortfalls.remark file "the search for transitions that can never fire (MOM3205)" "Raise --time-limit."
+
         for node in program.Nodes do
             for transition in node.Transitions do
                 let name = $"{node.Role}.{transition.Name}"

@@ -258,7 +258,7 @@ let private conclude
         HasSecondSolver = asked.IsSome
         Certificate = certificate job result accepted |> List.toArray
     },
-    ClaimReports.impossibleSteps job.Typed (List.map snd accepted)
+    ClaimReports.impossibleSteps (Load.wholeFile job.Source.Path) job.Typed (List.map snd accepted)
     @ ClaimReports.doubtful result
     @ hazards job result
     @ unconfirmed job second (opinions |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))

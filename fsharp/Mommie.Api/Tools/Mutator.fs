@@ -147,7 +147,12 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
     member _.Check
         (status: string, source: SourceText, program: Model.Tree.Program, model: string, maxStates: int64)
         : ModelReport * Text.Diagnostic list =
-        let asked = VerifyOptions(MaxStates = maxStates, Workers = options.Workers)
+        // Only the verdict counts, so the searches for warnings get nothing.
+        let budgets =
+            readOnlyDict [ for b in Mommie.Checking.Budgets.Verify.all -> b.Name, 0L ]
+
+        let asked =
+            VerifyOptions(MaxStates = maxStates, Workers = options.Workers, Budgets = budgets)
 
         let report, found =
             Verifier.CheckModel(
@@ -203,7 +208,10 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
                             RanOutOf =
                                 if cancel.IsCancellationRequested then
                                     "time-limit"
-                                elif max report.DistinctStates report.LivenessStates >= limit then
+                                elif
+                                    max report.DistinctStates report.LivenessStates >= limit
+                                    || report.Verdict = ModelVerdict.Holds
+                                then
                                     "max-states"
                                 else
                                     ""

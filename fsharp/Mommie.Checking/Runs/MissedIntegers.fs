@@ -167,6 +167,46 @@ let private attempt
 
     reachedIn world.Plan.LieLog.Notes
 
+/// An observer that adds the integers in the values of expressions to `seen`.
+let private collecting (seen: HashSet<int64>) (e: Expr) : (Value -> unit) option =
+    let rec note (v: Value) : unit =
+        match v.Kind with
+        | Kind.Int -> seen.Add v.Number |> ignore
+        | Kind.Digest
+        | Kind.Term -> ()
+        | _ -> Array.iter note v.Items
+
+    // Only a part of a record is compared with anything, unless an expression has built it.
+    if e.Type.IsTBool || e.Node.IsLocal && e.Type.IsTRecord then
+        None
+    else
+        Some note
+
+let private withLies (placements: (Value * Value) list) : (Value * Value) list =
+    placements
+    |> List.filter (fun (byzantine, _) -> byzantine.Items.Length > 0)
+    |> List.truncate 8
+
+/// The integers that the nodes and the invariants compute in the first steps of a few runs.
+let computedEarly (allowance: Budgets.Allowance) (plan: Plan.Plan) (placements: (Value * Value) list) : int64 list =
+    let seen = HashSet<int64>()
+    let started = withIntegers plan [] (collecting seen)
+    let states = earlyStates allowance started (withLies placements)
+    started.World.Left <- allowance.Of budget
+
+    try
+        for invariant in List.filter (StepClaims.isAboutSteps >> not) plan.Invariants do
+            let holds =
+                StateConditions.condition started (Start.context started) invariant.Formula
+
+            states |> List.iter (fun state -> holds (Plain state) |> ignore)
+    with
+    | Interrupted
+    | OrderMatters
+    | TooLarge _ -> allowance.RanOut code
+
+    List.ofSeq seen
+
 /// The integers outside INT that the transition computes, and then their neighbours; and how far lies get without them.
 let private survey
     (allowance: Budgets.Allowance)
@@ -176,22 +216,8 @@ let private survey
     : int64 list * Map<Target, Span> =
     let seen = HashSet<int64>()
 
-    let rec note (v: Value) : unit =
-        match v.Kind with
-        | Kind.Int -> seen.Add v.Number |> ignore
-        | Kind.Digest
-        | Kind.Term -> ()
-        | _ -> Array.iter note v.Items
-
-    // Only a part of a record is compared with anything, unless an expression has built it.
-    let observe (e: Expr) : (Value -> unit) option =
-        if e.Type.IsTBool || e.Node.IsLocal && e.Type.IsTRecord then
-            None
-        else
-            Some note
-
     let reached =
-        attempt allowance (withIntegers started.World.Plan [] observe) subject states
+        attempt allowance (withIntegers started.World.Plan [] (collecting seen)) subject states
 
     let computed = seen |> Seq.sortBy (fun n -> abs (float n), n) |> List.ofSeq
 
@@ -205,8 +231,16 @@ let private survey
                     n - 1L
         ]
 
+    // A guard often asks for more than all that its node has, however much that is.
+    let beyond =
+        if neighbours.IsEmpty then
+            []
+        else
+            [ List.max neighbours; List.min neighbours ]
+
     let others =
-        List.distinct (computed @ neighbours)
+        (if computed.Length > 8 then beyond else []) @ computed @ neighbours
+        |> List.distinct
         |> List.filter (fun n -> not (Array.contains (ofInt n) started.World.Ints))
 
     let most = int (min (allowance.Of mostIntegers) (int64 others.Length))
@@ -258,10 +292,7 @@ let find
 
     let states: Lazy<State list> =
         lazy
-            (let lying =
-                placements |> List.filter (fun (byzantine, _) -> byzantine.Items.Length > 0)
-
-             earlyStates allowance (withIntegers plan [] (fun _ -> None)) (List.truncate 8 lying)
+            (earlyStates allowance (withIntegers plan [] (fun _ -> None)) (withLies placements)
              @ sample
              |> List.filter (fun state -> state[Place.byz].Items.Length > 0))
 

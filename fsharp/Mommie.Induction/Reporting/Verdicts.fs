@@ -58,15 +58,16 @@ let needsOf (problem: Problem) (theorem: Theorems.Theorem) : Premise list =
     ]
 
 /// The names of the transitions that pass the test. They serve a warning, so running out of time here costs no proof.
-let stepsWhere (sessions: Session list) (test: Session -> Step -> bool) : string list =
+let stepsWhere (sessions: Session list) (test: Session -> Step -> bool) : string list option =
     let steps = sessions.Head.Problem.Theory.Steps
 
     try
         List.zip steps (mapOn sessions test steps)
         |> List.filter snd
         |> List.choose (fst >> _.Name)
+        |> Some
     with :? System.OperationCanceledException ->
-        []
+        None
 
 let templateOf (candidate: Candidate) : string =
     match candidate.Origin with

@@ -60,7 +60,7 @@ type Reporter
     let isSound (goal: Goal) : bool =
         not (checker.IsOpen goal) && (snd scripts.Value[goal.Title]).IsNone
 
-    let impossibleSteps: Lazy<string list> =
+    let impossibleSteps: Lazy<string list option> =
         let proved =
             lazy
                 (checker.Goals

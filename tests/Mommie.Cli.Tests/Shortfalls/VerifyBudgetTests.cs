@@ -21,16 +21,34 @@ public sealed class VerifyBudgetTests
     [Theory]
     [InlineData("MOM4034", "WHEN [_, ME, NOONE] Block b @@{ IF (b.n > 1) { seen <- 1; } @@}", "")]
     [InlineData("MOM4021", "WHEN [_, ME, NOONE] Block b @@{ seen <- 1; @@}", "LIES Block b {{ WHERE b.n < b.n; }}")]
-    [InlineData("MOM4018", "WHEN [_, ME, NOONE] Block @@{ seen <- seen + 1; @@}", "")]
-    public void A_warning_that_is_lost_is_named(string code, string members, string items)
+    [InlineData(
+        "MOM4018",
+        "TRANSITION Up WHERE seen == 0 @@{ seen <- 1; @@} TRANSITION Down WHERE seen == 1 @@{ seen <- 0; @@}",
+        ""
+    )]
+    public void A_warning_is_given_or_named_as_left_out(string code, string members, string items)
     {
         using var scratch = new Scratch();
         string[] verify = ["verify", scratch.Write("Small.mommie", Program(members, items)), "--verbose"];
 
         Assert.Contains($"warning {code}", Tool.Run(verify).Output);
         Assert.Matches(
-            $"left out +a part of the search for .*{code}.*; try --budget warnings=10",
+            $"warning {code}|left out +a part of the search.*{code}.*; try --budget warnings=10",
             Tool.Run([.. verify, "--budget", "warnings=0"]).Output
+        );
+    }
+
+    [Fact]
+    public void A_search_with_more_integers_that_runs_out_shows_by_default()
+    {
+        using var scratch = new Scratch();
+        var program = scratch.Write("Small.mommie", Program("WHEN [_, ME, NOONE] Block b @@{ seen <- b.n; @@}", ""));
+
+        Assert.Contains("warning MOM4034", Tool.Run("verify", program).Output);
+        Assert.Contains("MOM4114", Tool.Run("verify", program, "--budget", "integers=0", "--format", "sarif").Output);
+        Assert.Matches(
+            "left out .*; try --budget integers=10",
+            Tool.Run("verify", program, "--budget", "integers=0").Output
         );
     }
 

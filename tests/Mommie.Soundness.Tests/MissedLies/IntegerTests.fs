@@ -22,7 +22,12 @@ let private missed: string list =
         $"{any} @@{{ IF (b.n > 1) {{ fooled <- TRUE; }} @@}}"
         $"{any} @@{{ IF (b.n >= 0) {{ open <- {{}}; }} ELSE {{ fooled <- TRUE; }} @@}}"
         $"{any} WHERE b.n IN open {fooled}"
+        $"{any} @@{{ fooled <- b.n < 0; @@}}"
+        $"{any} @@{{ open <- {{ b.n }}; @@}} TRANSITION Later WHERE 9 IN open {fooled}"
+        $"{any} WHERE b.n == COUNT(open) - 2 && b.n < 3 @@{{ open <- open UNION {{ b.n }}; fooled <- b.n == 2; @@}}"
         $"{any} WHERE GET(slots, b.n, FALSE) {fooled}"
+        $"{any} @@{{ fooled <- b.n > 9 * COUNT(open); @@}}"
+        $"{any} @@{{ fooled <- b.n < -5; @@}}"
         $"{any} WHERE b.n %% 4 == 3 {fooled}"
         $"{any} WHERE b.head.chain == 7 {fooled}"
         $"{any} WHERE b.head.chain == 7 && b.n IN open {fooled}"
@@ -54,6 +59,32 @@ let all: Test =
                     Expect.equal (check Plan.allReductions (taking transition item)).Verdict Verdict.Violated item
                     Expect.isEmpty (omissions (check Plan.allReductions (taking transition "INT 0 .. 1;"))) "as stated"
                 }
+            for name, claims in
+                [
+                    "a PROPERTY", "PROPERTY Low : FORALL f IN F : ALWAYS f.x <= 1 MODEL m { L = { l1 }; F = { f1 }; }"
+                    "a MODEL with a START",
+                    "INVARIANT Low : FORALL f IN F : f.x <= 1 MODEL plain { L = { l1 }; F = { f1 }; }
+                     SCENARIO opened IN plain { f1.go(); } MODEL m { L = { l1 }; F = { f1 }; START opened; }"
+                ] do
+                test $"{name} is tried with more integers" {
+                    let program =
+                        Mommie.Soundness.Tests.FeatureRewrites.retyped (
+                            "PROGRAM T ROLE Leader L; ROLE Follower F; FAULTS { L BYZANTINE; } RECORD Block { Int n; }
+                             NODE Follower IN F { VAR Int x <- 0; VAR Bool open <- FALSE; INPUT go();
+                               TRANSITION Open ON go() @@{ open <- TRUE; @@}
+                               TRANSITION Take WHEN [_, ME, NOONE] Block b WHERE open @@{ x <- b.n; @@} } "
+                            + claims
+                        )
+
+                    let result =
+                        Mommie.Checking.Checker.check defaults program (List.last program.Models)
+
+                    Expect.equal (result.Verdict, omissions result) (Verdict.Holds, [ "MOM4034" ]) "the result"
+                }
+            test "the warning does not need the reduction lies" {
+                let result = check (Plan.allReductions.Remove Plan.Lies) (taking missed.Head "")
+                Expect.equal (omissions result) [ "MOM4034" ] "the warnings"
+            }
             for transition in refused do
                 test $"no integer helps: {transition}" {
                     let result = check Plan.allReductions (taking transition "")

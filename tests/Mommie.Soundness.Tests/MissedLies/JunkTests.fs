@@ -135,6 +135,24 @@ let all: Test =
                     let result = without source (needing source)
                     Expect.equal (result.Verdict, omissions result) (Verdict.Holds, [ "MOM4033" ]) "without it"
                 }
+            test "junk that is stored only while the value is unknown is reported" {
+                guessing
+                    "TRANSITION Tick WHERE n == 0 @@{ n <- 7; @@}
+                     TRANSITION Take WHEN [_, ME, NOONE] Guess g @@{ IF (g.id != DIGEST(Block(n))) { kept <- { g.id }; } @@}
+                     TRANSITION Test WHERE n == 7 && DIGEST(Block(n)) IN kept @@{ fooled <- TRUE; @@}"
+                    ""
+                |> check Plan.allReductions
+                |> expectFoundOrReported "a vote for a block that is yet to come"
+            }
+            test "a type that has nothing but junk is reported" {
+                follower
+                    "TYPE Outcome; EXTERN Outcome run(); RECORD Update { Outcome value; }"
+                    "VAR SET<Outcome> got <- {}; TRANSITION Take WHEN [_, ME, NOONE] Update u @@{ got <- got UNION { u.value }; @@}"
+                    "COUNT(f.got) <= 1"
+                    ""
+                |> check Plan.allReductions
+                |> expectFoundOrReported "an equivocation"
+            }
             for name, text in silent do
                 test $"there is no warning of {name}" {
                     let result = check Plan.allReductions text

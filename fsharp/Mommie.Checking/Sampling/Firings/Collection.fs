@@ -29,6 +29,7 @@ let private maxScenarioEffort: int64 = 5_000_000L
 
 /// The instances to walk, with their titles: the MODELs as written, from each SCENARIO, with more calls, and other sizes.
 let private instances
+    (scaled: int64 -> int64)
     (leaveOut: Scenario -> unit)
     (cancel: CancellationToken)
     (program: Program)
@@ -38,8 +39,8 @@ let private instances
     let options =
         { Result.defaults with
             Cancel = cancel
-            MaxStates = Some maxScenarioStates
-            MaxEffort = maxScenarioEffort
+            MaxStates = Some(scaled maxScenarioStates)
+            MaxEffort = scaled maxScenarioEffort
         }
 
     [
@@ -144,7 +145,7 @@ let private explore (effort: int64) (walkers: Swarm.Walker list) : unit =
 
 /// The firings of every body. `percent` scales the effort. `leaveOut` is told of each SCENARIO for which no match is found.
 let collect
-    (percent: int)
+    (percent: int64)
     (leaveOut: Scenario -> unit)
     (cancel: CancellationToken)
     (program: Program)
@@ -169,14 +170,15 @@ let collect
 
         walkers cancel advance.Advanced watchAdvanced [ $"an instance in which {advance.Difference}", model ]
 
+    // To a search, a limit of zero means none.
+    let scaled (usual: int64) : int64 =
+        max 1L (usual * percent / Budgets.sampling.Usual)
+
     let effort =
-        effortPerTransition
-        * int64 (Math.Clamp(selections.Count, 2, 10))
-        * int64 percent
-        / 100L
+        scaled (effortPerTransition * int64 (Math.Clamp(selections.Count, 2, 10)))
 
     let usual =
-        walkers cancel program (watch Recorder.Purpose.Coverage) (instances leaveOut cancel program)
+        walkers cancel program (watch Recorder.Purpose.Coverage) (instances scaled leaveOut cancel program)
 
     for factor, isNeeded in rounds do
         if Seq.exists isNeeded selections.Values then
@@ -197,7 +199,7 @@ let collect
     |> explore (effort / 2L)
 
     for model in program.Models do
-        Directed.search cancel (fun key -> selections[key]) program model
+        Directed.search scaled cancel (fun key -> selections[key]) program model
 
     List.collect (describe selections) program.Nodes
 
@@ -220,4 +222,4 @@ let warnings (program: Program) (bodies: SampledFirings.Body list) : Diagnostic 
     |> List.map (fun (span, what) ->
         Diagnostic.warning "MOM5108" span $"{what}, so no test covers it"
         |> Diagnostic.withMend
-            "If it can happen, write a SCENARIO that gets there; `mommie explore` helps to find one.")
+            "If it can happen, raise --budget sampling, or write a SCENARIO that gets there; `mommie explore` helps to find one.")

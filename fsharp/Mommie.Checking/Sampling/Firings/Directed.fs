@@ -97,8 +97,9 @@ let private offerAfter
             watcher.Machine.Move(move, View.Plain stepper.State, Step.ViewVisit visit)
     | _ -> ()
 
-/// Searches the MODEL again for as long as that covers something new.
+/// Searches the MODEL again for as long as that covers something new. `scaled` adjusts each limit.
 let rec search
+    (scaled: int64 -> int64)
     (cancel: CancellationToken)
     (selectionOf: string * string option -> Selection)
     (program: Program)
@@ -110,8 +111,8 @@ let rec search
         let options =
             { Result.defaults with
                 Cancel = cancel
-                MaxStates = Some maxStates
-                MaxEffort = maxEffort
+                MaxStates = Some(scaled maxStates)
+                MaxEffort = scaled maxEffort
                 MaxDepth = maxDepth
                 SafetyOnly = true
                 Workers = 1
@@ -126,4 +127,4 @@ let rec search
             | World.TooLarge _ -> ()
 
         if (withTraps selectionOf program).Nodes <> instrumented.Nodes then
-            search cancel selectionOf program model
+            search scaled cancel selectionOf program model

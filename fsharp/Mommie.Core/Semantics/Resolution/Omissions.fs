@@ -34,6 +34,20 @@ let private mayInvent (plan: Plan) (record: string) : bool =
 
     List.contains record plan.Looked && not (List.exists forbids plan.Model.Lies)
 
+/// Whether the type is opaque, the MODEL lists no values for it, and no node calls an EXTERN that returns one.
+let private isOnlyJunk (resolved: ResolvedModel) (t: Type) : bool =
+    let program = resolved.Program
+
+    let returns (name: string) : bool =
+        (program.FindExtern name).Result
+        |> Option.exists (Restrictions.typesIn program >> List.contains t)
+
+    match t with
+    | TOpaque name ->
+        not (List.exists (fst >> (=) name) resolved.Model.Carriers)
+        && not (program.Nodes |> List.exists (ExternPlans.externsOf >> Set.exists returns))
+    | _ -> false
+
 let private ofResults (resolved: ResolvedModel) (plans: Plan list) : Diagnostic list =
     let inLies: Type list =
         [
@@ -51,6 +65,15 @@ let private ofResults (resolved: ResolvedModel) (plans: Plan list) : Diagnostic 
                     $"a Byzantine node could compute this result of {name}, but the search gives it only those that honest nodes have computed"
                 |> Diagnostic.withMend
                     $"If {name} is a hash, write DIGEST of a record instead. Otherwise list the values of {show call.Type} in the MODEL, and define {name} there."
+
+        // Junk is equal to junk, so with no honest result beside it a Byzantine node cannot equivocate.
+        for t in List.distinct inLies do
+            if isOnlyJunk resolved t then
+                Diagnostic.warning
+                    "MOM4033"
+                    resolved.Model.Span
+                    $"no node computes a {show t}, so in MODEL {resolved.Model.Name} all lies hold the same one"
+                |> Diagnostic.withMend $"Write {show t} = {{x, y}}; in the MODEL."
     ]
 
 let private ofLateTests (resolved: ResolvedModel) (placements: Value.Value list) (plans: Plan list) : Diagnostic list =
@@ -134,7 +157,7 @@ let private ofDefinitions (plan: Plan) : Diagnostic list =
     ]
 
 /// The machine `first`, and those of the MODEL's PROPERTYs.
-let private plansOf (resolved: ResolvedModel) (first: Plan) : Plan list =
+let plansOf (resolved: ResolvedModel) (first: Plan) : Plan list =
     first
     :: [
         for check in resolved.OtherChecks do
@@ -176,10 +199,17 @@ let find (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list) : Dia
     List.distinct (List.collect ofDefinitions plans @ predicted)
     @ List.filter (isPredicted >> not) (ofMissed plans notes)
 
-/// The fix for a missing integer.
+/// Adds the fix for missing integers. A long range would make the search too large.
 let widened (integers: int64 list) (warning: Diagnostic) : Diagnostic =
-    warning
-    |> Diagnostic.withMend $"Write INT {List.min (0L :: integers)} .. {List.max (1L :: integers)}; in the MODEL."
+    let all = List.sort (List.distinct (0L :: 1L :: integers))
+
+    let stated =
+        if all.Head >= -2L && List.last all <= 3L then
+            $"{all.Head} .. {List.last all}"
+        else
+            "{ " + String.concat ", " (List.map string all) + " }"
+
+    Diagnostic.withMend $"Write INT {stated}; in the MODEL." warning
 
 /// The triggers that no lie has passed in the complete searches of a MODEL.
 let unpassed (model: Model) (notes: LieLog.Note list) : Diagnostic list =

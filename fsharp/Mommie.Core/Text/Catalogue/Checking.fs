@@ -276,7 +276,7 @@ let entries: CatalogueEntry list =
         entry
             "MOM4034"
             "a Byzantine statement needs another integer"
-            "A Byzantine statement gets through this pattern or into this branch only with an integer outside the default \
+            "A Byzantine statement gets through this pattern, into this branch or to this violation only with an integer outside the default \
              range INT 0 .. 1, from which such statements take their values. The search therefore never tried one \
              there. With --strict, the result is undecided, unless the MODEL sets INT."
             "WHEN [leader, ME, _] Block b {{ height == 5; }}"

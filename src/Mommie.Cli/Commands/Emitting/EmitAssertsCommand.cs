@@ -1,5 +1,6 @@
 using System.CommandLine;
 using Mommie.Api;
+using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
 using Mommie.Tooling.Input;
 
@@ -22,12 +23,14 @@ internal static class EmitAssertsCommand
             HelpName = "DIR",
         };
         var space = Arguments.Namespace();
+        var budgets = new BudgetOption(AssertionEmitter.Budgets);
         var command = new Command("emit-asserts", "Generate C# assertions for hand-written transition bodies")
         {
             program,
             output,
             tests,
             space,
+            budgets,
             session.ImportList,
         };
         command.Validators.Add(result =>
@@ -44,6 +47,7 @@ internal static class EmitAssertsCommand
                         renderer,
                         session.Files.ReadProgram(parse.GetRequiredValue(program)),
                         parse.GetValue(space),
+                        budgets.Read(parse),
                         (parse.GetValue(output), parse.GetValue(tests))
                     )
             )
@@ -56,6 +60,7 @@ internal static class EmitAssertsCommand
         IRenderer renderer,
         SourceText source,
         string? space,
+        IReadOnlyDictionary<string, long> budgets,
         (string? Assertions, string? Tests) directories
     )
     {
@@ -66,7 +71,9 @@ internal static class EmitAssertsCommand
             return Emission.Write(session, renderer, assertions, directories.Assertions!);
 
         // Its diagnostics include those of the assertions.
-        var tests = session.Compute(() => AssertionEmitter.EmitTests(source, space, session.Terminal.Interrupted));
+        var tests = session.Compute(() =>
+            AssertionEmitter.EmitTests(source, space, budgets, session.Terminal.Interrupted)
+        );
         if (directories.Assertions is not null && ExitCodes.Of(tests.Diagnostics) == ExitCode.Ok)
             Emission.WriteFiles(session, renderer, assertions, directories.Assertions);
         return Emission.Write(session, renderer, tests, directories.Tests);

@@ -9,6 +9,13 @@ internal static class LeftOut
     internal static IEnumerable<string> Lines(IEnumerable<Shortfall> shortfalls) =>
         shortfalls.Select(s => $"left out: {Text(s)}");
 
+    /// <summary>
+    /// Those of a MODEL that show by default. The summary has the reason for an undecided MODEL, and nearly every search for a
+    /// warning takes a sample. But a search with more integers that stops may have missed a violation.
+    /// </summary>
+    internal static IEnumerable<Shortfall> Of(ModelReport model, bool verbose) =>
+        model.LeftOut.Where(s => verbose || s.Budget == "integers");
+
     internal static string Text(Shortfall shortfall) =>
         shortfall.Option.Length == 0 ? shortfall.What : $"{shortfall.What}; try {shortfall.Option}";
 
@@ -25,6 +32,19 @@ internal static class LeftOut
                 json.WriteString("option", s.Option);
             }
         );
+
+    /// <summary>A verification's findings, for the formats that have only diagnostics.</summary>
+    internal static List<Finding> WithFindings(VerifyReport report, bool verbose) =>
+        [
+            .. Findings.Of(report),
+            .. Remarks(
+                    report.Models.SelectMany(m =>
+                        Of(m, verbose)
+                            .Select(s => new Shortfall(s.Budget, $"{s.What}, in MODEL {m.Name}", s.Count, s.Option))
+                    )
+                )
+                .Select(Findings.Plain),
+        ];
 
     /// <summary>For the formats that have only diagnostics.</summary>
     internal static IEnumerable<Diagnostic> Remarks(IEnumerable<Shortfall> shortfalls) =>

@@ -26,7 +26,7 @@ internal sealed class MSBuildRenderer(TextWriter output) : IRenderer
     /// <inheritdoc/>
     public void Verification(VerifyReport report, bool whole = false, bool verbose = false)
     {
-        foreach (var finding in Findings.Of(report))
+        foreach (var finding in LeftOut.WithFindings(report, verbose))
             output.WriteLine(Line(finding.Diagnostic));
     }
 

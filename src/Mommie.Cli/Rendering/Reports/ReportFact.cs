@@ -73,8 +73,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
             yield return new("reduced by", string.Join(", ", m.Reductions));
         foreach (var bound in m.Restrictions.Union(m.Limits.Select(l => l.Text)).Except(verbose ? [] : m.Remarks))
             yield return new("bound", bound + HowToWiden(m, bound));
-        // The summary has the reason for an undecided MODEL, and nearly every search for a warning takes a sample.
-        foreach (var shortfall in verbose ? m.LeftOut : [])
+        foreach (var shortfall in LeftOut.Of(m, verbose))
             yield return new("left out", LeftOut.Text(shortfall));
         if (m.Verdict == ModelVerdict.Holds || m.Simulation is not null)
             yield return new(

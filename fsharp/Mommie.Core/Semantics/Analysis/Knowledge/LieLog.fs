@@ -18,9 +18,9 @@ type Fact =
     | Lacks of record: string * shown: string
     /// At a comparison: stored junk of the type could have been this value. If `record` is not empty, that needs `Mixes record`.
     | Awaits of junk: string * record: string * shape: int64 * shown: string
-    /// At a transition: it stored junk of the type.
+    /// At an expression, or a transition whose node holds the lie: it stored junk of the type.
     | Keeps of junk: string
-    /// At a transition: it fired in a state in which a statement with this value matched.
+    /// At such a place: it stored this value.
     | Accepts of shape: int64
     /// Anywhere: honest nodes published, held or looked for a statement of this type with junk in it.
     | Mixes of record: string
@@ -73,26 +73,23 @@ let unpassed (notes: Note list) : (Span * (int64 * string)) list =
         | Fact.NeedsInteger(field, integer) when not (passed.Contains(placeOf note.At)) -> Some(integer, field)
         | _ -> None)
 
-/// The shapes of the values that some transition which stores junk of the type could have stored instead. None if there is no such transition.
-let private storable (notes: Note list) (junk: string) : Set<int64> option =
-    let keepers = placesOf (Fact.Keeps junk) notes
-
-    let accepted (note: Note) : int64 option =
+/// For each place that stores junk of the type, the shapes of what it stores in other runs.
+let private storable (notes: Note list) (junk: string) : Set<int64> list =
+    let accepted (place: string * int * int * int * int) (note: Note) : int64 option =
         match note.Fact with
-        | Fact.Accepts shape when keepers.Contains(placeOf note.At) -> Some shape
+        | Fact.Accepts shape when placeOf note.At = place -> Some shape
         | _ -> None
 
-    if keepers.IsEmpty then
-        None
-    else
-        Some(set (List.choose accepted notes))
+    [
+        for keeper in placesOf (Fact.Keeps junk) notes -> set (List.choose (accepted keeper) notes)
+    ]
 
 /// The comparisons that no lie could pass, each with the shortest value that it needs, and whether the lie was a stored one.
 /// `mayInvent` says whether LIES admits any record of a type.
 let missed (mayInvent: string -> bool) (notes: Note list) : (Span * string * bool) list =
     let facts = List.map _.Fact notes
     let mixed = set (List.filter (fun (fact: Fact) -> fact.IsMixes) facts)
-    let stored = ConcurrentDictionary<string, Set<int64> option>()
+    let stored = ConcurrentDictionary<string, Set<int64> list>()
 
     notes
     |> leastAtEachPlace (fun note ->
@@ -100,8 +97,7 @@ let missed (mayInvent: string -> bool) (notes: Note list) : (Span * string * boo
         | Fact.Lacks(record, shown) when record = "" || mayInvent record -> Some(false, shown.Length, shown)
         | Fact.Awaits(junk, record, shape, shown) when
             (record = "" || mixed.Contains(Fact.Mixes record))
-            && stored.GetOrAdd(junk, storable notes)
-               |> Option.exists (Set.contains shape >> not)
+            && stored.GetOrAdd(junk, storable notes) |> List.exists (Set.contains shape >> not)
             ->
             Some(true, shown.Length, shown)
         | _ -> None)

@@ -26,7 +26,7 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
 
     /// <inheritdoc/>
     public void Verification(VerifyReport report, bool whole = false, bool verbose = false) =>
-        Write(Findings.Of(report), ExitCodes.Of(report.Verdict));
+        Write(LeftOut.WithFindings(report, verbose), ExitCodes.Of(report.Verdict));
 
     /// <inheritdoc/>
     public void Trace(TraceReport trace) => Write(Findings.Of(trace), ExitCode.Ok);

@@ -34,9 +34,9 @@ type Detector(world: World, liar: Universe.Liar) =
     let accepted = Dictionary<Span, HashSet<Value>>(HashIdentity.Reference)
     let reached = Dictionary<Span, HashSet<int>>(HashIdentity.Reference)
 
-    // The present move: its transition, what has matched or been tested so far, and whether it has fired.
+    // The present move: its transition, whether a match had junk, the lies that its node comes to hold, and whether it has fired.
     let mutable transition: Span = Span.none
-    let matched = HashSet<Value>()
+    let mutable hasMatchedJunk: bool = false
     let held = HashSet<Value>()
     let mutable hasFired: bool = false
 
@@ -90,28 +90,30 @@ type Detector(world: World, liar: Universe.Liar) =
             for _, part in defaultArg (initialNeeds (t, v)) [] do
                 log.Add(span, Fact.Awaits(show t, record, shapeOf part, shown part))
 
-    let rec accept (v: Value) : unit =
-        if (v.Items.Length > 0 || v.Kind = Kind.Term) && (at accepted transition).Add v then
-            Array.iter accept v.Items
+    let rec accept (place: Span) (v: Value) : unit =
+        if (v.Items.Length > 0 || v.Kind = Kind.Term) && (at accepted place).Add v then
+            Array.iter (accept place) v.Items
 
             if v.Kind = Kind.Digest || v.Kind = Kind.Term then
-                log.Add(transition, Fact.Accepts(shapeOf v))
+                log.Add(place, Fact.Accepts(shapeOf v))
 
-    let keep (value: Junk.Typed) : unit =
-        for t in List.distinct (Junk.typesIn world value) do
-            log.Add(transition, Fact.Keeps(show t))
+    let store (place: Span) (value: Junk.Typed) : unit =
+        accept place (snd value)
+
+        // Otherwise the junk only moves from one variable to another.
+        if hasMatchedJunk then
+            for t in List.distinct (Junk.typesIn world value) do
+                log.Add(place, Fact.Keeps(show t))
 
     let hold (record: Value) : unit =
-        keep (TRecord record.Text, record)
-        log.Add(Span.none, Fact.Mixes record.Text)
+        store transition (TRecord record.Text, record)
+
+        if record.HasJunk then
+            log.Add(Span.none, Fact.Mixes record.Text)
 
     let reach (span: Span) (pattern: int) : unit =
         if (at reached span).Add pattern then
             log.Add(span, Fact.Reached pattern)
-
-    let notice (v: Value) : unit =
-        if matched.Add v && hasFired then
-            accept v
 
     // Junk does not say when it was issued. If the value is unknown now, it was then too. Otherwise only stored junk can have missed it.
     let want (span: Span) (receiver: Receiver voption) (value: Junk.Typed) : unit =
@@ -121,16 +123,14 @@ type Detector(world: World, liar: Universe.Liar) =
         | ValueSome node when isPastLimit node -> ()
         | ValueSome node ->
             match defaultArg (lackedBy node value) [] with
-            | [] ->
-                notice (snd value)
-                await span "" value
+            | [] -> await span "" value
             | (_, missing) :: _ -> log.Add(span, Fact.Lacks("", shown missing))
 
     /// A move of the transition begins.
     member _.Begin(span: Span) : unit =
         transition <- span
         hasFired <- false
-        matched.Clear()
+        hasMatchedJunk <- false
         held.Clear()
 
     /// Goes on with a match that is an invented lie. `index` is the pattern's in its trigger, or -1.
@@ -155,23 +155,20 @@ type Detector(world: World, liar: Universe.Liar) =
     member this.Fire() : unit =
         this.Reach transition
 
-        if not hasFired && matched.Count > 0 then
-            Seq.iter accept matched
+        if not hasFired then
             Seq.iter hold held
 
         hasFired <- true
 
     /// A record has passed a pattern. `isHeld`: it is a lie that the node holds after the firing.
     member _.Match(record: Value, isHeld: bool) : unit =
-        notice record
+        hasMatchedJunk <- hasMatchedJunk || record.HasJunk
 
-        if isHeld && record.HasJunk && held.Add record && hasFired then
+        if isHeld && held.Add record && hasFired then
             hold record
 
-    /// The body writes a value with junk in it to a variable, a statement or the application.
-    member _.Store(t: Type, v: Value) : unit =
-        if matched |> Seq.exists _.HasJunk then
-            keep (t, v)
+    /// The expression at this place writes a value to a variable, a statement or the application.
+    member _.Store(place: Span, t: Type, v: Value) : unit = store place (t, v)
 
     /// Each of the values on the left is compared with each on the right. `receiver` is absent in a claim.
     member _.Compare(span: Span, receiver: Receiver voption, t: Type, left: Value[], right: Value[]) : unit =

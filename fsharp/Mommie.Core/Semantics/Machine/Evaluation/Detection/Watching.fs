@@ -74,8 +74,8 @@ type Watcher(world: World) =
                 let value = code ctx
 
                 match ctx.Detector with
-                | ValueSome detector when value.HasJunk -> detector.Store(e.Type, value)
-                | _ -> ()
+                | ValueSome detector -> detector.Store(e.Span, e.Type, value)
+                | ValueNone -> ()
 
                 value
         else
