@@ -37,5 +37,6 @@ short_lived "$tools/docfx" metadata "$source/docfx.json" --warningsAsErrors --lo
 short_lived "$tools/docfx" build "$source/docfx.json" --warningsAsErrors --logLevel warning --output "$site"
 # It names a directory of this machine, and no page reads it.
 rm "$site/manifest.json"
+cp docs/language-card.md "$site/llms.txt"
 python3 docs/site/check_links.py "$site"
 echo "To read it: python3 -m http.server --bind 127.0.0.1 --directory $site"
