@@ -170,7 +170,7 @@ let private limits: Test list =
              TRANSITION Vote WHEN [_, ME, NOONE] Go g WHERE g.id == DIGEST(Epoch(n)) @@{ PUBLISH [ME, F, NOONE] Tick(n); @@}
              TRANSITION Next WHEN [F >= 1, ME, NOONE] Tick t WHERE t.k == n @@{ n <- n + 1; @@}"
             "f.n <= 5"
-            ""
+            "INT 0 .. 1;"
         |> verdict "a chain through an honest reply ends" Verdict.Holds []
 
         follower

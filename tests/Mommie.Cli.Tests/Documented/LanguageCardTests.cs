@@ -21,7 +21,7 @@ public sealed partial class LanguageCardTests
         var lexis = File.ReadAllText(Repository.PathOf("docs", "language.md"))
             .Split("\n## ")
             .Single(s => s.StartsWith("Lexis", StringComparison.Ordinal));
-        var keywords = Keywords(lexis).ToList();
+        var keywords = Keywords(lexis.Split("These keywords are reserved")[1]).ToList();
 
         Assert.Contains("ANDWHEN", keywords);
         // NONE is the paper's spelling of NOONE, and only causes a warning.

@@ -13,7 +13,7 @@ public sealed class ProveAndEmitBudgetTests
         NODE Peer IN P {
           VAR Int n <- 0;
           VAR Bool late <- FALSE;
-          TRANSITION Tick EVERY interval WHERE n < 9 @@{ n <- n + 1; IF (n == 9) { late <- TRUE; } @@}
+          TRANSITION Tick WHERE n < 9 EVERY interval @@{ n <- n + 1; IF (n == 9) { late <- TRUE; } @@}
         }
         INVARIANT Early : FORALL p IN P : !p.late
         MODEL m { P = { p1 }; }
