@@ -106,6 +106,7 @@ let private earlyStates
             |> Seq.truncate (int (min (allowance.Of walkLength) 100_000L))
             |> Seq.iter found.Add
 
+            // fsharplint:disable-next-line FavourReRaise
             raise Start.Enough
 
     started.World.Left <- allowance.Of budget
@@ -199,7 +200,8 @@ let computedEarly (allowance: Budgets.Allowance) (plan: Plan.Plan) (placements: 
             let holds =
                 StateConditions.condition started (Start.context started) invariant.Formula
 
-            states |> List.iter (fun state -> holds (Plain state) |> ignore)
+            for state in states do
+                holds (Plain state) |> ignore
     with
     | Interrupted
     | OrderMatters

@@ -60,7 +60,9 @@ let write (out: BinaryWriter) (plan: Plan.Plan) : unit =
         out.Write tag
         out.Write number
         out.Write texts.Length
-        texts |> List.iter (fun text -> out.Write text)
+
+        for text in texts do
+            out.Write text
 
 /// Adds the notes to the plan's log.
 let read (from: BinaryReader) (plan: Plan.Plan) : unit =
