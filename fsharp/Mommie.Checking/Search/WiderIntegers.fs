@@ -36,7 +36,7 @@ let private applies (resolved: ResolvedModel) (plan: Plan.Plan) : bool =
     && List.exists hasIntegers (Omissions.plansOf resolved plan)
 
 /// The sets of further integers to try: 2, and then what the program writes or computes, with its neighbours, from the smallest on.
-let private stages (resolved: ResolvedModel) (plan: Plan.Plan) : int64 list list =
+let private stages (allowance: Budgets.Allowance) (resolved: ResolvedModel) (plan: Plan.Plan) : int64 list list =
     let written =
         Walk.visited (fun visitor -> Walk.program visitor resolved.Program)
         |> Seq.choose (fun e ->
@@ -50,7 +50,7 @@ let private stages (resolved: ResolvedModel) (plan: Plan.Plan) : int64 list list
         |> Seq.map _.Number
 
     let computed =
-        Refusals.guarded resolved plan (fun _ -> Runs.MissedIntegers.computedEarly (Budgets.Allowance Map.empty) plan)
+        Refusals.guarded resolved plan (fun _ -> Runs.MissedIntegers.computedEarly allowance plan)
         |> Result.defaultValue []
 
     let others =
@@ -71,6 +71,8 @@ type private Trials
         let limited =
             { defaults with
                 Manner = manner
+                Reductions = options.Reductions
+                Memory = options.Memory
                 SafetyOnly = not hasProperties
                 Amounts = Map [ Budgets.Verify.warnings.Name, 0L ]
                 MaxStates = if manner.IsSimulation then None else Some(max 1L states)
@@ -171,5 +173,8 @@ let examine
     then
         result
     else
+        let allowance = Budgets.Allowance Map.empty
+        let candidates = stages allowance resolved plan
         let trials = Trials(search, options, resolved, not plan.Temporal.IsEmpty)
-        widen trials options.Amounts (stages resolved plan) result
+        trials.IsCut <- not allowance.Shortfalls.IsEmpty
+        widen trials options.Amounts candidates result

@@ -32,6 +32,8 @@ public sealed class VerifyBudgetTests
         string[] verify = ["verify", scratch.Write("Small.mommie", Program(members, items)), "--verbose"];
 
         Assert.Contains($"warning {code}", Tool.Run(verify).Output);
+
+        // The main search can give MOM4021 too, and this budget does not apply to it.
         Assert.Matches(
             $"warning {code}|left out +a part of the search.*{code}.*; try --budget warnings=10",
             Tool.Run([.. verify, "--budget", "warnings=0"]).Output
