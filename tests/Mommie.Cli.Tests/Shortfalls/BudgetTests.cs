@@ -72,7 +72,8 @@ public sealed class BudgetTests
                         "MOM4108",
                         Tool.Run("replay", program, logs.Write(scratch, isSplit), "--invariants").Output
                     );
-            }
+            },
+            first: 6
         );
 
     [Theory]
