@@ -36,7 +36,7 @@ public sealed class ServiceClockTests
 
     private static ServiceClock After(params (string Lane, long Time)[] reports)
     {
-        var clock = new ServiceClock { IsFormat4 = true };
+        var clock = new ServiceClock { Rules = Codecs.SessionRules.Strict };
         foreach (var (lane, time) in reports)
         {
             clock.Tick(lane, time, Four);

@@ -40,7 +40,7 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
     {
         using var deadline = cancelsAfter is { } time ? new Deadline(time, default) : null;
         var (call, token) = (new Tagged(operation.Id, milliseconds, operation.Payload), deadline?.Token ?? default);
-        var hasFormat4 = ServiceFormat.Of(cluster.Format).IsVerifying;
+        var guardsTime = ServiceFormat.Of(cluster.Format).SessionRules.GuardsTime;
         var (machine, began) = (process.Machine, cluster.World.Now);
         try
         {
@@ -53,7 +53,7 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
             var hadWrongClock = machine.ClockLead != default || machine.ClockSetAt >= began;
             (operation.Error, operation.IsSettledByReads) = (
                 e,
-                e is OutcomeUnknownException && hasFormat4 && !hadWrongClock
+                e is OutcomeUnknownException && guardsTime && !hadWrongClock
             );
         }
 

@@ -51,7 +51,7 @@ internal sealed class ServiceConnection : IAsyncDisposable
         {
             keys = ServiceDirectory.Read(options.Keys);
             var names = lanesOf(keys);
-            if (keys.Format >= ServiceFormat.Sessions)
+            if (keys.HasSessions)
             {
                 throw new SettingException(
                     $"{keys.DirectoryOf(names[0])} is missing {Credential.FileName} or {Chain.FileName}"

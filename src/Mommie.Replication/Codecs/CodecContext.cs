@@ -22,7 +22,9 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
 
     public static CodecContext CurrentOrLatest => current ?? Latest;
 
-    public int Format { get; private set; } = format;
+    public int Format => Rules.Number;
+
+    public ServiceFormat Rules { get; private set; } = ServiceFormat.Of(format);
 
     /// <summary>The application version. Only a replica knows it.</summary>
     public int Version { get; init; } = VersionView.Any;
@@ -36,11 +38,11 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     /// <summary>Null outside replicas and clients.</summary>
     public CodecObserver? Observer { get; init; }
 
-    public bool IsLegacy => Format == ServiceFormat.Legacy;
+    public bool IsLegacy => Rules.IsLegacy;
 
-    public bool IsVerifying => ServiceFormat.Of(Format).IsVerifying;
+    public bool IsVerifying => Rules.IsVerifying;
 
-    public bool IsPortable => ServiceFormat.Of(Format).IsPortable;
+    public bool IsPortable => Rules.IsPortable;
 
     /// <summary>Whether the bytes to decode are hostile, even if the application's own codec passes them on.</summary>
     public bool IsInput { get; private set; }
@@ -114,7 +116,7 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     private CodecContext NewForCall(int callerFormat, bool isInput)
     {
         var call = Derive();
-        (call.Format, call.IsForCall, call.IsInput) = (callerFormat, true, isInput && IsVerifying);
+        (call.Rules, call.IsForCall, call.IsInput) = (ServiceFormat.Of(callerFormat), true, isInput && IsVerifying);
         if (callerFormat != Format)
         {
             // The replicas of a later service must agree in any time zone.

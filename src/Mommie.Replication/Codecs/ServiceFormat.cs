@@ -27,7 +27,11 @@ internal readonly record struct ServiceFormat(int Number)
 
     public bool IsKnown => Number is >= Legacy and <= Latest;
 
+    public bool IsLegacy => Number == Legacy;
+
     public bool HasSessions => Number >= Sessions;
+
+    public SessionRules SessionRules => Number >= Verified ? SessionRules.Strict : default;
 
     public bool IsVerifying => Number >= Verified;
 

@@ -16,7 +16,7 @@ internal static class Dealer
 {
     /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
     public static bool HasTooFewClients(Plan plan) =>
-        plan.ServiceFormat >= ServiceFormat.Sessions
+        HasSessions(plan)
         && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
 
     /// <param name="plan">The plan.</param>
@@ -27,7 +27,7 @@ internal static class Dealer
     /// </param>
     /// <returns>Null, or why nothing was made.</returns>
     public static string? Create(Plan plan, string directory, bool isHosted) =>
-        plan.ServiceFormat is not >= ServiceFormat.Sessions ? KeyDirectories.Create(plan, directory)
+        !HasSessions(plan) ? KeyDirectories.Create(plan, directory)
         : HasTooFewClients(plan) ? KeyDirectories.Create(plan with { ServiceFormat = ServiceFormat.Exact }, directory)
         : KeyDirectories.CreateWith(
             plan,
@@ -35,6 +35,8 @@ internal static class Dealer
             overwrite: false,
             (named, root) => Complete(named, root, isHosted)
         );
+
+    private static bool HasSessions(Plan plan) => ServiceFormat.Of(plan.ServiceFormat ?? ServiceFormat.Legacy).HasSessions;
 
     private static void Complete(Plan plan, string root, bool isHosted)
     {

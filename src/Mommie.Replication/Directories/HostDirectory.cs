@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text;
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Network;
@@ -141,7 +140,7 @@ internal sealed record HostDirectory(string Location, string Name)
     /// <summary>The state in which the epoch of a node directory began; null before format 3.</summary>
     public static EpochRecord? InitialRecord(ServiceDirectory keys, Chain? chain)
     {
-        if (keys.Format < ServiceFormat.Sessions)
+        if (!keys.HasSessions)
         {
             return null;
         }

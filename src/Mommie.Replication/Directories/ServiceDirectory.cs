@@ -30,6 +30,8 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     private bool IsSuccessor { get; } = File.Exists(Path.Combine(Root, HostDirectory.ProposalFile));
 
+    public bool HasSessions => ServiceFormat.Of(Format).HasSessions;
+
     public int CodecFormat => ServiceFormat.Of(Format).Encoding;
 
     public IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
@@ -135,7 +137,7 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
 
     /// <summary>The largest op. From format 3 on, one may hold a whole envelope; after a handover, the largest page of a state.</summary>
     public int MaxOpBytes(HostLimits limits) =>
-        Format < ServiceFormat.Sessions
+        !HasSessions
             ? limits.CallBytes
             : (IsSuccessor ? Page.MaxLength : CallLimits.EnvelopeBytes(limits)) + (64 << 10);
 

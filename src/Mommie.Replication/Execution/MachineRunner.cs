@@ -36,6 +36,8 @@ internal sealed class MachineRunner
 
     public int Format => context.Format;
 
+    public ServiceFormat Rules => context.Rules;
+
     public bool IsLegacy => context.IsLegacy;
 
     public int Version => context.Version;

@@ -32,7 +32,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     );
 
     private readonly DivergenceDetector reports = new(node, logger);
-    private readonly int formatOfKeys = machine.Format;
+    private readonly SessionRules rulesOfKeys = machine.Rules.SessionRules;
     private bool isClosed;
     private PinnedSnapshot? pinned;
 
@@ -72,9 +72,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         : Epoch.Staged is null ? Math.Max(machine.Format, ServiceFormat.Sessions)
         : ServiceFormat.Sessions;
 
-    private bool IsVerifying => ServiceFormat.Of(machine.Format).IsVerifying;
-
-    bool IPortableState.NeedsUnanimity => Sessions.IsFormat4;
+    bool IPortableState.NeedsUnanimity => Sessions.Rules.NeedsUnanimity;
 
     /// <summary>Begins an epoch, with no sessions.</summary>
     public void Begin(EpochRecord? record)
@@ -83,7 +81,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         if (record?.Phase == Phase.Serving)
         {
             Sessions.Callers = Sessions.Callers.With(record.Own.Configuration.Callers);
-            RaiseSessions(hasOldCallers: !ServiceFormat.Of(formatOfKeys).IsVerifying);
+            RaiseSessions(hasOldCallers: !rulesOfKeys.SignsEpoch);
         }
     }
 
@@ -174,7 +172,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
         RestoreLibrary(parts);
         Position += staged;
-        Sessions.Callers = Sessions.Callers.HandOver(configuration, Sessions.IsFormat4);
+        Sessions.Callers = Sessions.Callers.HandOver(configuration, Sessions.Rules);
         Sessions.Clock.HandOver(configuration);
     }
 
@@ -368,7 +366,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => ClosedAnswer,
             (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
             (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
-            (CallKind.AskFormat, false) => Answer.Ok(IsVerifying ? new[] { (byte)Format } : default),
+            (CallKind.AskFormat, false) => Answer.Ok(machine.Rules.IsVerifying ? new[] { (byte)Format } : default),
             _ when !isOperator => Answer.Reject(
                 $"{Answer.OperatorOnly}, {Epoch?.Record.Own.Configuration.Operator.Name ?? operatorName}, may upgrade or back up the service"
             ),
@@ -451,7 +449,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         if (machine.Format < target)
         {
             machine.RaiseFormat(target, table);
-            if (!Sessions.IsFormat4)
+            if (Sessions.Rules != machine.Rules.SessionRules)
             {
                 RaiseSessions(hasOldCallers: true);
             }
@@ -464,9 +462,9 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
     private void RaiseSessions(bool hasOldCallers)
     {
-        if (IsVerifying && Epoch?.Record.Own.Configuration is { } configuration)
+        if (machine.Rules.SessionRules == SessionRules.Strict && Epoch?.Record.Own.Configuration is { } configuration)
         {
-            Sessions.EnterFormat4(hasOldCallers ? Sessions.Callers.All.Append(configuration.Operator) : []);
+            Sessions.BecomeStrict(hasOldCallers ? Sessions.Callers.All.Append(configuration.Operator) : []);
         }
     }
 

@@ -121,9 +121,9 @@ internal sealed class SessionExecutor(
     }
 
     private bool IsSigned(ReadOnlySpan<byte> encoded, byte[] digest, string caller, byte[]? key) =>
-        (Sessions.IsFormat4 && Envelope.IsSignedBy(encoded, digest, key, epoch.Record.Own))
+        (Sessions.Rules.SignsEpoch && Envelope.IsSignedBy(encoded, digest, key, epoch.Record.Own))
         || (
-            (!Sessions.IsFormat4 || Sessions.Callers.IsOld(caller, key))
+            (!Sessions.Rules.SignsEpoch || Sessions.Callers.IsOld(caller, key))
             && Envelope.IsSignedBy(encoded, digest, key, null)
         );
 
@@ -135,7 +135,7 @@ internal sealed class SessionExecutor(
             CallKind.Propose when isOperator => With<Proposal>(call, epoch.Propose),
             CallKind.Abandon when isOperator => Abandon(),
             CallKind.Describe when isOperator => Describe(),
-            CallKind.Admit when isOperator && Sessions.IsFormat4 => With<CallerChange>(call, Admit),
+            CallKind.Admit when isOperator && Sessions.Rules.OrdersCredentials => With<CallerChange>(call, Admit),
             _ => null,
         };
 
@@ -203,7 +203,7 @@ internal sealed class SessionExecutor(
             }
 
             Caller[] enrolled = Deferral is null ? [new(lane, call.Payload.ToArray())] : [];
-            Sessions.Callers = Sessions.Callers.With(enrolled).WithOld(Sessions.IsFormat4 ? enrolled : []);
+            Sessions.Callers = Sessions.Callers.With(enrolled).WithOld(Sessions.Rules.SignsEpoch ? enrolled : []);
         }
 
         return Answer.Ok(ServiceJson.Write(epoch.Record.Own));
@@ -226,7 +226,7 @@ internal sealed class SessionExecutor(
             departure?.Thaws ?? 0,
             epoch.Pinned?.Length ?? 0,
             [.. Sessions.Callers.All],
-            Sessions.IsFormat4 ? [.. Sessions.Callers.Revoked] : null
+            Sessions.Rules.OrdersCredentials ? [.. Sessions.Callers.Revoked] : null
         );
         return Answer.Ok(ServiceJson.Write(progress));
     }

@@ -140,7 +140,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     public long ReportedTime =>
         View.Current
             is { Record.Own: { Witnesses: 1, Members.Count: > 1 } }
-                and ({ IsFormat4: true } or { Staged: not null })
+                and ({ Rules.GuardsTime: true } or { Staged: not null })
             ? View.HostClock.Now ?? 0
             : ServiceClock.Local;
 
@@ -222,7 +222,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         }
 
         read.Time =
-            View.Current!.IsFormat4 && Lanes is not null && read.Queries.Count > 0
+            View.Current!.Rules.GuardsTime && Lanes is not null && read.Queries.Count > 0
                 ? ServiceClock.Local - ServiceClock.MaxReadLag
                 : 0;
         if (read.Time > ReportedTime)

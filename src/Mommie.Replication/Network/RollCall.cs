@@ -1,3 +1,4 @@
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 
 namespace Mommie.Replication.Network;
@@ -57,9 +58,9 @@ internal sealed record RollCall(
     }
 
     /// <summary>What lets the old epoch go on; null while somebody is not ready. Before format 4 it holds only t + 1 votes.</summary>
-    public Certificate? CertificateFor(Epoch next, bool isFormat4) =>
+    public Certificate? CertificateFor(Epoch next, SessionRules rules) =>
         Waiting.Count > 0 || Loaded is null ? null
-        : isFormat4 ? Loaded
+        : rules.NeedsUnanimity ? Loaded
         : Loaded with { Votes = [.. Loaded.Votes.Take(next.Witnesses)] };
 
     // A Byzantine host chooses the text.

@@ -298,7 +298,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
                 .Collect(peers.Facts, proposed, fact => fact.Kind == FactKind.Loaded)
                 .Select(loaded =>
                     RollOf(proposed, loaded.Fact.Step, peers)
-                        .CertificateFor(proposed, ServiceFormat.Of(format).IsVerifying)
+                        .CertificateFor(proposed, ServiceFormat.Of(format).SessionRules)
                 )
                 .OfType<Certificate>()
                 .Concat(Certificate.Collect(peers.Facts, Head, fact => fact.Kind == FactKind.Stalled));

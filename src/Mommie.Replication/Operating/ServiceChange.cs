@@ -86,14 +86,14 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
         change.Apply(sessions.Chain.Head == handover.Head ? request : throw ReconfigurationException.Overtaken());
 
         // A leaked credential must not have to wait for a proof, or for a handover that may fail.
-        var isFormat4 = known.Revoked is not null;
-        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => caller.IsRevocation)] : [], stop).NoContext();
-        if (isFormat4 && !change.NeedsHandover && !sessions.UsesLanes)
+        var ordersCredentials = known.Revoked is not null;
+        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => caller.IsRevocation)] : [], stop).NoContext();
+        if (ordersCredentials && !change.NeedsHandover && !sessions.UsesLanes)
         {
             change.Prepare();
             await AdmitAsync([.. change.Named.Where(caller => !caller.IsRevocation)], stop).NoContext();
         }
-        else if (!await HandOverAsync(handover, change, isFormat4, stop).NoContext())
+        else if (!await HandOverAsync(handover, change, ordersCredentials, stop).NoContext())
         {
             return;
         }
@@ -140,7 +140,7 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
     private async Task<bool> HandOverAsync(
         Reconfiguration handover,
         MembershipChange change,
-        bool isFormat4,
+        bool ordersCredentials,
         CancellationToken stop
     )
     {
@@ -152,18 +152,18 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
         }
 
         change.Prepare();
-        await AdmitAsync(isFormat4 ? [.. change.Named.Where(caller => !caller.IsRevocation)] : [], stop).NoContext();
+        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => !caller.IsRevocation)] : [], stop).NoContext();
         foreach (var member in change.Members.Where(member => member.IsNew))
         {
             host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");
         }
 
-        var format = isFormat4 ? await client.Connection.AskFormatAsync(stop).NoContext() : ServiceFormat.Sessions;
+        var format = ordersCredentials ? await client.Connection.AskFormatAsync(stop).NoContext() : ServiceFormat.Sessions;
         var next = new NextEpoch(
             plan,
             source,
             change.Members,
-            isFormat4 ? change.Unnamed : [.. change.Named, .. change.Unnamed],
+            ordersCredentials ? change.Unnamed : [.. change.Named, .. change.Unnamed],
             change.Operators
         );
         await handover

@@ -1,3 +1,4 @@
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
@@ -14,7 +15,7 @@ internal sealed record EpochView(
     PagedValue? Pinned,
     StagedState? Staged,
     CallerRegistry Callers,
-    bool IsFormat4,
+    SessionRules Rules,
     int Format
 )
 {
@@ -25,7 +26,7 @@ internal sealed record EpochView(
                 epoch.Pinned,
                 epoch.Staged,
                 state.Sessions.Callers,
-                state.Sessions.IsFormat4,
+                state.Sessions.Rules,
                 state.Format
             )
             : null;
@@ -33,7 +34,7 @@ internal sealed record EpochView(
     public bool IsSameAs(EpochView? other) =>
         ReferenceEquals(Record, other?.Record)
         && ReferenceEquals(Callers, other.Callers)
-        && IsFormat4 == other.IsFormat4
+        && Rules == other.Rules
         && Format == other.Format;
 
     /// <inheritdoc cref="CallerRegistry.KeyOf"/>

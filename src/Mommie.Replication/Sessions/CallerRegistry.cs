@@ -26,15 +26,15 @@ internal sealed record CallerRegistry(
     public IEnumerable<Caller> All => Keys.Select(caller => new Caller(caller.Key, caller.Value));
 
     /// <summary>Reads to the end.</summary>
-    public static CallerRegistry Read(ref ByteCursor cursor, bool isFormat4)
+    public static CallerRegistry Read(ref ByteCursor cursor, SessionRules rules)
     {
         var (keys, old, revoked) = Empty;
-        for (var count = isFormat4 ? cursor.ReadInt32() : 0; count > 0; count--)
+        for (var count = rules.HasMarkedSnapshot ? cursor.ReadInt32() : 0; count > 0; count--)
         {
             old = old.SetItem(cursor.ReadText(), cursor.ReadBlock().ToArray());
         }
 
-        for (var count = isFormat4 ? cursor.ReadInt32() : 0; count > 0; count--)
+        for (var count = rules.HasMarkedSnapshot ? cursor.ReadInt32() : 0; count > 0; count--)
         {
             revoked = revoked.Add(cursor.ReadText());
         }
@@ -73,9 +73,9 @@ internal sealed record CallerRegistry(
         };
 
     /// <summary>The credentials of an epoch that opens. A new member may have the name of a revoked caller.</summary>
-    public CallerRegistry HandOver(Configuration configuration, bool isFormat4)
+    public CallerRegistry HandOver(Configuration configuration, SessionRules rules)
     {
-        if (!isFormat4)
+        if (!rules.OrdersCredentials)
         {
             return With(configuration.Callers);
         }
@@ -87,9 +87,9 @@ internal sealed record CallerRegistry(
         return With(configuration.Callers.Where(IsCurrent)).Pruned() with { Revoked = revoked };
     }
 
-    public void WriteTo(ArrayBufferWriter<byte> buffer, bool isFormat4)
+    public void WriteTo(ArrayBufferWriter<byte> buffer, SessionRules rules)
     {
-        if (isFormat4)
+        if (rules.HasMarkedSnapshot)
         {
             buffer.WriteInt32(OldKeys.Count);
             Write(buffer, OldKeys);

@@ -33,14 +33,14 @@ internal sealed class ServiceClock
     /// <summary>Measures how long a session has been idle. In format 4 a jump of the time adds little to it, and so evicts nobody.</summary>
     public long Elapsed { get; private set; }
 
-    public bool IsFormat4 { get; set; }
+    public SessionRules Rules { get; set; }
 
-    public static ServiceClock Read(ref ByteCursor cursor, bool isFormat4)
+    public static ServiceClock Read(ref ByteCursor cursor, SessionRules rules)
     {
-        var clock = new ServiceClock { Now = cursor.ReadInt64(), IsFormat4 = isFormat4 };
+        var clock = new ServiceClock { Now = cursor.ReadInt64(), Rules = rules };
         cursor.ReadNumbers(clock.ticks);
-        clock.Elapsed = isFormat4 ? cursor.ReadInt64() : clock.Now;
-        if (isFormat4)
+        clock.Elapsed = rules.HasMarkedSnapshot ? cursor.ReadInt64() : clock.Now;
+        if (rules.HasMarkedSnapshot)
         {
             cursor.ReadNumbers(clock.objections);
         }
@@ -49,14 +49,14 @@ internal sealed class ServiceClock
     }
 
     /// <summary>Whether the time only rises. Where the lanes belong to callers, each one's latest report replaces its last.</summary>
-    public bool IsMonotonic(Configuration configuration) => IsFormat4 && !configuration.HasClientLanes;
+    public bool IsMonotonic(Configuration configuration) => Rules.GuardsTime && !configuration.HasClientLanes;
 
     public void Tick(string lane, long time, Configuration configuration)
     {
         var isMonotonic = IsMonotonic(configuration);
         ticks[lane] = Math.Clamp(time, isMonotonic ? ticks.GetValueOrDefault(lane) : 0, Latest);
         var now = Math.Max(Agreed(configuration), isMonotonic ? Now : 0);
-        Elapsed = IsFormat4 ? Elapsed + Math.Clamp(now - Now, 0, SessionTable.IdleMilliseconds / 10) : now;
+        Elapsed = Rules.GuardsTime ? Elapsed + Math.Clamp(now - Now, 0, SessionTable.IdleMilliseconds / 10) : now;
         Now = now;
         if (objections.Count > 0 && time >= Now - MaxSkew && HostOf(lane, configuration) is { } host)
         {
@@ -99,7 +99,7 @@ internal sealed class ServiceClock
     {
         buffer.WriteInt64(Now);
         buffer.WriteNumbers(new(ticks, StringComparer.Ordinal));
-        if (IsFormat4)
+        if (Rules.HasMarkedSnapshot)
         {
             buffer.WriteInt64(Elapsed);
             buffer.WriteNumbers(objections);

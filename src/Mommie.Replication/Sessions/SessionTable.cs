@@ -14,7 +14,7 @@ namespace Mommie.Replication.Sessions;
 internal sealed class SessionTable
 {
     // Begins the first page in format 4, where format 3 has a count.
-    private const long Format4Mark = -4;
+    private const long Mark = -4;
 
     // The entry of horizons for the last rewind of the time. No credential has this name.
     private const string RewindKey = "";
@@ -44,25 +44,25 @@ internal sealed class SessionTable
 
     public CallerRegistry Callers { get; set; } = CallerRegistry.Empty;
 
-    public bool IsFormat4 => Clock.IsFormat4;
+    public SessionRules Rules => Clock.Rules;
 
     public static SessionTable Restore(IReadOnlyList<Page> pages)
     {
         var cursor = new ByteCursor(pages[0].Bytes);
         var first = cursor.ReadInt64();
-        var isFormat4 = first == Format4Mark;
+        var rules = first == Mark ? SessionRules.Strict : default;
         var table = new SessionTable
         {
-            Executed = isFormat4 ? cursor.ReadInt64() : first,
+            Executed = rules.HasMarkedSnapshot ? cursor.ReadInt64() : first,
             horizon = cursor.ReadInt64(),
-            Clock = ServiceClock.Read(ref cursor, isFormat4),
+            Clock = ServiceClock.Read(ref cursor, rules),
         };
-        if (isFormat4)
+        if (rules.HasMarkedSnapshot)
         {
             cursor.ReadNumbers(table.horizons);
         }
 
-        table.Callers = CallerRegistry.Read(ref cursor, isFormat4);
+        table.Callers = CallerRegistry.Read(ref cursor, rules);
         foreach (var page in pages.Skip(1))
         {
             table.Add(Session.Read(page));
@@ -72,8 +72,8 @@ internal sealed class SessionTable
     }
 
     /// <param name="oldCallers">The credentials that callers of format 3 may hold.</param>
-    public void EnterFormat4(IEnumerable<Caller> oldCallers) =>
-        (Clock.IsFormat4, Callers) = (true, Callers.WithOld(oldCallers).Pruned());
+    public void BecomeStrict(IEnumerable<Caller> oldCallers) =>
+        (Clock.Rules, Callers) = (SessionRules.Strict, Callers.WithOld(oldCallers).Pruned());
 
     /// <summary>
     /// Ends the deadlines of all envelopes that have been made so far, as they may follow a time that was ahead. It counts as an
@@ -115,27 +115,27 @@ internal sealed class SessionTable
 
         Add(new(envelope.Caller, envelope.Session, envelope.Sequence, Executed, Clock.Elapsed, receipt));
         EvictIdle();
-        MakeRoom(IsFormat4 ? byCaller[envelope.Caller] : all);
+        MakeRoom(Rules.EvictsPerCaller ? byCaller[envelope.Caller] : all);
         return Answer.Ok(receipt);
     }
 
     public IReadOnlyList<Page> Snapshot()
     {
         var header = new ArrayBufferWriter<byte>();
-        if (IsFormat4)
+        if (Rules.HasMarkedSnapshot)
         {
-            header.WriteInt64(Format4Mark);
+            header.WriteInt64(Mark);
         }
 
         header.WriteInt64(Executed);
         header.WriteInt64(horizon);
         Clock.WriteTo(header);
-        if (IsFormat4)
+        if (Rules.HasMarkedSnapshot)
         {
             header.WriteNumbers(horizons);
         }
 
-        Callers.WriteTo(header, IsFormat4);
+        Callers.WriteTo(header, Rules);
         return [new(header.WrittenSpan.ToArray()), .. all.ByAge.Select(place => place.Session.Page)];
     }
 
@@ -187,7 +187,7 @@ internal sealed class SessionTable
     {
         while (pool.ByAge.Count > MaxSessions && pool.ByAge.First!.Value.Session is var oldest)
         {
-            if (IsFormat4)
+            if (Rules.EvictsPerCaller)
             {
                 horizons[oldest.Caller] = oldest.LastUse;
             }

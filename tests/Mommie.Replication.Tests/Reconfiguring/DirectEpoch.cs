@@ -81,7 +81,7 @@ internal sealed class DirectEpoch
             bytes,
             Envelope.DigestOf(bytes),
             key ?? CallerKey,
-            namesEpoch && state.Sessions.IsFormat4 ? Epoch : null
+            namesEpoch && state.Sessions.Rules.SignsEpoch ? Epoch : null
         );
         return new(CallKind.Session, bytes);
     }

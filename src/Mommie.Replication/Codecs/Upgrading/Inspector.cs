@@ -8,7 +8,7 @@ namespace Mommie.Replication.Codecs;
 /// <param name="version">The application version after it.</param>
 internal sealed class Inspector(CodecContext present, ServiceFormat target, int version)
 {
-    public ServiceFormat From => ServiceFormat.Of(present.Format);
+    public ServiceFormat From => present.Rules;
 
     public ServiceFormat To => target;
 

@@ -222,7 +222,7 @@ internal sealed class Mover : IDisposable
 
         Present(
             replica,
-            roll.CertificateFor(successor, replica.View.Current!.IsFormat4)
+            roll.CertificateFor(successor, replica.View.Current!.Rules)
                 ?? Find(
                     record.Own,
                     f => (f.Kind, f.Successor, f.Step) == (FactKind.Stalled, successor.Id, departure.Step)
@@ -258,7 +258,7 @@ internal sealed class Mover : IDisposable
 
         objected = (time, Clock.Timestamp);
         ReplicationLog.Skew(logger, host.Name, (time - clock) / 1000);
-        if (replica.View.Current!.IsFormat4)
+        if (replica.View.Current!.Rules.GuardsTime)
         {
             Once(CallKind.Rewind, ObjectAsync);
         }

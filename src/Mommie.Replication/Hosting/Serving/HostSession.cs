@@ -138,7 +138,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
 
         // An ordered command may just have added the credential, and this replica not know yet.
         var proof = Verify(hello);
-        if (proof is null && !hello.IsMember && replica?.View.Current?.IsFormat4 == true)
+        if (proof is null && !hello.IsMember && replica?.View.Current?.Rules.OrdersCredentials == true)
         {
             await replica
                 .View.CallersChanged.UntilAsync(() => (proof = Verify(hello)) is not null, HoldTime, ended)
@@ -163,7 +163,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         isCaller = !hello.IsMember;
         var services = replica.Lanes is null
             ? Services.None
-            : Services.Lanes | (view.IsFormat4 ? Services.NamedSignatures : 0);
+            : Services.Lanes | (view.Rules.SignsEpoch ? Services.NamedSignatures : 0);
         return Answer.Ok(new[] { (byte)index, (byte)services });
     }
 
