@@ -30,7 +30,7 @@ internal static class PlainTypes
         {
             { TypeKind: TypeKind.Delegate } => (
                 "holds a delegate",
-                "store plain data instead, or mark it [JsonIgnore]"
+                "store plain data instead, or compute it each time"
             ),
             not INamedTypeSymbol or { TypeKind: TypeKind.Interface or TypeKind.Enum or TypeKind.Error } => null,
             _ when HasConverter(type) => null,
@@ -66,16 +66,14 @@ internal static class PlainTypes
     public static bool IsIgnored(ISymbol member) =>
         AttributeOf(member, "JsonIgnoreAttribute") is { NamedArguments.IsEmpty: true };
 
+    /// <summary>Null unless it is a set or dictionary whose keys are not plain.</summary>
+    public static (string Reason, string Fix)? KeyObjection(INamedTypeSymbol type) =>
+        Keyed.Contains(type.Name) && CanChange(type.TypeArguments[0])
+            ? ("has keys that can change, or that are compared by reference", "use scalars, or immutable records of them, as keys")
+            : null;
+
     private static (string Reason, string Fix)? FrameworkObjection(INamedTypeSymbol type, bool isState) =>
-        Keyed.Contains(type.Name)
-            ? (
-                CanChange(type.TypeArguments[0])
-                    ? (
-                        "has keys that can change, or that are compared by reference",
-                        "use scalars, or immutable records of them, as keys"
-                    )
-                    : null
-            )
+        Keyed.Contains(type.Name) ? KeyObjection(type)
         : Listed.Contains(type.Name)
         || (!isState && PlainOutsideStates.Contains(type.Name))
         || (type.IsValueType && HasOnlyPublicFields(type))

@@ -4,7 +4,7 @@ using Microsoft.CodeAnalysis.Diagnostics;
 
 namespace Mommie.Analyzers;
 
-/// <summary>Names the members of a state, or of a dictionary's keys and values, that replicas verify by reading them back.</summary>
+/// <summary>Names the members of a state, or of a dictionary's keys and values, that are not plain data, or that replicas verify by reading them back.</summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class VerifiedValues : DiagnosticAnalyzer
 {
@@ -22,8 +22,19 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
         customTags: WellKnownDiagnosticTags.CompilationEnd
     );
 
+    private static readonly DiagnosticDescriptor NotPlain = new(
+        "MOM5111",
+        "A stored member is not plain data",
+        "{0} {1}",
+        "Mommie",
+        DiagnosticSeverity.Warning,
+        isEnabledByDefault: true,
+        description: "It is an error under [assembly: PlainData]. On a running service, change a member only with a new application version.",
+        customTags: WellKnownDiagnosticTags.CompilationEnd
+    );
+
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = ImmutableArray.Create(Rule);
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = ImmutableArray.Create(Rule, NotPlain);
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)
@@ -44,6 +55,27 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
     private static void Report(CompilationAnalysisContext context, StoredTypes stored)
     {
         var reported = new HashSet<Location>();
+        var isDeclared = context
+            .Compilation.Assembly.GetAttributes()
+            .Any(attribute => attribute.AttributeClass?.ToDisplayString() == "Mommie.Replication.PlainDataAttribute");
+        if (!isDeclared)
+        {
+            ReportVerified(context, stored, reported);
+        }
+
+        foreach (var (use, objection) in new PlainDataMembers(stored).Find().Where(one => reported.Add(one.Use.Location)))
+        {
+            OptInErrors.Report(context, NotPlain, use.Location, isDeclared, use.Name, objection);
+        }
+
+        if (isDeclared)
+        {
+            ReportVerified(context, stored, reported);
+        }
+    }
+
+    private static void ReportVerified(CompilationAnalysisContext context, StoredTypes stored, HashSet<Location> reported)
+    {
         var uses = stored
             .Roots.OrderBy(root => !root.IsState)
             .SelectMany(root => stored.Reach(root, type => PlainTypes.Objection(type, root.IsState) is not null));

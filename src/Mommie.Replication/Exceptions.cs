@@ -23,8 +23,8 @@ public sealed class CommandFailedException(string message, Exception? cause = nu
 public sealed class ServiceClosedException(string message) : Exception(message);
 
 /// <summary>
-/// No answer came in time, or the client stopped while it waited. The command may have been executed, at most once. The answer
-/// to any later call of the same client settles that: from then on it has been executed, or never will be.
+/// No answer came in time, the client stopped while it waited, or a replica ran out of memory. The command may have been executed,
+/// at most once. The answer to any later call of the same client settles that: from then on it has been executed, or never will be.
 /// </summary>
 /// <param name="message">What happened.</param>
 /// <param name="cause">What stopped the client, if anything did.</param>

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Mommie.Replication;
 
-/// <summary>The library's log messages: event ids 90 to 119.</summary>
+/// <summary>The library's log messages: event ids 90 to 124.</summary>
 internal static partial class ReplicationLog
 {
     [LoggerMessage(
@@ -36,21 +36,23 @@ internal static partial class ReplicationLog
     [LoggerMessage(
         95,
         LogLevel.Error,
-        "{Node} stopped while executing the batch at position {Position}. If that stops every replica, skip it with `mommie skip`"
+        "{Node} stopped while executing the batch at position {Position}. That is harmless if it was killed, or if another replica has gone on. "
+            + "Only if every replica stops there, and again after a restart, see \"A command that stops replicas\" in the manual"
     )]
     public static partial void DiedExecuting(ILogger logger, string node, long position);
 
     [LoggerMessage(
         96,
         LogLevel.Warning,
-        "{Node} took {Milliseconds} ms to execute the batch at position {Position}, and did nothing else meanwhile: make Apply quicker"
+        "{Node} took {Milliseconds} ms to execute the batch at position {Position}, and did nothing else meanwhile: the machine is overloaded, or Apply or Snapshot is slow"
     )]
     public static partial void Slow(ILogger logger, string node, long position, long milliseconds);
 
     [LoggerMessage(
         97,
         LogLevel.Error,
-        "{Node} has been executing the batch at position {Position} for {Seconds} s. If Apply never returns, skip it with `mommie skip`"
+        "{Node} has been executing the batch at position {Position} for {Seconds} s. An overloaded or paused replica will finish it. "
+            + "Only if no replica ever does, see \"A command that stops replicas\" in the manual"
     )]
     public static partial void Hangs(ILogger logger, string node, long position, long seconds);
 
@@ -123,7 +125,7 @@ internal static partial class ReplicationLog
     [LoggerMessage(
         110,
         LogLevel.Warning,
-        "{Node} took {Milliseconds} ms to answer a batch of queries, and did nothing else meanwhile: make Query quicker"
+        "{Node} took {Milliseconds} ms to answer a batch of queries, and did nothing else meanwhile: the machine is overloaded, or Query is slow"
     )]
     public static partial void SlowQuery(ILogger logger, string node, long milliseconds);
 
@@ -157,4 +159,28 @@ internal static partial class ReplicationLog
         "{Node} was absent from a handover, and its seat is vacant. Stop it, delete its directory, and run `mommie reconfigure --replace {Node}`"
     )]
     public static partial void Unseated(ILogger logger, string node);
+
+    [LoggerMessage(
+        120,
+        LogLevel.Warning,
+        "{Node} stores types that are not plain data, which may lose values or make replicas diverge: {Objections}. "
+            + "On a running service, change a member only with a new application version"
+    )]
+    public static partial void NotPlain(ILogger logger, string node, string objections);
+
+    [LoggerMessage(121, LogLevel.Warning, "{Node} runs a build that may diverge or misread stored values, because {Reason}: {Differences}")]
+    public static partial void ChangedTypes(ILogger logger, string node, string reason, string differences);
+
+    [LoggerMessage(122, LogLevel.Warning, "{Node} cannot record its types, so it cannot check the next build against them: {Reason}")]
+    public static partial void NoDescription(ILogger logger, string node, string reason);
+
+    [LoggerMessage(
+        123,
+        LogLevel.Warning,
+        "{Node} has a heap limit of {Own} MiB, and {Peer} one of {Theirs} MiB. A command that runs out of memory at only some replicas stops those: give all the same limit"
+    )]
+    public static partial void UnequalHeaps(ILogger logger, string node, long own, string peer, long theirs);
+
+    [LoggerMessage(124, LogLevel.Warning, "{Node} has now finished the batch at position {Position}, so it must not be skipped")]
+    public static partial void Completed(ILogger logger, string node, long position);
 }

@@ -83,7 +83,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <exception cref="CommandRejectedException">The replicas rejected the command.</exception>
     /// <exception cref="CommandFailedException">The command was executed and has no usable result.</exception>
     /// <exception cref="ServiceClosedException">A final backup has closed the service.</exception>
-    /// <exception cref="OutcomeUnknownException">No answer came within <see cref="ReplicationOptions.Timeout"/>.</exception>
+    /// <exception cref="OutcomeUnknownException">No answer came within <see cref="ReplicationOptions.Timeout"/>, or a replica ran out of memory.</exception>
     public Task<TResult> InvokeAsync(TCommand command, CancellationToken cancellation = default) =>
         CallAsync(command, isQuery: false, cancellation);
 
@@ -158,7 +158,11 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
                 }
                 else
                 {
-                    return Decode(answer.PayloadOrThrow(), context);
+                    return answer.IsOutOfMemory && !isReadOnly
+                        ? throw new OutcomeUnknownException(
+                            "a replica ran out of memory while it executed the command, and the others may have completed it"
+                        )
+                        : Decode(answer.PayloadOrThrow(), context);
                 }
             }
         }
@@ -244,7 +248,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
         }
         catch (Exception e) when (e is not OutOfMemoryException)
         {
-            (call, refusal) = (default, new($"the command cannot be serialised: {e.Message}", e));
+            (call, refusal) = (default, new($"the command cannot be serialised: {Cautions.Corrected(e.Message)}", e));
         }
 
         return refusal is null;

@@ -67,6 +67,9 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     /// <summary>Counts the values that were decoded while migrating.</summary>
     public int Migrated { get; set; }
 
+    /// <summary>If it is set, each dictionary that takes a snapshot decodes its values, and adds the first failure.</summary>
+    public List<string>? Unreadable { get; private set; }
+
     /// <summary>This context once the call, restore or migration is over.</summary>
     public CodecContext Settled => settled ?? this;
 
@@ -85,6 +88,14 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
         var restoring = Derive();
         restoring.IsRestoring = true;
         return restoring;
+    }
+
+    /// <inheritdoc cref="Unreadable"/>
+    public CodecContext ReadingAll(List<string> failures)
+    {
+        var reading = Derive();
+        reading.Unreadable = failures;
+        return reading;
     }
 
     /// <summary>The context that decodes what another has written, and encodes as this one does.</summary>

@@ -17,6 +17,8 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
     private readonly HashSet<string> logged = [];
     private readonly ConcurrentDictionary<FieldInfo, int> writtenFields = new();
     private readonly ConcurrentDictionary<(Type Type, Usage Usage), bool> roots = new();
+    private readonly List<StoredRoot> declared = [];
+    private Action<StoredRoot>? noteLate;
 
     /// <summary>The types of the commands, results, states, keys and values seen so far.</summary>
     public IEnumerable<(Type Type, Usage Usage)> Roots => roots.Keys;
@@ -45,6 +47,28 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
         }
     }
 
+    /// <summary>Notes the type of a default codec, in any format. Each dictionary counts, even if another has the same types.</summary>
+    public void Declare(StoredRoot root)
+    {
+        var isDictionary = root.Usage is Usage.Key or Usage.Value;
+        if (noteLate is null && (isDictionary || !declared.Contains(root)))
+        {
+            declared.Add(root);
+        }
+        else if (isDictionary && !declared.Contains(root))
+        {
+            noteLate?.Invoke(root);
+        }
+    }
+
+    /// <summary>Ends the state machine's construction, and returns what it has declared.</summary>
+    /// <param name="late">Takes the types of later dictionaries, if they are not among those.</param>
+    public IReadOnlyList<StoredRoot> EndDeclarations(Action<StoredRoot> late)
+    {
+        noteLate = late;
+        return declared;
+    }
+
     /// <summary>Returns whether the root is new.</summary>
     public bool AddRoot(Type type, Usage usage) => roots.TryAdd((type, usage), true);
 
@@ -58,7 +82,7 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
         {
             if (logged.Count < MaxMessages && logged.Add(message))
             {
-                log(message);
+                log(Cautions.Corrected(message));
             }
         }
     }

@@ -25,6 +25,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
     private long encoded;
     private bool hasWarned;
     private CodecObserver? observer;
+    private CodecObserver? declaredTo;
 
     /// <exception cref="PlatformNotSupportedException">A replica or client makes it, and the application was trimmed or cannot emit code.</exception>
     public JsonCodec(Usage usage)
@@ -76,7 +77,18 @@ internal sealed class JsonCodec<T> : ICodec<T>
     /// <summary>Makes the type known to the replica or client that uses this codec, which may have been made outside it.</summary>
     public void Observe(CodecContext context)
     {
-        if (context.Observer is not { } listener || listener == observer || context.IsLegacy)
+        if (context.Observer is not { } listener || listener == observer)
+        {
+            return;
+        }
+
+        if (listener != declaredTo)
+        {
+            declaredTo = listener;
+            listener.Declare(new(typeof(T), usage));
+        }
+
+        if (context.IsLegacy)
         {
             return;
         }

@@ -30,6 +30,12 @@ public sealed record ReplicationOptions
     /// <summary>Whether nodes keep a write-ahead log, as they do by default. Without one they cannot restart.</summary>
     public LogMode LogMode { get; init; } = LogMode.Group;
 
+    /// <summary>
+    /// Starts a replica although its build's types do not fit those that it has stored, and records them as the new ones. Stored
+    /// values may then be unreadable or change their meaning, and replicas of different builds may diverge. Set it for one start only.
+    /// </summary>
+    public bool AcceptChangedTypes { get; init; }
+
     /// <summary>Quotas and connection timeouts.</summary>
     public HostLimits Limits { get; init; } = new();
 }

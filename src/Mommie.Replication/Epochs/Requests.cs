@@ -50,6 +50,9 @@ internal enum Request : byte
 
     /// <summary>A <see cref="Epochs.Hello"/> of a member of this epoch. Answer: a <see cref="ConstantDigests"/>.</summary>
     Constants,
+
+    /// <summary>A <see cref="Epochs.Hello"/> of a caller, a member or a proposed member. Answer: a <see cref="Codecs.TypeDescription"/>.</summary>
+    Types,
 }
 
 /// <summary>What a host offers a caller. Those of format 3 take any other value than none for <see cref="Lanes"/>.</summary>
@@ -71,6 +74,9 @@ internal sealed record Hello(string Name, bool IsMember, IReadOnlyList<byte[]> S
 {
     public static byte[] Of(Credential credential, Epoch epoch, string host) =>
         ServiceJson.Write(Sign(credential, epoch, host));
+
+    public static Hello OfMember(string name, MemberKeys keys, Epoch epoch, string host) =>
+        new(name, IsMember: true, [keys.Signing.Sign(Purpose.Hello, MemberKeys.HelloText(epoch, host))]);
 
     public static Hello Sign(Credential credential, Epoch epoch, string host)
     {

@@ -22,12 +22,17 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     private const int MaxResultBytes = 2 << 20;
 
     private readonly ICodec<TCommand> commands = JsonCodec<TCommand>.For(Usage.Command, commandCodec);
-    private readonly ICodec<TResult> results = resultCodec ?? Codec.Json<TResult>();
+    private readonly ICodec<TResult> results = JsonCodec<TResult>.For(Usage.General, resultCodec);
     private readonly LogLimiter limiter = new();
+    private OutOfMemoryException? outOfMemory;
 
     public int LatestVersion => machine.LatestVersion;
 
     public ICheckedState? Checked => machine is ICheckedState { NeedsCheck: true } state ? state : null;
+
+    public Type MachineType => machine.GetType();
+
+    public OutOfMemoryException? TakeOutOfMemory() => Interlocked.Exchange(ref outOfMemory, null);
 
     public Answer Apply(Call call) => Run(call, isQuery: false);
 
@@ -65,7 +70,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
                 throw;
             }
 
-            return Error(status, step ?? $"the state machine threw {e.GetType().Name}", e);
+            outOfMemory ??= isQuery ? null : MachineFaults.OutOfMemoryIn(e);
+            return Error(status, step ?? $"{Answer.Threw} {e.GetType().Name}", e);
         }
         finally
         {
@@ -102,7 +108,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     {
         if (limiter.Allows(TimeSpan.FromMilliseconds(Clock.Milliseconds)))
         {
-            ReplicationLog.CommandFailed(logger, node, reason, cause);
+            var shown = cause is UnsupportedValueException refusal ? refusal.Corrected() : cause;
+            ReplicationLog.CommandFailed(logger, node, reason, shown);
         }
 
         // Two builds may fail to decode a command for different reasons, and must give the same answer.

@@ -1,5 +1,8 @@
 using System.Reflection;
+using System.Security;
+using System.Security.Cryptography;
 using System.Text.RegularExpressions;
+using System.Xml;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
 
@@ -11,6 +14,8 @@ namespace Mommie.Replication.Execution;
 /// </summary>
 internal static class MachineFaults
 {
+    private static bool HasTimeZones => TimeZoneInfo.TryFindSystemTimeZoneById("Europe/London", out _);
+
     public static bool Includes(Exception e) =>
         e switch
         {
@@ -19,6 +24,7 @@ internal static class MachineFaults
             // BinaryReader's response to a truncated command, and a pattern's to hostile input.
             EndOfStreamException or RegexMatchTimeoutException => false,
             OutOfMemoryException => LocalFaults.IsHeapFull(),
+            _ when IsVerdictOnInput(e) => LocalFaults.Includes(e),
             IOException or ThreadInterruptedException => true,
             TypeLoadException or MissingMemberException or BadImageFormatException or ReflectionTypeLoadException =>
                 true,
@@ -31,6 +37,33 @@ internal static class MachineFaults
             AggregateException all => all.InnerExceptions.Any(Includes),
             _ => e.InnerException is { } cause && Includes(cause),
         };
+
+    public static OutOfMemoryException? OutOfMemoryIn(Exception? e) =>
+        e switch
+        {
+            null => null,
+            OutOfMemoryException lack => lack,
+            AggregateException all => all.InnerExceptions.Select(OutOfMemoryIn).FirstOrDefault(lack => lack is not null),
+            _ => OutOfMemoryIn(e.InnerException),
+        };
+
+    // The framework's parsers and look-ups wrap I/O errors in these, or report bad bytes as an I/O error. Only a full heap or a
+    // missing assembly inside one is still this replica's own fault.
+    private static bool IsVerdictOnInput(Exception e) =>
+        e switch
+        {
+            InvalidDataException or XmlException or CryptographicException => true,
+
+            // The id is a path in the zone database. A host that has none must stop, since the others do find the zone.
+            TimeZoneNotFoundException or InvalidTimeZoneException => HasTimeZones,
+            SecurityException => IsThrownBy(e, typeof(TimeZoneInfo)) && HasTimeZones,
+
+            // If the JIT has inlined the thrower, this replica stops. That is safe, since it then gives no answer.
+            IOException { InnerException: null } => IsThrownBy(e, typeof(BinaryReader), typeof(MemoryStream)),
+            _ => false,
+        };
+
+    private static bool IsThrownBy(Exception e, params Type[] types) => types.Contains(e.TargetSite?.DeclaringType);
 
     // The file system attaches the cause of a denial, and a real cancellation names its token.
     private static bool IsFromSystem(Exception e) =>

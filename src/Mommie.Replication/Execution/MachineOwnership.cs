@@ -46,6 +46,8 @@ internal sealed class MachineOwnership(Action<ChainLink> record)
         /// <summary>Whether a later epoch has taken the machine. Any thread may ask.</summary>
         public bool IsRevoked => epoch < shared.latestOwner;
 
+        public bool IsOwner => shared.owner == this;
+
         /// <summary>Stops the epoch's replica, just before a <see cref="MachineTakenException"/> unwinds it.</summary>
         public Action? Stop { private get; set; }
 

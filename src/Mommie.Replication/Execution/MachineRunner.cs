@@ -1,4 +1,6 @@
+using System.Collections.Concurrent;
 using System.Globalization;
+using System.Reflection;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
@@ -14,6 +16,7 @@ internal sealed class MachineRunner
     private readonly string node;
     private readonly ILogger logger;
     private readonly CodecObserver observer;
+    private readonly ConcurrentDictionary<StoredRoot, bool> lateRoots = new();
     private CodecContext context;
     private CommandJournal? journal;
 
@@ -31,8 +34,21 @@ internal sealed class MachineRunner
         context = ContextOf(format, 1, ServiceFormat.Of(format).IsPortable ? StaticTable.Empty : null);
         using var scope = Enter();
         machine = create();
+        Roots = observer.EndDeclarations(WarnOfLateRoot);
         journal = NewJournal();
     }
+
+    /// <summary>The types of the default codecs that the state machine had once it was constructed.</summary>
+    public IReadOnlyList<StoredRoot> Roots { get; }
+
+    /// <summary>Whether the application has <see cref="PlainDataAttribute"/>.</summary>
+    public bool IsPlain =>
+        Roots
+            .SelectMany(root => ApplicationTypes.Mentioned(root.Type))
+            .Concat(ApplicationTypes.Bases(machine.MachineType))
+            .Select(type => type.Assembly)
+            .Append(Assembly.GetEntryAssembly())
+            .Any(assembly => assembly?.IsDefined(typeof(PlainDataAttribute)) == true);
 
     public int Format => context.Format;
 
@@ -169,6 +185,37 @@ internal sealed class MachineRunner
     {
         using var scope = Enter();
         return Inspector.ConstantsOf(context);
+    }
+
+    /// <inheritdoc cref="ICommandExecutor.TakeOutOfMemory"/>
+    public OutOfMemoryException? TakeOutOfMemory() => machine.TakeOutOfMemory();
+
+    /// <summary>Decodes every value of the dictionaries in a snapshot, and says why some cannot be. A restore decodes all else.</summary>
+    public List<string> FindUnreadable()
+    {
+        var failures = new List<string>();
+        try
+        {
+            using var scope = new Scope(context.ReadingAll(failures));
+            machine.Snapshot();
+        }
+        catch (Exception e) when (!MachineFaults.Includes(e))
+        {
+            // A state without a snapshot is reported when the replica needs one.
+        }
+
+        return failures;
+    }
+
+    // It must not fail the command, since a build without the attribute would execute it.
+    private void WarnOfLateRoot(StoredRoot root)
+    {
+        if (lateRoots.TryAdd(root, true) && IsPlain && ApplicationTypes.Mentioned(root.Type).Any(type => !ApplicationTypes.IsFramework(type)))
+        {
+            observer.Caution(
+                $"{root.Title} has the type {TypeNames.Short(root.Type)}, which was not checked at the start: create one such dictionary in the state machine's constructor"
+            );
+        }
     }
 
     private IReadOnlyList<Page> OwnSnapshot()

@@ -63,6 +63,9 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
     public SessionTable Sessions { get; private set; } = new();
 
+    /// <summary>Is given the machine when it holds a rehearsal. An exception stops the staging replica.</summary>
+    public Action<MachineRunner>? Rehearsed { private get; set; }
+
     /// <summary>Is given the digest and the final answer of each envelope.</summary>
     public Action<byte[], Answer>? Observer { private get; set; }
 
@@ -158,6 +161,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         if (Lease.TryBorrow())
         {
             RestoreMachine(parts);
+            Rehearsed?.Invoke(machine);
             Lease.NoteRoot(root);
         }
     }

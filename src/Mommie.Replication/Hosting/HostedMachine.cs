@@ -1,20 +1,26 @@
+using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
+using Mommie.Replication.Replicas;
 using Mommie.Replication.State;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Hosting;
 
 /// <summary>A host's one state machine. A second might share the state, through dependency injection or a static field.</summary>
-/// <param name="name">The name of the replica.</param>
+/// <param name="directory">The host's directory.</param>
 /// <param name="application">Constructs the machine.</param>
 /// <param name="record">Stores a link in the host's chain.</param>
-internal sealed class HostedMachine(string name, HostedApplication application, Action<ChainLink> record) : IDisposable
+internal sealed class HostedMachine(HostDirectory directory, HostedApplication application, Action<ChainLink> record) : IDisposable
 {
-    private readonly DictionaryClaim claim = new(name);
+    private readonly string name = directory.Name;
+    private readonly DictionaryClaim claim = new(directory.Name);
     private MachineRunner? runner;
 
     public MachineOwnership Ownership { get; } = new(record);
+
+    public TypeGuard Types { get; } =
+        new(directory.Name, TypeFile.In(directory.Location), application.Options.AcceptChangedTypes, application.Logger);
 
     /// <summary>Only a service's first epoch uses the initial state, and a host opens that before any other.</summary>
     /// <param name="format">The format of the initial state.</param>

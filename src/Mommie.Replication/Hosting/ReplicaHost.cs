@@ -58,6 +58,9 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     // Long enough for a lane to find the new leader, or a caller another host.
     private static readonly TimeSpan DrainTime = TimeSpan.FromMilliseconds(75);
 
+    // An introduction waits for the survey, and must be answered in time.
+    private static readonly TimeSpan SurveyTime = HostConnection.AnswerTime * 0.75;
+
     private readonly HostDirectory directory;
     private readonly FrontDoor door;
     private readonly HostServer server;
@@ -82,7 +85,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
         staging = new(directory);
-        Machine = new(Name, application, link => Extend([link]));
+        Machine = new(directory, application, link => Extend([link]));
         Constants = new(this);
         server = new(this, application.Options.Limits);
         door = new(application.Options.Limits, server.Accept, () => chain is not null);
@@ -487,12 +490,17 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         {
             GiveUp(slot.Proposal!.Epoch, staging.ReasonFor(e), e);
         }
+        catch (Exception e) when (DamageAdvice.For(e, directory) is { } advice)
+        {
+            throw advice;
+        }
     }
 
     private async Task StartAsync(EpochReplica replica)
     {
         try
         {
+            await CompareTypesAsync(replica).NoContext();
             await replica.StartAsync().NoContext();
             replica.Node.Completion.NoThrow().GetAwaiter().OnCompleted(Wake.Pulse);
         }
@@ -505,6 +513,25 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             GiveUp(replica.Proposal!.Epoch, staging.ReasonFor(e), e);
             ImmutableInterlocked.Update(ref replicas, list => list.Remove(replica));
             await replica.DisposeAsync().NoContext();
+        }
+        catch (Exception e) when (DamageAdvice.For(e, directory) is { } advice)
+        {
+            throw advice;
+        }
+    }
+
+    // A proposed epoch has no types of its own yet, so its predecessor is asked.
+    private async Task CompareTypesAsync(EpochReplica replica)
+    {
+        var epoch = IsChosen(replica.Slot) ? replica.Epoch : chain?.Head;
+        if (Machine.Types.NeedsMembers && epoch is not null && replica.Keys is { } keys)
+        {
+            var survey = new TypeSurvey(
+                epoch,
+                member => AddressOf(epoch, member),
+                member => Hello.OfMember(Name, keys, epoch, member.Name)
+            );
+            Machine.Types.Compare(await survey.TakeAsync(Name, SurveyTime, stopping.Token).NoContext(), survey.Witnesses);
         }
     }
 

@@ -43,6 +43,9 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
     /// <summary>The same for the operator.</summary>
     public const string UnknownKind = "the replicas do not know this kind of call";
 
+    /// <summary>Precedes the name of the exception that has failed a command.</summary>
+    public const string Threw = "the state machine threw";
+
     private const int MaxMessageLength = 4096;
 
     public int Size => 1 + sizeof(int) + Payload.Length;
@@ -52,6 +55,13 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
         Status == AnswerStatus.Rejected
         && Encoding.UTF8.GetString(Payload.Span) is var message
         && (message == UnknownKind || message.StartsWith(OperatorOnly, StringComparison.Ordinal));
+
+    /// <summary>Whether this replica lacked the memory for the command. Others may have executed it.</summary>
+    public bool IsOutOfMemory =>
+        Status == AnswerStatus.Failed
+        && Message.Split(';')[0] is $"{Threw} {nameof(OutOfMemoryException)}" or $"{Threw} {nameof(InsufficientMemoryException)}";
+
+    private string Message => Codecs.Shapes.Cautions.Corrected(Encoding.UTF8.GetString(Payload.Span));
 
     public static Answer Skipped { get; } =
         Reject("the operator has skipped this call's batch, so it was not executed");
@@ -101,9 +111,9 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
         Status switch
         {
             AnswerStatus.Ok => Payload,
-            AnswerStatus.Rejected => throw new CommandRejectedException(Encoding.UTF8.GetString(Payload.Span)),
-            AnswerStatus.Closed => throw new ServiceClosedException(Encoding.UTF8.GetString(Payload.Span)),
-            _ => throw new CommandFailedException(Encoding.UTF8.GetString(Payload.Span)),
+            AnswerStatus.Rejected => throw new CommandRejectedException(Message),
+            AnswerStatus.Closed => throw new ServiceClosedException(Message),
+            _ => throw new CommandFailedException(Message),
         };
 }
 

@@ -28,6 +28,7 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         if (Connection.Sessions is not null)
         {
             await ReviewAsync(step, isForced: false, cancellation).NoContext();
+            await MemberTypes.RequireEqualAsync(Connection.Sessions, version, Noted, cancellation).NoContext();
         }
     }
 
@@ -96,7 +97,12 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     {
         var begun = PingAndCallAsync(Call.Of(CallKind.BeginBackup, isFinal ? 1 : 0), cancellation);
         var header = BackupHeader.Decode(await begun.NoContext());
-        return (header, await BackupFile.WriteAsync(path, header, ReadAsync(header, cancellation)).NoContext());
+        var types = Connection.Sessions is { } sessions
+            ? await MemberTypes.AgreedAsync(sessions, header.Version, cancellation).NoContext()
+            : null;
+        var hash = await BackupFile.WriteAsync(path, header, ReadAsync(header, cancellation)).NoContext();
+        TypeFile.Beside(path).Write(types);
+        return (header, hash);
     }
 
     public ValueTask DisposeAsync() => Connection.DisposeAsync();

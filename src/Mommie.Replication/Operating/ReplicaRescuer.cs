@@ -63,6 +63,7 @@ internal static class ReplicaRescuer
                     is { } report
             )
             {
+                TypeFile.Beside(path).Write(TypeFile.In(host).TryRead());
                 return report;
             }
         }

@@ -35,7 +35,8 @@ internal sealed class ExecutionWatch : IDisposable
     public ExecutionWatch(ReplicaFiles files, string node, ILogger logger)
     {
         (this.files, this.node, this.logger) = (files, node, logger);
-        if (files.Executing is { } fatal)
+        DiedAt = files.Executing;
+        if (DiedAt is { } fatal)
         {
             ReplicationLog.DiedExecuting(logger, node, fatal);
         }
@@ -46,6 +47,9 @@ internal sealed class ExecutionWatch : IDisposable
         Simulated.Process?.Own(record);
         timer = Clock.Provider.CreateTimer(_ => ReportHang(), null, HangTime, HangTime / 5);
     }
+
+    /// <summary>The batch that the replica was executing when it last ended, if it recorded one.</summary>
+    public long? DiedAt { get; }
 
     /// <summary>The time that all finished batches took.</summary>
     public TimeSpan Total { get; private set; }
@@ -77,6 +81,11 @@ internal sealed class ExecutionWatch : IDisposable
             Total += time;
         }
 
+        if (position > 0 && (position == DiedAt || position == Volatile.Read(ref reportedHang)))
+        {
+            ReplicationLog.Completed(logger, node, position);
+        }
+
         if (isReported && position > 0)
         {
             ReplicationLog.Slow(logger, node, position, (long)time.TotalMilliseconds);
@@ -88,12 +97,16 @@ internal sealed class ExecutionWatch : IDisposable
     }
 
     /// <summary>The current batch stops the replica.</summary>
-    public void Fail()
+    /// <param name="isLocal">Whether the other replicas are expected to go on.</param>
+    public void Fail(bool isLocal)
     {
         hasFailed = isRecording = true;
         Volatile.Write(ref began, 0);
         Record(position);
-        ReplicationLog.DiedExecuting(logger, node, position);
+        if (!isLocal)
+        {
+            ReplicationLog.DiedExecuting(logger, node, position);
+        }
     }
 
     public void Beat(TimeSpan now)

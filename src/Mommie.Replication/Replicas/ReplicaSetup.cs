@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
@@ -17,6 +18,7 @@ internal static class ReplicaSetup
         string name,
         ReplicatedState state,
         ReplicaView view,
+        TypeGuard types,
         ReplicationOptions options,
         ILogger logger
     )
@@ -26,10 +28,11 @@ internal static class ReplicaSetup
             view.Show(first);
         }
 
-        var supervisor = new ReplicaSupervisor(keys, name, state, view, logger);
+        var supervisor = new ReplicaSupervisor(keys, name, state, view, types, logger);
         var setup = keys.Open(name, keys.Protocol.Application(supervisor, null), options);
         try
         {
+            types.Admit(state.Machine, hasData: state.Lease.IsOwner && (setup.Directory!.IsUsed || setup.Plan.Backup is not null));
             Prepare(state, new(keys.DirectoryOf(name)), setup);
             return setup with { Extension = supervisor, CaptureReset = supervisor.CaptureReset };
         }
@@ -38,7 +41,7 @@ internal static class ReplicaSetup
             setup.Release();
             if (e is UnsupportedValueException)
             {
-                throw new SettingException($"{name} refuses its state machine: {e.Message}");
+                throw new SettingException($"{name} refuses its state machine: {Cautions.Corrected(e.Message)}");
             }
 
             throw;

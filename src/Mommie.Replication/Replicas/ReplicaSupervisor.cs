@@ -26,6 +26,7 @@ internal sealed class ReplicaSupervisor(
     string name,
     ReplicatedState state,
     ReplicaView view,
+    TypeGuard types,
     ILogger logger
 ) : IReplicatedState, INodeExtension
 {
@@ -47,6 +48,7 @@ internal sealed class ReplicaSupervisor(
     private readonly HashSet<Principal> peers = [.. keys.Replicas.Where(r => r != name).Select(r => new Principal(r))];
     private readonly IReadOnlyList<string> replicas = keys.Replicas;
     private readonly LogLimiter limiter = new();
+    private readonly HeapLimits heaps = new(name, logger);
     private ExtensionHost? host;
     private ExecutionWatch? watch;
     private ReadQueue? reads;
@@ -58,6 +60,7 @@ internal sealed class ReplicaSupervisor(
     private long executedBytes;
     private long digested;
     private bool hasNewLink;
+    private bool isRecovered;
     private TimeSpan digestedAt;
     private TimeSpan digestPause;
 
@@ -110,6 +113,17 @@ internal sealed class ReplicaSupervisor(
         );
     }
 
+    public void Replayed()
+    {
+        if (!state.IsStaging)
+        {
+            state.LoadOrigin();
+            state.Inspect(Confirm);
+        }
+
+        (isRecovered, state.Rehearsed) = (true, types.Confirm);
+    }
+
     public PagedValue Execute(string client, PagedValue op)
     {
         state.LoadOrigin();
@@ -121,6 +135,7 @@ internal sealed class ReplicaSupervisor(
         }
 
         executedBytes += op.Length;
+        FollowTypes();
         Show();
         return result;
     }
@@ -181,6 +196,7 @@ internal sealed class ReplicaSupervisor(
     public void Restore(PagedValue snapshot)
     {
         state.Restore(snapshot);
+        FollowTypes();
         Show();
     }
 
@@ -216,6 +232,7 @@ internal sealed class ReplicaSupervisor(
             {
                 var outcome = Outcome.Read(ref cursor);
                 clock = outcome is { Position: 0, Answers: > 0 } ? outcome.Answers : clock;
+                heaps.Note(peer.Name, outcome.Position == 0 ? outcome.State : 0);
                 Note(peer.Name, outcome);
             }
 
@@ -227,6 +244,12 @@ internal sealed class ReplicaSupervisor(
     public void Beat(TimeSpan now)
     {
         watch!.Beat(now);
+        if (!isRecovered)
+        {
+            // It has no write-ahead log.
+            Replayed();
+        }
+
         if (reported is null && !IsChecked)
         {
             ReplicationLog.OldFormat(logger, name);
@@ -254,7 +277,8 @@ internal sealed class ReplicaSupervisor(
         {
             throw new LogException(
                 $"{name} recovers another state at position {logged.Position} than its write-ahead log recorded, and does not start: "
-                    + "the application has changed without a new version, or is not deterministic. Start the build that wrote the log"
+                    + "the application has changed without a new version, is not deterministic, or ran out of memory in only one of the two runs. "
+                    + "Start the build that wrote the log, with the same heap limit"
             );
         }
     }
@@ -263,6 +287,34 @@ internal sealed class ReplicaSupervisor(
     {
         watch?.Dispose();
         busy?.Dispose();
+    }
+
+    private bool Confirm(MachineRunner machine)
+    {
+        types.Confirm(machine);
+
+        // A peer's checkpoint may come before this replica's first. It must find the restored pages, or they are fetched and kept twice.
+        if (!isRecovered && Host.Setup is { Plan.Backup: not null, Content: { } content } && !machine.IsLegacy)
+        {
+            content.Intern(machine.Capture().Pages);
+        }
+
+        return true;
+    }
+
+    private void FollowTypes()
+    {
+        if (!isRecovered || state.IsStaging)
+        {
+            return;
+        }
+
+        if (types.IsPending && !state.IsLegacy)
+        {
+            state.Inspect(Confirm);
+        }
+
+        types.Follow(state.Machine.Version);
     }
 
     private void Vouch(byte[] envelope, Answer answer)
@@ -301,6 +353,7 @@ internal sealed class ReplicaSupervisor(
         try
         {
             var result = state.Execute(client, op);
+            CheckMemory();
             watch.End();
             return result;
         }
@@ -309,14 +362,29 @@ internal sealed class ReplicaSupervisor(
             watch.End();
             throw;
         }
+        catch (InsufficientMemoryException)
+        {
+            watch.Fail(isLocal: true);
+            throw;
+        }
         catch
         {
-            watch.Fail();
+            watch.Fail(isLocal: false);
             throw;
         }
         finally
         {
             busy?.End();
+        }
+    }
+
+    // If the command is too large for every replica, stopping at it a second time would keep this one down for good.
+    private void CheckMemory()
+    {
+        if (!state.IsStaging && state.Machine.TakeOutOfMemory() is { } cause)
+        {
+            var running = watch!.DiedAt == state.Position ? [] : view.Peers;
+            heaps.RanOut(state.Position, cause, running, state.Epoch?.Record.Own.Quorum ?? replicas.Count);
         }
     }
 
@@ -357,11 +425,11 @@ internal sealed class ReplicaSupervisor(
         Note(name, outcome);
     }
 
-    // The host's clock travels as the outcome of position 0, which earlier releases ignore.
+    // The host's clock and heap limit travel as the outcome of position 0, which earlier releases ignore.
     private byte[] Report(long from)
     {
         var report = new ArrayBufferWriter<byte>();
-        new Outcome(0, ServiceClock.Local, 0).WriteTo(report);
+        new Outcome(0, ServiceClock.Local, HeapLimits.Own).WriteTo(report);
         for (var at = Math.Max(from, state.Position - MaxReportedOutcomes + 2); at <= state.Position; at++)
         {
             digests.OwnAt(at).WriteTo(report);
@@ -409,7 +477,9 @@ internal sealed class ReplicaSupervisor(
             reason += $", and {files.DivergedPath} cannot be written: {e.Message}";
         }
 
-        var advice = state.Machine.DivergenceAdvice is { } text ? $". {text}" : "";
+        var advice = string.Concat(
+            new[] { heaps.DivergenceAdvice, state.Machine.DivergenceAdvice }.OfType<string>().Select(text => $". {text}")
+        );
         Host.Withdraw(new InvalidDataException($"{reason}. {ReplicaSetup.FixFor(files)}{advice}"));
     }
 }

@@ -126,7 +126,13 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         lock (gate)
         {
             Adopt();
-            return OwnPages();
+            var pages = OwnPages();
+            if (CodecContext.Current?.Unreadable is { } failures && values is JsonCodec<TValue>)
+            {
+                ReadAll(pages, failures);
+            }
+
+            return pages;
         }
     }
 
@@ -284,6 +290,21 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
             throw new UnsupportedValueException(
                 $"two stored keys of type {typeof(TKey).Name} decode to the same value: remove one of them"
             );
+        }
+    }
+
+    private void ReadAll(List<Page> pages, List<string> failures)
+    {
+        try
+        {
+            foreach (var entry in pages.SelectMany(page => PageEntry.All(page.Bytes)))
+            {
+                Decode(values, entry.Value);
+            }
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            failures.Add($"a stored {TypeNames.Short(typeof(TValue))} cannot be read ({Cautions.Corrected(e.Message)})");
         }
     }
 

@@ -50,6 +50,15 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
     /// <inheritdoc cref="ChunkStore.SharedPages"/>
     public void SharePages(Func<TreeId, Page?> find) => Store.SharedPages = id => find(new(id));
 
+    /// <summary>Lets transfers find pages for as long as the application holds them.</summary>
+    public void Intern(IEnumerable<Page> pages)
+    {
+        foreach (var page in pages)
+        {
+            Store.Intern(page);
+        }
+    }
+
     public bool IsCharged(WireStatement statement) => charged.ContainsKey(statement);
 
     /// <summary>Charges the pinned content of a statement until the core retires it.</summary>

@@ -180,6 +180,7 @@ internal sealed class DurableCore : INodeCore
         RestartStep?.Prepare(setup.CaptureReset?.Invoke());
         recovery.Play(log, Cancellation);
         RollbackFence.CheckAtStart(setup, Guard);
+        parts.ForEach(part => part.Replayed());
         outbound.GoLive();
         if (recovery.Format < EntryWriter.CurrentFormat)
         {

@@ -118,6 +118,9 @@ internal sealed class ExtensionHost(INodeExtension extension, Node node, ILoop l
         return kind == EntryKind.Extension;
     }
 
+    /// <inheritdoc/>
+    public void Replayed() => extension.Replayed();
+
     private IEnumerable<Link> LinksTo(Func<Principal, bool> isRecipient) =>
         from outbox in node.Outboxes
         where outbox.Link is { Closed: null, HasRoom: true } && isRecipient(outbox.Verifier)

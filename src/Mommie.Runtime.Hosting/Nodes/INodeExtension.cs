@@ -20,6 +20,9 @@ internal interface INodeExtension : IDisposable
     /// <summary>Replays an entry of <see cref="ExtensionHost.Log"/>.</summary>
     void Replay(ReadOnlySpan<byte> entry);
 
+    /// <inheritdoc cref="Durability.IDurablePart.Replayed"/>
+    void Replayed();
+
     /// <summary>Called a few times a second, once the node has recovered.</summary>
     void Beat(TimeSpan now);
 

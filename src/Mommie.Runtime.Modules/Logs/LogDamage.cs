@@ -7,6 +7,8 @@ internal static class LogDamage
     public const string Mend =
         "the node has lost state that its peers rely on. Make new keys for all principals, or continue without this node";
 
+    public const string MissingChunk = "That directory belongs to the log: copy and restore them together";
+
     private const int PartSize = 1 << 20;
 
     /// <summary>Looks for the mark of a group behind one that is not whole: it is written after that one was flushed.</summary>

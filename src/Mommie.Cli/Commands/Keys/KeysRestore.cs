@@ -12,7 +12,7 @@ using Mommie.Tooling.Input;
 namespace Mommie.Cli.Commands;
 
 /// <summary><c>mommie keys --restore FILE</c>: a new epoch whose application starts from a backup.</summary>
-internal sealed record KeysRestore(string File, string Hash, BackupHeader Header)
+internal sealed record KeysRestore(string File, string Hash, BackupHeader Header, TypeDescription? Types)
 {
     /// <summary>The option.</summary>
     internal static Option<string?> Option() =>
@@ -28,7 +28,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         try
         {
             return file is not null && BackupFile.Read(file) is var backup
-                ? new(file, backup.Hash, backup.Header)
+                ? new(file, backup.Hash, backup.Header, TypeFile.Beside(file).Read())
                 : null;
         }
         catch (Exception e)
@@ -83,6 +83,8 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         {
             try
             {
+                // The description comes first, since a replica that has its backup starts.
+                TypeFile.In(Path.GetDirectoryName(copy)!).Write(Types);
                 BackupFile.Copy(File, copy);
             }
             catch (Exception e) when (e is IOException or UnauthorizedAccessException)

@@ -21,6 +21,12 @@ public sealed class VersionedAttribute : Attribute
     /// <summary>The first version that no longer has it. The switch to that version deletes a member's stored values.</summary>
     public int RemovedIn { get; set; } = int.MaxValue;
 
+    /// <summary>
+    /// For an added member, the name of a method or computed property of the same type that returns its first value. It runs on every
+    /// stored object at the switch, while the members that this version removes still have their values, and on an older caller's commands.
+    /// </summary>
+    public string? From { get; set; }
+
     /// <summary>The first version that uses the <c>[JsonConverter]</c> of this member or type.</summary>
     public int ConverterAddedIn { get; set; } = 1;
 

@@ -47,7 +47,7 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
             fallback?.Value
             ?? throw writer.Refuse(
                 $"holds {(value is Delegate ? "a delegate" : $"a {TypeNames.Short(typeof(T))}")}",
-                "store plain data instead, or mark it [JsonIgnore] if it is a cache"
+                Cautions.UsePlainData
             );
         writer.Json.WriteStartObject();
         writer.Json.WritePropertyName("$fields"u8);

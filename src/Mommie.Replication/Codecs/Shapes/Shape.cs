@@ -127,6 +127,15 @@ internal interface IMemberwiseShape
     /// <summary>Its instances that format 5 stores by name.</summary>
     Constants Constants { get; }
 
+    /// <summary>The stored members in order, with their stored names.</summary>
+    IEnumerable<(string Name, StoredMember Member)> Members { get; }
+
+    /// <inheritdoc cref="ObjectLayout{T}.BaseCollection"/>
+    Shape? BaseCollection { get; }
+
+    /// <inheritdoc cref="PortableStatics{T}.Names"/>
+    IEnumerable<string> StaticNames { get; }
+
     /// <summary>Whether format 5 writes an instance as a constant, or with a hint.</summary>
     bool HasName(object value);
 

@@ -86,11 +86,7 @@ internal sealed partial class ConstantWatch(ReplicaHost host)
             using var connection = await HostConnection
                 .OpenAsync(host.AddressOf(epoch, peer), epoch.Tag, stop)
                 .NoContext();
-            var hello = new Hello(
-                host.Name,
-                IsMember: true,
-                [keys.Signing.Sign(Purpose.Hello, MemberKeys.HelloText(epoch, peer.Name))]
-            );
+            var hello = Hello.OfMember(host.Name, keys, epoch, peer.Name);
             var answer = await connection
                 .AskMemberAsync(peer, Request.Constants, ServiceJson.Write(hello), stop)
                 .NoContext();

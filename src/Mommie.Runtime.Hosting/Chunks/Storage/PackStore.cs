@@ -138,7 +138,7 @@ internal sealed class PackStore(IPackDirectory directory, long packBytes) : IDis
 
         throw new LogException(
             $"the chunk {id} in {directory.Name} is {(unverified!.Contains(id) ? "corrupt" : "missing")}, and the write-ahead "
-                + "log depends on it. That directory belongs to the log: copy and restore them together"
+                + $"log depends on it. {LogDamage.MissingChunk}"
         );
     }
 

@@ -59,6 +59,9 @@ internal interface IDurablePart
     /// <returns>False if the kind is not its own.</returns>
     bool Replay(EntryKind kind, ReadOnlySpan<byte> payload) => false;
 
+    /// <summary>The core is as its WAL left it: nothing has been appended, and no restart step taken. An exception refuses the start.</summary>
+    void Replayed() { }
+
     /// <summary>The WAL has been replayed. At the first start, the core starts next.</summary>
     void Recovered() { }
 

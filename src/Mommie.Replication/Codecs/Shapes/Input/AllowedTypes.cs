@@ -40,8 +40,8 @@ internal sealed class AllowedTypes
             this
         );
 
-    // These are managed data. Fields that break their invariants give a wrong value or an exception, at every replica alike.
-    private static bool IsPlainValue(Type type) =>
+    /// <summary>These are managed data. Fields that break their invariants give a wrong value or an exception, at every replica alike.</summary>
+    public static bool IsPlainValue(Type type) =>
         type.Assembly.GetName().Name switch
         {
             "NodaTime" => type.IsValueType

@@ -17,6 +17,7 @@ internal sealed class ObjectLayout<T>
     private readonly (int Parameter, FieldInfo Field)[] removedFields;
     private readonly bool inventsArguments;
     private readonly VersionedMembers versioned;
+    private readonly MemberConversions conversions;
 
     public ObjectLayout(ShapeSet shapes)
     {
@@ -37,6 +38,7 @@ internal sealed class ObjectLayout<T>
         Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
         versioned = new(typeof(T), Constructor ?? typeof(T).GetConstructor(Any, []));
         versioned.RequireDistinctFields(fields, computed);
+        conversions = new(fields, shapes.View);
         var bound = Constructor?.GetParameters() ?? [];
         fields.RemoveAll(Absent.Contains);
         computed.RemoveAll(Absent.Contains);
@@ -149,6 +151,10 @@ internal sealed class ObjectLayout<T>
     /// <param name="coding">That of its document.</param>
     public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept, Coding coding)
     {
+        var converted = conversions.Apply(
+            instance,
+            member => Array.FindIndex(Members, one => one.Member == member) is >= 0 and var index && !IsRead(index)
+        );
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
         {
@@ -217,6 +223,11 @@ internal sealed class ObjectLayout<T>
             {
                 property.SetValue(instance, values[i]);
             }
+        }
+
+        foreach (var (field, value) in converted.Where(one => !Removed.Values.Any(old => old.Member.Field == one.Field)))
+        {
+            field.SetValue(instance, value);
         }
 
         bool IsRead(int member) => isMissing?[member] != true || Members[member].Member.IsOptional;

@@ -43,6 +43,13 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     Constants IMemberwiseShape.Constants => Portable.Constants;
 
+    IEnumerable<(string Name, StoredMember Member)> IMemberwiseShape.Members =>
+        Layout.Members.Select(one => (System.Text.Encoding.UTF8.GetString(one.Utf8Name), one.Member));
+
+    Shape? IMemberwiseShape.BaseCollection => Layout.BaseCollection;
+
+    IEnumerable<string> IMemberwiseShape.StaticNames => typeof(T).IsValueType ? [] : Portable.Names;
+
     // Nothing but ReferenceEquals tells such an object from a copy.
     private bool IsValue =>
         IsImmutable

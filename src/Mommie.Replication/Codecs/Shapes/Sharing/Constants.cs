@@ -90,6 +90,12 @@ internal sealed class Constants
 
     public bool IsEmpty => constants.Length == 0;
 
+    /// <summary>The stored names of those that this version has.</summary>
+    public IEnumerable<string> Names =>
+        from one in Instances
+        where !shapes.View.IsBefore(one.Member.Versions)
+        select one.Name;
+
     /// <summary>Whether an earlier format or version wrote their contents, so that stored values and old callers have copies.</summary>
     public bool HasCopies { get; }
 

@@ -61,6 +61,15 @@ internal sealed class PortableStatics<T>
     /// <summary>Whether the declaration of the class lets nothing in it change.</summary>
     public bool IsFrozenClass { get; }
 
+    /// <summary>The names that this version writes for its static instances.</summary>
+    public IEnumerable<string> Names =>
+        Constants.Names.Concat(
+            from held in takesHints ? Statics.All : []
+            where held.Field is not { } home || !shapes.View.IsBefore(StoredMember.OfStatic(home).Versions)
+            where !Constants.Contains(held.Value)
+            select held.Name
+        );
+
     private HeldObjects Statics =>
         field ??= takesHints || mayBeEnumeration ? shapes.Statics.InstancesOf(typeof(T)) : new([]);
 

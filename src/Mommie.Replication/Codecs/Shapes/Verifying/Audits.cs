@@ -7,7 +7,9 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// <summary>The kinds of value that format 4 verifies. Everything else that it stores is plain.</summary>
 internal static class Audits
 {
-    private const string UsePlainData = "store plain data instead, or mark it [JsonIgnore] if it is a cache";
+    public const string UnstableKeysReason = "has keys that can change, or that are compared by reference";
+
+    private const string UsePlainData = Cautions.UsePlainData;
 
     private static readonly Usage[] Stored = [Usage.State, Usage.Value];
 
@@ -68,7 +70,7 @@ internal static class Audits
 
     public static Audit UnstableKeys(Func<object, bool> findsItsItems) =>
         new(
-            "has keys that can change, or that are compared by reference",
+            UnstableKeysReason,
             "use scalars, or immutable records of them, as keys",
             (_, _, copy) => findsItsItems(copy)
         );

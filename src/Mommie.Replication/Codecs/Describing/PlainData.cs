@@ -1,0 +1,162 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
+using Mommie.Replication.Codecs.Shapes;
+
+namespace Mommie.Replication.Codecs;
+
+/// <summary>Finds the members that are not plain data (ADR 0091). It reads declarations, and no values.</summary>
+/// <remarks>Members that a version removes are left out, or an existing application could never qualify.</remarks>
+internal sealed class PlainData
+{
+    // A generic type can refer to ever larger instances of itself.
+    private const int MaxTypes = 2_000;
+
+    private const string AddConverter = "give the member a [JsonConverter]";
+
+    private readonly HashSet<Type> entered = [];
+    private readonly Queue<(Type Type, string Holder)> variables = new();
+    private readonly List<string> objections = [];
+    private readonly ShapeSet shapes;
+
+    private PlainData(Type root) => shapes = ShapeSet.For(root, ServiceFormat.Portable, VersionView.Any);
+
+    /// <summary>One sentence for each member that is not plain, with its fix.</summary>
+    public static List<string> ObjectionsTo(IEnumerable<StoredRoot> roots) =>
+        [.. roots.Distinct().SelectMany(root => new PlainData(root.Type).Check(root)).Distinct()];
+
+    private static bool IsLibraryValue(Type type) =>
+        AllowedTypes.IsPlainValue(type) || type.GetInterface("Google.Protobuf.IMessage") is not null;
+
+    private static bool IsGenerated(MethodInfo? accessor) =>
+        accessor?.IsDefined(typeof(CompilerGeneratedAttribute)) != false;
+
+    // An accessor with a body can use `field`, and so fill it on first use.
+    private static bool IsVisible(StoredMember member) =>
+        member.Field!.IsPublic
+        || (
+            member.Property is { GetMethod.IsPublic: true } property
+            && member.Field.Name == $"<{property.Name}>k__BackingField"
+            && IsGenerated(property.GetMethod)
+            && IsGenerated(property.SetMethod)
+        );
+
+    private static string? ObjectionToClass(Type type) =>
+        type switch
+        {
+            _ when TypeTraits.FrameworkBase(type) is var root
+                    && root != type
+                    && StoredMember.AllFieldsOf(root).Any() =>
+                $"derives from {TypeNames.Short(root)}: keep that in a member instead",
+            _ when TypeTraits.IsOpaque(type) || type.IsExplicitLayout =>
+                "has pointers, inline elements or an explicit layout: use ordinary members and arrays",
+            _ when type.IsAssignableTo(typeof(IJsonOnDeserialized)) => "runs code when it is read: remove the callback",
+            _ when !ApplicationTypes.IsOwned(type)
+                    && !TypeTraits.IsStructural(type)
+                    && (TypeTraits.IsForeign(type) || !StoredMember.Of(type).All(IsVisible)) =>
+                $"has another library's private fields: {AddConverter}",
+            _ => null,
+        };
+
+    private List<string> Check(StoredRoot root)
+    {
+        variables.Enqueue((root.Type, root.Title));
+        while (entered.Count < MaxTypes && variables.TryDequeue(out var next))
+        {
+            var type = Nullable.GetUnderlyingType(next.Type) ?? next.Type;
+            if (ObjectionToVariable(type, next.Holder) is { } objection)
+            {
+                objections.Add($"{next.Holder} has the type {TypeNames.Short(type)}, which {objection}");
+            }
+        }
+
+        return objections;
+    }
+
+    private string? ObjectionToVariable(Type type, string holder) =>
+        type switch
+        {
+            _ when Scalars.Contains(type) || IsLibraryValue(type) => null,
+            _ when type == typeof(object) => "can hold anything: declare the value's own type",
+            _ when type.IsAssignableTo(typeof(Delegate)) => "is a delegate: store an enum or a record that says what to do",
+            _ when shapes.Collections.Find(type) is { } collection => ObjectionToCollection(collection, holder),
+            { IsInterface: true } when ApplicationTypes.IsFramework(type) =>
+                "is an interface, so the stored bytes depend on the class behind it: declare that class, such as List or ImmutableArray",
+            _ => ObjectionToHierarchy(type) ?? ObjectionToInstance(type, holder),
+        };
+
+    private string? ObjectionToCollection(Shape collection, string holder)
+    {
+        var type = collection.Type;
+        foreach (var item in type.IsArray ? [type.GetElementType()!] : type.GenericTypeArguments)
+        {
+            variables.Enqueue((item, holder));
+        }
+
+        return collection.Audit is { Reason: Audits.UnstableKeysReason } audit ? $"{audit.Reason}: {audit.Fix}" : null;
+    }
+
+    // F# closes its unions itself.
+    private string? ObjectionToHierarchy(Type type)
+    {
+        if (type.IsSealed || ApplicationTypes.IsFramework(type))
+        {
+            return null;
+        }
+
+        var listed = type.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)
+            .Select(attribute => attribute.DerivedType)
+            .ToList();
+        var unlisted = ApplicationTypes.Subtypes(type, shapes).Except(listed).ToList();
+        var isClosed = TypeTraits.IsStructural(type);
+        foreach (var subclass in listed.Concat(isClosed ? unlisted : []))
+        {
+            if (ObjectionToInstance(subclass, TypeNames.Short(type)) is { } objection)
+            {
+                objections.Add($"{TypeNames.Short(subclass)} {objection}");
+            }
+        }
+
+        return isClosed || unlisted is not [var first, ..]
+            ? null
+            : $"does not list its subclass {TypeNames.Short(first)}: add [JsonDerivedType(typeof({TypeNames.Short(first)}), \"{TypeNames.Stored(first)}\")]";
+    }
+
+    private string? ObjectionToInstance(Type type, string holder)
+    {
+        if (type.IsInterface || (!ApplicationTypes.IsFramework(type) && type.IsDefined(typeof(JsonConverterAttribute), inherit: false)))
+        {
+            return null;
+        }
+
+        var objection = ObjectionToClass(type);
+        if (objection is null && (entered.Add(type) || ApplicationTypes.IsFramework(type)))
+        {
+            foreach (var member in StoredMember.Of(type).Where(one => one.Versions is not { RemovedIn: < int.MaxValue }))
+            {
+                CheckMember(type, member, holder);
+            }
+        }
+
+        return objection;
+    }
+
+    private void CheckMember(Type owner, StoredMember member, string holder)
+    {
+        var name = ApplicationTypes.IsFramework(owner) ? holder : $"{TypeNames.Short(owner)}.{member.SourceName}";
+        if (member.IsIgnored)
+        {
+            objections.Add($"{name} has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time");
+        }
+        else if (!IsVisible(member) && !TypeTraits.IsStructural(owner))
+        {
+            objections.Add(
+                $"{name} is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
+            );
+        }
+        else if (member.Attribute<JsonConverterAttribute>() is null)
+        {
+            variables.Enqueue((member.Type, name));
+        }
+    }
+}
