@@ -74,13 +74,20 @@ let private cause (program: Program) (node: Node) (t: Transition) (after: Afterm
     // A transition that names its statement is expected to fire once for it, whatever becomes of WHERE.
     let namesStatement = not (instanceBinders { t with Picks = [] }).IsEmpty
 
-    let recurs =
+    // These are functions, so that each is evaluated only if those before it are false.
+    let matchesAnew () : bool =
         List.exists (fun p -> followsState p || hasNewRecords _.IsMultivalentBind p) t.When
-        || (not namesStatement
-            && (after.Rearmed || (t.Delay.IsSome && overlap changing read)))
-        || (t.When.IsEmpty
-            && overlap changing read
-            && overlap written (reads node (Option.toList t.Where)))
+
+    let isArmedAgain () : bool =
+        not namesStatement
+        && (after.Rearmed || (t.Delay.IsSome && overlap changing read))
+
+    let advancesItsGuard () : bool =
+        t.When.IsEmpty
+        && overlap changing read
+        && overlap written (reads node (Option.toList t.Where))
+
+    let recurs = matchesAnew () || isArmedAgain () || advancesItsGuard ()
 
     match unnamed with
     | _ when not (after.EnabledAgain && hasEffect) -> None

@@ -13,14 +13,18 @@ internal sealed class LedgerRule : IDurablePart
 {
     private readonly NodeSetup setup;
     private readonly DurableCore durable;
+
+    // Null for a core that was not generated. That has no ledger and no section, but its log still names senders.
     private readonly NodeCore? core;
     private readonly Ledger? current;
     private Principal? nextSender;
 
-    /// <summary>Puts a core that has not started under the ledger of logs that record none.</summary>
+    /// <summary>Old logs record no ledger, so replay starts with the one that they used.</summary>
     public LedgerRule(NodeSetup setup, DurableCore durable)
     {
-        (this.setup, this.durable, core) = (setup, durable, durable.Inner as NodeCore);
+        this.setup = setup;
+        this.durable = durable;
+        core = durable.Inner as NodeCore;
         current = core?.Ledger;
         core?.Use(core.RelayedLedger);
     }
@@ -52,7 +56,7 @@ internal sealed class LedgerRule : IDurablePart
     /// <summary>Logs a change. It precedes every entry that depends on it, so it needs no flush of its own.</summary>
     public void Recovered()
     {
-        if (current?.Rights is { } rights && core!.Ledger.Rights?.SequenceEqual(rights) != true)
+        if (core is not null && current?.Rights is { } rights && core.Ledger.Rights?.SequenceEqual(rights) != true)
         {
             core.Use(current);
             durable.Log(EntryKind.Ledger, Encode(rights));
@@ -65,7 +69,8 @@ internal sealed class LedgerRule : IDurablePart
     /// <summary>During replay: who is charged for the next message; null for its issuer.</summary>
     public Principal? TakeSender()
     {
-        (var sender, nextSender) = (nextSender, null);
+        var sender = nextSender;
+        nextSender = null;
         return sender;
     }
 
@@ -84,7 +89,8 @@ internal sealed class LedgerRule : IDurablePart
 
     private void Recover(ReadOnlySpan<byte> saved)
     {
-        var (reader, rights) = (new EntryReader(saved.ToArray(), setup.Self), new List<CitingRight>());
+        var reader = new EntryReader(saved.ToArray(), setup.Self);
+        var rights = new List<CitingRight>();
         while (!reader.IsAtEnd)
         {
             rights.Add(new(reader.Text(), reader.Count()));

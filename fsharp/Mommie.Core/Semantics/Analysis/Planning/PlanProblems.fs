@@ -13,7 +13,7 @@ let unordered (t: Transition, conjunct: Span) : Diagnostic =
         $"the conjuncts of transition {t.Name} cannot be matched in any order: each needs a name that another binds in its slots"
     |> Diagnostic.withMend "Move one of the conditions on these names into WHERE."
 
-/// Records of which the bits for sets of fields do not suffice.
+/// Records with more than 64 fields. The checker keeps a set of fields in one 64-bit word.
 let tooWide (program: Program) (byzantine: bool) (looked: string list) : Diagnostic list =
     let quorums =
         program.Nodes

@@ -45,12 +45,18 @@ let restrict (q: Quantifier) (condition: Expr) (body: Expr) : Expr =
         condition
         body
 
-/// The condition that the instance with these values has not fired. No program has an EXTERN with the empty name.
-let unfired (values: Expr list) : Expr = make TBool (CallPure("", values))
+/// The name of the call that stands for "has not fired". The condition is rewritten together with the guard, so it has to be an
+/// `Expr`. No program has an EXTERN with the empty name.
+[<Literal>]
+let private UnfiredName: string = ""
+
+/// The condition that the instance with these values has not fired.
+let unfired (values: Expr list) : Expr =
+    make TBool (CallPure(UnfiredName, values))
 
 let (|Unfired|_|) (e: Expr) : Expr list option =
     match e.Node with
-    | CallPure("", values) -> Some values
+    | CallPure(UnfiredName, values) -> Some values
     | _ -> None
 
 /// Whether an expression has no value before the quorum is chosen.
