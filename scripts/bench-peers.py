@@ -2,6 +2,25 @@
 """Measures replicated services beside other systems, in alternating time slices on loopback (docs/benchmarks.md).
 
 Needs Linux and Release builds of samples/KeyValueStore and tests/Mommie.Benchmarks. MOMMIE names the tool.
+TMPDIR must be on a disk. Install the other systems separately.
+
+  store                          The store on Raft and etcd, under wrk with 256 connections. Both must be on PATH.
+  pbft --peer COMMAND            PbftService2 and a peer. Each of 64 clients keeps one 24-byte request to a null service open.
+  pbft --clients 1 --calls 256 --log-mode none group --peer COMMAND
+                                 The same through one ReplicatedClient with 256 calls open, without and with a WAL.
+  pbft --baseline DIR --silent   PbftService2 and that of another clone, each also with one backup stopped.
+  pbft --replicas 4 7 13         PbftService2's cost per call by cluster size.
+  start                          Each second's throughput from a cold start, of the store and of `mommie run`.
+
+`store --only store`, or `pbft` without a peer, runs ours alone for profiling. `store --baseline DIR` adds the store of
+another clone, to measure a change.
+
+CPU time is summed over all processes except wrk. Drift is the last slice's CPU time per request over the first's. If it
+is well below 1, use a longer --warm-up.
+
+A peer's COMMAND starts four replicas and a client process, and prints their PIDs on one line, the client's last. After
+reading `go` it keeps its requests open. After `stop` it sends no more, and prints the total answered. End of input
+stops the system.
 """
 import argparse
 import base64
@@ -401,7 +420,7 @@ def parse_options() -> argparse.Namespace:
     slices.add_argument("--slices", type=positive, default=5, metavar="N", help="per system (default: %(default)s)")
     slices.add_argument("--seconds", type=positive, default=2, metavar="S", help="per slice (default: %(default)s)")
 
-    parser = argparse.ArgumentParser(description=__doc__)
+    parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     commands = parser.add_subparsers(required=True, metavar="BENCHMARK")
     store = commands.add_parser("store", parents=[slices], help="the key-value store and etcd, under wrk")
     store.add_argument("--only", choices=["store", "etcd"])

@@ -38,7 +38,7 @@ def replay(arguments: list[str], expected: int) -> tuple[float, int]:
 def main() -> int:
     is_linear = True
     with tempfile.TemporaryDirectory() as directory:
-        program, log = Path(directory, "Election.mommie"), Path(directory, "run.ndjson")
+        program, log = Path(directory, "Terms.mommie"), Path(directory, "run.ndjson")
         program.write_text(example("mommie"), encoding="utf-8")
         for name, options, ending in ("valid", [], ""), ("--invariants", ["--invariants"], ""), ("refused", [], WRONG_EVENT):
             medians = []

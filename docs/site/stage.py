@@ -19,6 +19,7 @@ LINK = re.compile(
 )
 LANGUAGES = {".cs": "csharp", ".mommie": "mommie", ".proof": "mommie", ".deploy": "mommie", ".mechanisms": "mommie"}
 INDEX = Path("docs/README.md")
+CONTRIBUTORS_INDEXES = [Path("docs/internals/README.md"), Path("docs/adr/README.md")]
 API_INDEX = Path("docs/site/api.md")
 
 
@@ -105,22 +106,19 @@ def manual_contents():
     manual = INDEX.parent
     groups, seen = [{"name": "Get started", "items": [entry(INDEX, manual)]}], set()
     for line in markdown(INDEX).splitlines():
-        if group := re.match(r"\| \*\*(.+)\*\* \||## (.+)|For (reference):", line):
-            name = group[group.lastindex]
-            groups.append({"name": name[0].upper() + name[1:], "items": []})
+        if group := re.match("## (.+)", line):
+            groups.append({"name": group[1], "items": []})
         for page in links(INDEX, line):
             if manual in page.parents and page not in seen:
                 seen.add(page)
-                item = entry(page, manual)
-                if page.name == "README.md":
-                    item["items"] = entries_of(page, manual)
-                groups[-1]["items"].append(item)
+                groups[-1]["items"].append(entry(page, manual))
     return groups
 
 
 def main(output):
     readme, protocols = Path("README.md"), Path("specs/README.md")
     project = [Path(name) for name in ("CHANGELOG.md", "SECURITY.md", "ARCHITECTURE.md", "CONTRIBUTING.md")]
+    project += CONTRIBUTORS_INDEXES
     copy_pages(output, [readme, INDEX, protocols, API_INDEX, *project])
     contents = {
         ".": [
@@ -133,6 +131,8 @@ def main(output):
         "specs": [entry(protocols, "specs")]
         + [item for item in entries_of(protocols, "specs") if item["href"].endswith("index.md")],
     }
+    for index in CONTRIBUTORS_INDEXES:
+        contents[index.parent] = [entry(index, index.parent), *entries_of(index, index.parent)]
     for directory, items in contents.items():
         # JSON is YAML too, and Python's library can write it.
         (output / directory / "toc.yml").write_text(json.dumps(items, indent=2), encoding="utf-8")

@@ -9,6 +9,7 @@ public sealed class ManualTests
         .EnumerateFiles(Repository.PathOf("docs"), "*.md", SearchOption.AllDirectories)
         .Concat(Directory.EnumerateFiles(Repository.Root, "*.md"))
         .Concat(Directory.EnumerateFiles(Repository.PathOf("specs"), "*.md", SearchOption.AllDirectories))
+        .Append(Repository.PathOf("src", "Mommie.Replication", "ARCHITECTURE.md"))
         .ToDictionary(path => path, Read);
 
     [Fact]

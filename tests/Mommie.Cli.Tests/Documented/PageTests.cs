@@ -7,13 +7,14 @@ namespace Mommie.Cli.Tests.Documented;
 /// <summary>Does what pages ask their readers to do, and compares what they promise.</summary>
 public sealed partial class PageTests
 {
-    // Decisions tell of their time, and the page of diagnostics is made by the tool.
+    // Decisions tell of their time, and the pages of diagnostics and options are generated.
     private static readonly IReadOnlyList<string> Names =
     [
         .. new[] { "docs", "proofs", "samples", "specs" }
             .SelectMany(d => Directory.EnumerateFiles(Repository.PathOf(d), "*.md", SearchOption.AllDirectories))
             .Select(f => Path.GetRelativePath(Repository.Root, f))
-            .Where(f => !f.StartsWith("docs/adr/", StringComparison.Ordinal) && f != "docs/diagnostics.md")
+            .Where(f => !f.StartsWith("docs/adr/", StringComparison.Ordinal))
+            .Except(["docs/diagnostics.md", "docs/options.md"])
             .Append("README.md")
             .Append("CONTRIBUTING.md")
             .Order(StringComparer.Ordinal),
