@@ -9,7 +9,7 @@ namespace Mommie.Cli.Tests.Packaging;
 internal static class AnalyzedSource
 {
     /// <summary>A line must get a warning exactly if it ends with a comment, whose text the message contains.</summary>
-    public static async Task ExpectWarningsAsync(string source, DiagnosticAnalyzer analyzer, string code)
+    public static async Task ExpectWarningsAsync(string source, DiagnosticAnalyzer analyzer, string code, DiagnosticSeverity severity = DiagnosticSeverity.Warning)
     {
         var cancel = TestContext.Current.CancellationToken;
         var references = Directory
@@ -27,7 +27,7 @@ internal static class AnalyzedSource
         );
         Assert.Empty(compilation.GetDiagnostics(cancel).Where(d => d.Severity == DiagnosticSeverity.Error));
 
-        var found = await compilation.WithAnalyzers([analyzer]).GetAnalyzerDiagnosticsAsync(cancel);
+        var found = (await compilation.WithAnalyzers([analyzer]).GetAnalyzerDiagnosticsAsync(cancel)).Where(d => d.Id == code).ToList();
         var byLine = found.ToLookup(d => d.Location.GetLineSpan().StartLinePosition.Line, d => d.GetMessage(null));
         foreach (var (index, line) in source.Split('\n').Index())
         {
@@ -37,6 +37,6 @@ internal static class AnalyzedSource
                 Assert.Empty(byLine[index]);
         }
 
-        Assert.All(found, d => Assert.Equal(DiagnosticSeverity.Warning, d.Severity));
+        Assert.All(found, d => Assert.Equal(severity, d.Severity));
     }
 }

@@ -112,14 +112,18 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
     }
 
     /// <summary>Starts the named replicas, or all.</summary>
-    public async Task StartAsync<TMachine>(params string[] names)
-        where TMachine : TestMachine
+    public Task StartAsync<TMachine>(params string[] names)
+        where TMachine : TestMachine => StartAsync((services, options) => services.AddReplica<TMachine, TestCommand, string>(options), names);
+
+    /// <summary>The same for any application.</summary>
+    public async Task StartAsync(Action<IServiceCollection, ReplicationOptions> addReplica, params string[] names)
     {
         foreach (var name in names.Length > 0 ? names : Replicas)
         {
             var builder = Host.CreateEmptyApplicationBuilder(new());
             builder.Logging.AddProvider(new Provider(Log));
-            builder.Services.AddReplica<TMachine, TestCommand, string>(
+            addReplica(
+                builder.Services,
                 new()
                 {
                     Keys = keys,

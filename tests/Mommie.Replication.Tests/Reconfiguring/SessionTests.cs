@@ -94,7 +94,7 @@ public sealed class SessionTests
     public void A_credential_displaces_only_its_own_sessions_and_answers()
     {
         var table = new SessionTable();
-        table.EnterFormat4([]);
+        table.BecomeStrict([]);
         AnswerStatus Send(Envelope envelope, int size) =>
             table.Execute(envelope, () => [CallAnswer.Ok(new byte[size])]).Status;
         var sent = Enumerable

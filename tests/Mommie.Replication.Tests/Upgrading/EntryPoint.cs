@@ -17,6 +17,7 @@ internal static class EntryPoint
         {
             ["replica", var name, "--keys", var keys] => await RunReplicaAsync(name, keys),
             ["loans", var name, var keys] => await LoanService.RunReplicaAsync(name, keys),
+            ["allocating", var name, var keys] => await HeapLimitTests.RunReplicaAsync(name, keys),
             ["heap", var live, var garbage] => HeapVerdictTests.PrintVerdict(
                 int.Parse(live, null),
                 int.Parse(garbage, null)

@@ -51,6 +51,24 @@ internal sealed class ApplicationProcess : IDisposable
     /// <summary>Replaces the replica with a new one.</summary>
     public void Start(int format) => Ask(new("start", "", [format], []));
 
+    /// <summary>Makes a host's check of the new replica's types, against the description in a directory.</summary>
+    /// <returns>Why the build is refused; null if it is not.</returns>
+    public string? Admit(string directory)
+    {
+        try
+        {
+            Ask(new("admit", directory, [], []));
+            return null;
+        }
+        catch (DriverException e) when (e.Message.Contains(Replicas.TypeGuard.Refusal, StringComparison.Ordinal))
+        {
+            return e.Message;
+        }
+    }
+
+    /// <summary>Records the types and the version, as a host does once it has its state.</summary>
+    public void Confirm() => Ask(new("confirm", "", [], []));
+
     /// <summary>The command <c>Caller.Make(n)</c>.</summary>
     public Call Encode(int format, int n) => Call.Command(format, Ask(new("encode", "", [format, n], []))[0]);
 

@@ -57,6 +57,9 @@ internal static class Driver
 
         private ReplicatedState replica = null!;
         private IStateMachine<TCommand, TResult>? model;
+#if !RELEASE_0_4 && !RELEASE_0_5 && !RELEASE_0_6
+        private Replicas.TypeGuard? guard;
+#endif
 
         public byte[][] Serve(DriverMessage request)
         {
@@ -99,6 +102,16 @@ internal static class Driver
                     return [];
                 case ("raise", []):
                     replica.Machine.RaiseFormat(ServiceFormat.Portable, StaticTable.Decode(request.Parts[0]));
+                    return [];
+#endif
+#if !RELEASE_0_4 && !RELEASE_0_5 && !RELEASE_0_6
+                case ("admit", []):
+                    guard = new("r1", Directories.TypeFile.In(request.Text), acceptsChanges: false, log);
+                    guard.Admit(replica.Machine, hasData: true);
+                    return [];
+                case ("confirm", []):
+                    guard!.Confirm(replica.Machine);
+                    guard.Follow(replica.Machine.Version);
                     return [];
 #endif
                 default:

@@ -1,0 +1,198 @@
+using Mommie.Replication.Testing;
+using Mommie.Runtime.Nodes;
+using Xunit;
+
+namespace Mommie.Replication.Tests;
+
+/// <summary>A build whose types do not fit does not start, join, restore or switch.</summary>
+[Integration]
+public sealed class TypeGuardTests : IDisposable
+{
+    private const string Tea = """{"Name":"tea","Cents":250}""";
+
+    private readonly Scratch scratch = new();
+
+    private string Keys => scratch["keys"];
+
+    public void Dispose() => scratch.Dispose();
+
+    [Theory]
+    [InlineData(ReplicationProtocol.Raft)]
+    [LongData(ReplicationProtocol.Pbft)]
+    public async Task An_unreadable_value_refuses_any_build_even_as_the_first_to_be_described(ReplicationProtocol protocol)
+    {
+        await using var service = await StockedAsync(isPlain: false, protocol);
+        await service.KillAsync("r3");
+        await service.StartAsync(Shop.Of<Price>(isPlain: false), "r3");
+        Assert.Equal(Tea, await CallAsync(""));
+        await service.LoggedEverywhereAsync();
+        await service.StopAsync();
+        Assert.Contains("[JsonPropertyName(\"Name\")]", await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false)));
+        File.Delete(Path.Combine(Keys, "r3", "types.json"));
+        Assert.Contains("a stored Renamed cannot be read", await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false)));
+
+        await service.StartAsync(Shop.Of<Reordered>(isPlain: false));
+        Assert.Contains("in another order", $"{service.Log}");
+        Assert.Contains("tea", await CallAsync(""));
+    }
+
+    [Fact]
+    public async Task With_plain_data_a_build_that_would_diverge_needs_the_option()
+    {
+        await using var service = await StockedAsync(isPlain: true);
+        await service.StopAsync("r3");
+        var before = FilesOf("r3");
+        Assert.Contains("in another order", await RefusalAsync(service, Shop.Of<Reordered>(isPlain: true)));
+        Assert.Contains("Hidden.cents is a hidden field", await RefusalAsync(service, Shop.Of<Hidden>(isPlain: true, acceptsChanges: true)));
+        Assert.Equal(before, FilesOf("r3"));
+        await service.StartAsync(Shop.Of<Reordered>(isPlain: true, acceptsChanges: true), "r3");
+    }
+
+    [Fact]
+    public async Task An_empty_replica_is_refused_only_by_enough_members()
+    {
+        await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
+        await service.StartAsync(Shop.Of<Price>(isPlain: true), "r1", "r2");
+        Assert.Contains("those of r1, r2", await RefusalAsync(service, Shop.Of<Reordered>(isPlain: true)));
+        await service.StopAsync("r2");
+        await service.StartAsync(Shop.Of<Reordered>(isPlain: true), "r3");
+        Assert.Contains("may diverge or misread stored values, because its types differ from those of r1", $"{service.Log}");
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [LongData(false)]
+    public async Task A_joining_replica_that_does_not_fit_ends_the_handover(bool isPlain)
+    {
+        await using var service = await StockedAsync(isPlain);
+        var change = Tool.OutcomeAsync("reconfigure", "--keys", Keys, "--add", $"r4={Scratch.FreeAddress()}");
+        while (!File.Exists(Path.Combine(Keys, "r4", "host.json")) && !change.IsCompleted)
+        {
+            await Task.Delay(20, TestContext.Current.CancellationToken);
+        }
+
+        await service.StartAsync(isPlain ? Shop.Of<Reordered>(isPlain) : Shop.Of<Renamed>(isPlain), "r4");
+        var (code, output, errors) = await change;
+        Assert.NotEqual(0, code);
+        Assert.Contains("r4 has a build whose types do not fit", output + errors);
+        Assert.Equal(Tea, await CallAsync(""));
+    }
+
+    [Fact]
+    public async Task A_switch_needs_equal_builds_converts_the_values_and_fixes_the_version()
+    {
+        await using var service = await StockedAsync(isPlain: true);
+        await service.StopAsync();
+        await service.StartAsync(Shop.Of<InEuros>(isPlain: true), "r1", "r2");
+        await service.StartAsync(Shop.Of<Tagged>(isPlain: true), "r3");
+        Assert.Contains("version 2 would make the replicas diverge", await Tool.RefusalAsync("upgrade", "--keys", Keys, "--to", "2"));
+
+        await service.StopAsync("r3");
+        await service.StartAsync(Shop.Of<InEuros>(isPlain: true), "r3");
+        await Tool.MommieAsync("upgrade", "--keys", Keys, "--to", "2");
+        Assert.Equal("""{"Name":"tea","Cents":0,"Euros":2.5}""", await CallAsync(""));
+        await service.LoggedEverywhereAsync();
+        await service.KillAsync("r3");
+        Assert.Contains("Euros is missing", await RefusalAsync(service, Shop.Of<Tagged>(isPlain: true)));
+    }
+
+    [Fact]
+    [Long]
+    public async Task A_backup_carries_its_description()
+    {
+        await using (var service = await StockedAsync(isPlain: true))
+        {
+            await Tool.MommieAsync("backup", "--keys", Keys, "-o", scratch["backup"]);
+        }
+
+        await Tool.MommieAsync("backup", "--from", Path.Combine(Keys, "r1"), "-o", scratch["rescue"]);
+        Assert.Equal(File.ReadAllText(scratch["backup.types.json"]), File.ReadAllText(scratch["rescue.types.json"]));
+        Directory.Delete(Keys, recursive: true);
+        await Tool.MommieAsync(
+            ["keys", "specs/Services/RaftService2.mommie", "--deployment", "specs/Services/raft2.deploy", "--hosted", "--members", "C=5", "--address", Scratch.FreeAddress(), "--restore", scratch["backup"], "-o", Keys]
+        );
+        await using var restored = new LocalService(Keys);
+        Assert.Contains("in another order", await RefusalAsync(restored, Shop.Of<Reordered>(isPlain: true)));
+        await restored.StartAsync(Shop.Of<Price>(isPlain: true));
+        Assert.Equal(Tea, await CallAsync(""));
+    }
+
+    [Fact]
+    public async Task A_damaged_snapshot_points_to_replacing_the_replica()
+    {
+        await using var service = await StockedAsync(isPlain: true);
+        await service.StopAsync("r3");
+        var log = Path.Combine(Keys, "r3", Runtime.Modules.Keys.KeyFiles.Log);
+        var bytes = File.ReadAllBytes(log);
+        bytes[bytes.AsSpan().LastIndexOfAnyExcept((byte)0) - 100] ^= 1;
+        File.WriteAllBytes(log, bytes);
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => service.StartAsync(Shop.Of<Price>(isPlain: true), "r3"));
+        Assert.Contains("mommie reconfigure --replace r3", failure.Message);
+        Assert.DoesNotContain("new keys for all", failure.Message);
+    }
+
+    [Fact]
+    public void The_committed_description_is_written_once_for_each_version()
+    {
+        string? Check<T>() => Record.Exception(() => StoredTypes.Check(() => Shop.Create<T>(isPlain: true), scratch["types.json"]))?.Message;
+
+        Assert.Contains("commit it", Check<Price>());
+        Assert.Null(Check<Price>());
+        Assert.Contains("in another order", Check<Reordered>());
+        Assert.Contains("hidden field", Check<Hidden>());
+        Assert.Contains("commit it", Check<InEuros>());
+        Assert.Null(Check<InEuros>());
+        Assert.Contains("Euros is missing", Check<Tagged>());
+    }
+
+    private static async Task<string> RefusalAsync(
+        LocalService service,
+        Action<Microsoft.Extensions.DependencyInjection.IServiceCollection, ReplicationOptions> build
+    ) => (await Assert.ThrowsAsync<SettingException>(() => service.StartAsync(build, "r3"))).Message;
+
+    private List<string> FilesOf(string replica) =>
+        [
+            .. Directory
+                .GetFiles(Path.Combine(Keys, replica), "*", SearchOption.AllDirectories)
+                .Order(StringComparer.Ordinal)
+                .Select(file => $"{file} {Convert.ToHexString(System.Security.Cryptography.SHA256.HashData(File.ReadAllBytes(file)))}"),
+        ];
+
+    private async Task<LocalService> StockedAsync(bool isPlain, ReplicationProtocol protocol = ReplicationProtocol.Raft)
+    {
+        var service = LocalService.Create(Keys, protocol);
+        await service.StartAsync(Shop.Of<Price>(isPlain));
+        Assert.Equal(Tea, await CallAsync(Tea));
+        await service.LoggedEverywhereAsync();
+        return service;
+    }
+
+    private async Task<string> CallAsync(string command)
+    {
+        await using var client = new ReplicatedClient<string, string>(
+            new() { Keys = Keys, Timeout = TimeSpan.FromSeconds(LocalService.PatienceSeconds) }
+        );
+        return await client.InvokeAsync(command, TestContext.Current.CancellationToken);
+    }
+
+    internal sealed record Price(string Name, int Cents);
+
+    internal sealed record Reordered(int Cents, string Name);
+
+    internal sealed record Renamed(string Title, int Cents);
+
+    internal sealed record Tagged(string Name, int Cents, [property: Versioned(AddedIn = 2)] string? Tag = null);
+
+    internal sealed record InEuros(string Name, [property: Versioned(RemovedIn = 2)] int Cents = 0)
+    {
+        [Versioned(AddedIn = 2, From = nameof(CentsInEuros))]
+        public decimal Euros { get; init; }
+
+        private decimal CentsInEuros() => Cents / 100m;
+    }
+
+    internal sealed class Hidden(int cents)
+    {
+        public decimal Euros => cents / 100m;
+    }
+}
