@@ -21,7 +21,8 @@ type ExplorationReply =
 
 /// A run of a MODEL that is extended one step at a time.
 [<Sealed>]
-type Exploration private (written: Syntax.Tree.Program, program: Program, model: Model, stepper: Stepper.Stepper) =
+type Exploration
+    private (written: Syntax.Tree.Program, program: Program, model: Model, crashes: bool, stepper: Stepper.Stepper) =
     static let reply
         (lines: string list)
         (steps: StoryStep seq)
@@ -114,54 +115,47 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
             named ""
             |> Result.bind (fun m -> m.Opening |> Option.fold (fun _ o -> matched m o.Scenario) (Ok(m, None)))
 
+    /// Loads a program, and gives it to a function that makes the exploration.
+    static let load
+        (source: SourceText)
+        (make: Syntax.Tree.Program -> Program -> Result<Exploration, Mommie.Core.Text.Diagnostic list>)
+        : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
+        let loaded = Load.program source
+
+        match loaded.Written, loaded.Program with
+        | Some written, Some program ->
+            match guarded (fun () -> make written program) with
+            | Ok exploration -> struct (exploration, [||])
+            | Error problems -> struct (null, Convert.diagnostics problems)
+        | _ -> struct (null, Convert.diagnostics loaded.Diagnostics)
+
     let numbered (choices: (int * Stepper.Choice) list) : string list =
         [
-            for index, choice in choices do
-                let step = choice.Step
-                let given = [ for b in step.Bindings -> $"{b.Name} = {TraceValue.show b.Value}" ]
-
-                let results =
-                    [
-                        for a in step.Answers -> $"{Trace.callText a.Extern a.Arguments} = {TraceValue.show a.Value}"
-                    ]
-
-                let notes =
-                    [
-                        if step.Changes |> List.exists (fun c -> c.Node = "" && c.Name = "duplicates") then
-                            "(duplicate)"
-                        if step.Fails then
-                            "(fails)"
-                    ]
-
-                $"""{index + 1, 3}  {ScenarioText.label step}  {String.concat ", " (given @ results @ notes)}"""
-                    .TrimEnd()
+            for index, choice in choices ->
+                $"{index + 1, 3}  {ScenarioText.label choice.Step}  {EnabledStep(choice).Summary}".TrimEnd()
         ]
 
     let run () : StoryStep seq =
         (Convert.story (Some program, false) (model.Name, Convert.nothingViolated, stepper.Trace)).Steps
 
-    let take (choice: Stepper.Choice) : Result<string list * StoryStep seq, Mommie.Core.Text.Diagnostic list> =
-        match stepper.Take choice with
-        | Ok() -> Ok(stepper.Remarks, Seq.singleton (Seq.last (run ())))
-        | Error why ->
-            Error
-                [
-                    refusal $"{ScenarioText.label choice.Step} fails: {why}" "Take another step."
-                ]
+    let take (choice: Stepper.Choice) : Result<unit, Mommie.Core.Text.Diagnostic list> =
+        stepper.Take choice
+        |> Result.mapError (fun why ->
+            [
+                refusal $"{ScenarioText.label choice.Step} fails: {why}" "Take another step."
+            ])
 
     /// Opens an exploration, or says why not. An empty name, or a null trace, is one that was not given.
     static member Open
         (source: SourceText, model: string, scenario: string, trace: SourceText | null, cancel: CancellationToken)
         : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
-        let loaded = Load.program source
-
         let opened (written: Syntax.Tree.Program) (program: Program) (chosen: Model, run: Trace.Trace option) =
             let crashes = run |> Option.exists (_.Steps >> List.exists _.Kind.IsCrash)
 
             Stepper.Stepper.Of(Semantics.Lowering.observingAll program, chosen, crashes)
             |> Result.bind (fun stepper ->
                 if Option.forall stepper.Follow run then
-                    Ok(Exploration(written, program, chosen, stepper))
+                    Ok(Exploration(written, program, chosen, crashes, stepper))
                 else
                     Error
                         [
@@ -170,16 +164,93 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
                                 "`mommie replay` names the first invalid step."
                         ])
 
-        match loaded.Written, loaded.Program with
-        | Some written, Some program ->
-            match
-                guarded (fun () ->
-                    origin program (model, scenario, Option.ofObj trace) cancel
-                    |> Result.bind (opened written program))
-            with
-            | Ok exploration -> struct (exploration, [||])
-            | Error problems -> struct (null, Convert.diagnostics problems)
-        | _ -> struct (null, Convert.diagnostics loaded.Diagnostics)
+        load source (fun written program ->
+            origin program (model, scenario, Option.ofObj trace) cancel
+            |> Result.bind (opened written program))
+
+    /// Why `verify` would not pass the program's SCENARIO of this name; empty if it would.
+    static member CheckScenario
+        (source: SourceText, title: string, cancel: CancellationToken)
+        : IReadOnlyList<Mommie.Api.Diagnostic> =
+        let loaded = Load.withoutFixes source
+
+        let test (program: Program) (scenario: Scenario) : Result<unit, Mommie.Core.Text.Diagnostic list> =
+            choose "MODEL" (fun (m: Model) -> m.Name) program.Models scenario.RunsIn
+            |> Result.bind (fun within ->
+                match (Resolving.test { Result.defaults with Cancel = cancel } program within scenario).Problem with
+                | Some problem -> Error [ problem ]
+                | None -> Ok())
+
+        let outcome =
+            match loaded.Program with
+            | Some program ->
+                guarded (fun () -> choose "SCENARIO" _.Title program.Scenarios title |> Result.bind (test program))
+            | None -> Error(List.filter Diagnostic.isError loaded.Diagnostics)
+
+        match outcome with
+        | Ok() -> [||]
+        | Error problems -> Convert.diagnostics problems
+
+    /// A new exploration of this MODEL in an edited program, with as much of this run as still fits. This one does not change.
+    member _.Reopen(source: SourceText) : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
+        load source (fun rewritten edited ->
+            choose "MODEL" (fun (m: Model) -> m.Name) edited.Models model.Name
+            |> Result.bind (fun chosen ->
+                Stepper.Stepper.Of(Semantics.Lowering.observingAll edited, chosen, crashes)
+                |> Result.map (fun fresh ->
+                    fresh.Refit stepper.Trace
+                    Exploration(rewritten, edited, chosen, crashes, fresh))))
+
+    /// The name of the MODEL.
+    member _.Model: string = model.Name
+
+    /// The labels of the steps taken, such as `r1.Timeout`.
+    member _.Taken: IReadOnlyList<string> =
+        Convert.list ScenarioText.label stepper.Trace.Steps
+
+    /// The run so far as a trace of the named file, with the first invariant that its last state violates.
+    member _.Report(file: string) : TraceReport =
+        Convert.recording
+            (Some program, false)
+            file
+            {
+                Program = program.Name
+                File = file
+                Hash = ""
+                Model = model.Name
+                Open = false
+                Nodes = []
+                Reductions = []
+                Principals = model.Principals
+                Violated = guarded (fun () -> Ok stepper.Violation) |> Result.defaultValue None
+                Trace = stepper.Trace
+            }
+
+    /// The invariants that the state violates, and whether it is outside BOUND.
+    member _.Remarks() : ExplorationReply =
+        answer (fun () -> Ok(stepper.Remarks, []))
+
+    /// The enabled steps, from at most `most` outcomes in each group, or why they cannot be listed. A larger limit only adds to the end
+    /// of a group.
+    member _.Groups(most: int) : struct (IReadOnlyList<StepGroup> * IReadOnlyList<Mommie.Api.Diagnostic>) =
+        let convert (group: Stepper.Group) : StepGroup =
+            {
+                Label = ScenarioText.label group.Members.Head.Step
+                Steps = Convert.list EnabledStep group.Members
+                IsCut = group.IsCut
+            }
+
+        match guarded (fun () -> Ok(stepper.Groups most)) with
+        | Ok groups -> struct (Convert.list convert groups, [||])
+        | Error problems -> struct ([||], Convert.diagnostics problems)
+
+    /// The labels of the transitions that have no enabled step.
+    member _.Disabled() : ExplorationReply =
+        answer (fun () -> Ok(List.map fst stepper.Disabled, []))
+
+    /// Takes a step that `Groups` has listed for the present state.
+    member _.Take(step: EnabledStep) : ExplorationReply =
+        answer (fun () -> take step.Choice |> Result.map (fun () -> [], Seq.empty))
 
     /// The enabled steps, numbered from 1.
     member _.List() : ExplorationReply =
@@ -195,7 +266,9 @@ type Exploration private (written: Syntax.Tree.Program, program: Program, model:
                 List.indexed stepper.Choices
                 |> List.filter (fun (i, c) -> string (i + 1) = which || ScenarioText.label c.Step = which)
             with
-            | [ _, choice ] -> take choice
+            | [ _, choice ] ->
+                take choice
+                |> Result.map (fun () -> stepper.Remarks, Seq.singleton (Seq.last (run ())))
             | [] ->
                 match stepper.Disabled |> List.tryFind (fst >> (=) which) with
                 | Some(_, why) ->

@@ -121,7 +121,7 @@ let private title (s: Trace.Step) =
         "loses "
         + String.concat ", " [ for lost in s.Used -> $"{TraceValue.show lost.Value} from {lost.Issuer}" ]
 
-let private step (s: Trace.Step) : TraceStep =
+let step (s: Trace.Step) : TraceStep =
     {
         Number = s.Number
         Node = s.Node

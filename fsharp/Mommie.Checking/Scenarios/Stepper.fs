@@ -26,6 +26,14 @@ type Choice =
         After: Result<State, string>
     }
 
+/// The enabled steps of one transition or fault at one node.
+type Group =
+    {
+        Members: Choice list
+        /// whether the listing stopped at its limit
+        IsCut: bool
+    }
+
 /// Whether the step is part of the firing that uses its result, in this machine.
 let isImplied (step: Trace.Step) : bool =
     step.Kind.IsDeliver || step.Kind.IsCall || step.Kind.IsLie
@@ -57,6 +65,22 @@ let private distance (world: World) (state: State) (told: Trace.Step) (own: Trac
     let effects (step: Trace.Step) : Trace.Step = { step with Changes = []; Used = [] }
     (TraceDifference.differences world state (effects own) (effects told)).Length
 
+let private distinct (choices: Choice list) : Choice list =
+    choices
+    |> List.distinctBy (fun c -> c.Step.Node, c.Step.Transition, c.Step.Bindings, Result.map fingerprint c.After)
+
+/// Whether an initial state has the faults and EXTERN results that a trace begins with.
+let private startsLike (world: World) (told: Trace.Start) (start: State) : bool =
+    let own = fst (TraceBuilder.start world start)
+
+    own.Byzantine = told.Byzantine
+    && (own.MayCrash.IsNone || told.MayCrash.IsNone || own.MayCrash = told.MayCrash)
+    && (told.Externs.IsNone || own.Externs = told.Externs)
+    && told.Answers |> List.forall (fun answer -> List.contains answer own.Answers)
+
+let private sharedVariables (world: World) (trace: Trace.Trace) (start: State) : Set<string * string> =
+    Set.intersect (variablesOf trace.Initial) (variablesOf (snd (TraceBuilder.start world start)))
+
 /// Its members raise `NoValue` and `TooLarge`.
 [<Sealed>]
 type Stepper private (started: Start.Started, starts: State[]) =
@@ -68,7 +92,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
     /// the latest first
     let mutable taken: (Choice * State) list = []
 
-    let enabled (most: int) (isWanted: StepId -> bool) (state: State, number: int) : Choice list =
+    let outcomes (most: int) (isWanted: StepId -> bool) (state: State, number: int) : Choice list =
         let found = ResizeArray<Choice>()
 
         for move in Array.filter isWanted machine.Moves do
@@ -93,9 +117,10 @@ type Stepper private (started: Start.Started, starts: State[]) =
 
             machine.Move(move, Plain state, ViewVisit note)
 
-        found
-        |> Seq.distinctBy (fun c -> c.Step.Node, c.Step.Transition, c.Step.Bindings, Result.map fingerprint c.After)
-        |> List.ofSeq
+        List.ofSeq found
+
+    let enabled (most: int) (isWanted: StepId -> bool) (state: State, number: int) : Choice list =
+        distinct (outcomes most isWanted (state, number))
 
     let alike (step: Trace.Step) (state: State, number: int) : Choice list =
         let isIt (move: StepId) : bool =
@@ -125,6 +150,24 @@ type Stepper private (started: Start.Started, starts: State[]) =
                 c.After
                 |> Result.toOption
                 |> Option.bind (fun next -> along shared next ((c, next) :: sofar) rest))
+
+    // An edit may have changed what a step does, so only its node, transition and bindings must agree. Its effects just rank.
+    let rec loosely
+        (shared: Set<string * string>)
+        (state: State)
+        (sofar: (Choice * State) list)
+        (steps: Trace.Step list)
+        : (Choice * State) list =
+        let closest (told: Trace.Step) : (Choice * State) option =
+            alike told (state, sofar.Length + 1)
+            |> List.filter (fun c -> Set.isSubset (TraceDifference.bindings told) (TraceDifference.bindings c.Step))
+            |> List.sortBy (fun c ->
+                not (isLike shared told c.Step), distance world state told c.Step, c.Step.Used <> told.Used)
+            |> List.tryPick (fun c -> c.After |> Result.toOption |> Option.map (fun next -> c, next))
+
+        match List.tryHead steps |> Option.bind closest with
+        | Some(choice, next) -> loosely shared next ((choice, next) :: sofar) steps.Tail
+        | None -> sofar
 
     /// A stepper at the MODEL's first initial state. `crashes`: whether a crash is a step. `effort` bounds the initial states, matches
     /// and lies that it tries in all; beyond that, it raises `Interrupted`.
@@ -186,6 +229,19 @@ type Stepper private (started: Start.Started, starts: State[]) =
     /// The enabled steps.
     member this.Choices: Choice list =
         enabled mostListed (fun _ -> true) (this.State, taken.Length + 1)
+
+    /// The enabled steps by transition and node, from at most `most` outcomes of each. A larger limit only adds to the end of a group.
+    member this.Groups(most: int) : Group list =
+        [
+            for move in machine.Moves do
+                match outcomes (most + 1) ((=) move) (this.State, taken.Length + 1) with
+                | [] -> ()
+                | found ->
+                    {
+                        Members = distinct (List.truncate most found)
+                        IsCut = found.Length > most
+                    }
+        ]
 
     /// Each step taken, with all the steps of its transition and node that were enabled before it.
     member this.Alternatives: (Trace.Step * Trace.Step list) list =
@@ -251,6 +307,16 @@ type Stepper private (started: Start.Started, starts: State[]) =
                 "the state is outside BOUND"
         ]
 
+    /// The first invariant that is false in the state, with the values that make it so.
+    member this.Violation: Trace.Violated option =
+        let isFalse (claim: Property) : bool =
+            let formula = Mommie.Core.Model.StepClaims.ofState claim
+            (StateConditions.condition started (Start.context started) formula (Plain this.State)).IsFalse
+
+        world.Plan.Invariants
+        |> List.tryFind isFalse
+        |> Option.map (fun claim -> Recording.violated (ClaimViolations.inState started claim (this.Trace, this.State)))
+
     /// The value of an expression in the state, as text.
     member this.Evaluate(e: Expr) : string =
         Show.value world.Program (Guiding.Evaluator(started).Value(e, Plain this.State, [])).Value
@@ -274,24 +340,23 @@ type Stepper private (started: Start.Started, starts: State[]) =
     member _.Follow(trace: Trace.Trace) : bool =
         let steps = trace.Steps |> List.filter (isImplied >> not)
 
-        let fits (start: State) : bool =
-            let own, told = fst (TraceBuilder.start world start), trace.Start
-
-            own.Byzantine = told.Byzantine
-            && (own.MayCrash.IsNone || told.MayCrash.IsNone || own.MayCrash = told.MayCrash)
-            && (told.Externs.IsNone || own.Externs = told.Externs)
-            && told.Answers |> List.forall (fun answer -> List.contains answer own.Answers)
-
-        let shared (start: State) : Set<string * string> =
-            Set.intersect (variablesOf trace.Initial) (variablesOf (snd (TraceBuilder.start world start)))
-
         match
             starts
-            |> Seq.filter fits
-            |> Seq.tryPick (fun start -> along (shared start) start [] steps |> Option.map (fun run -> start, run))
+            |> Seq.filter (startsLike world trace.Start)
+            |> Seq.tryPick (fun start ->
+                along (sharedVariables world trace start) start [] steps
+                |> Option.map (fun run -> start, run))
         with
         | Some(start, run) ->
             first <- start
             taken <- run
             true
         | None -> false
+
+    /// Takes the steps of a stepper's run of another version of the program, for as long as they are enabled.
+    member _.Refit(trace: Trace.Trace) : unit =
+        first <-
+            Array.tryFind (startsLike world trace.Start) starts
+            |> Option.defaultValue starts[0]
+
+        taken <- loosely (sharedVariables world trace first) first [] trace.Steps
