@@ -157,6 +157,9 @@ internal sealed class Browser : IAsyncDisposable
             );
     }
 
+    /// <summary>Types into the field that has the focus.</summary>
+    internal Task Type(string text) => Ask("Input.insertText", new JsonObject { ["text"] = text });
+
     /// <summary>Moves the pointer to the middle of the element, and clicks where that is asked for.</summary>
     internal async Task Point(string selector, bool click = false)
     {

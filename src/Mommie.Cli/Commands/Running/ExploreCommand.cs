@@ -1,10 +1,12 @@
 using System.CommandLine;
 using Mommie.Api;
+using Mommie.Cli.Exploring;
 using Mommie.Cli.Rendering;
+using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
-/// <summary><c>mommie explore PROGRAM</c>: steps through a run, by commands from a terminal or a pipe.</summary>
+/// <summary><c>mommie explore PROGRAM</c>: steps through a run, by commands from a terminal or a pipe, or in a browser.</summary>
 internal static class ExploreCommand
 {
     private static readonly string[] Help =
@@ -37,7 +39,18 @@ internal static class ExploreCommand
             HelpName = "NAME",
         };
         var trace = new Option<string>("--trace") { Description = "Begin at the end of this trace", HelpName = "FILE" };
-        var command = new Command("explore", "Step through a run of a MODEL") { program, model, scenario, trace };
+        var serve = new Option<bool>("--serve")
+        {
+            Description = "Explore in a browser: print the address of a local page, and serve it until Ctrl-C",
+        };
+        var command = new Command("explore", "Step through a run of a MODEL")
+        {
+            program,
+            model,
+            scenario,
+            trace,
+            serve,
+        };
         command.Validators.Add(parsed =>
         {
             if (parsed.GetResult(scenario) is not null && parsed.GetResult(trace) is not null)
@@ -48,7 +61,10 @@ internal static class ExploreCommand
                 parse,
                 renderer =>
                 {
-                    var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
+                    var path = parse.GetRequiredValue(program);
+                    if (parse.GetValue(serve))
+                        ExpectRereadable(path);
+                    var source = session.Files.ReadProgram(path);
                     var run = parse.GetValue(trace) is { } file ? session.Files.Read(file) : null;
                     var (exploration, problems) = session.Compute(() =>
                         Exploration.Open(
@@ -59,6 +75,8 @@ internal static class ExploreCommand
                             session.Terminal.Interrupted
                         )
                     );
+                    if (exploration is not null && parse.GetValue(serve))
+                        return new PageSession(session, new WatchedRun(source, exploration)).Serve(renderer);
                     if (exploration is not null)
                         return Converse(session, renderer, exploration, source.Path);
                     renderer.Diagnostics(problems, ExitCodes.Of(Verdict.Error));
@@ -67,6 +85,17 @@ internal static class ExploreCommand
             )
         );
         return command;
+    }
+
+    private static void ExpectRereadable(string program)
+    {
+        if (program == "-" || WholeFile.IsStream(program))
+            throw new InputException(
+                "MOM8002",
+                program,
+                "--serve reloads the program, so it cannot read it from a pipe",
+                "Save the program in a file, and name that."
+            );
     }
 
     private static ExitCode Converse(Session session, IRenderer renderer, Exploration exploration, string program)

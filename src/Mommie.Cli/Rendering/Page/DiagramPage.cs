@@ -22,14 +22,20 @@ internal static class DiagramPage
 
     /// <summary>The page.</summary>
     /// <param name="title">What the window is called.</param>
+    /// <param name="body">The result of <see cref="Body"/>.</param>
+    internal static string Of(string title, string body) =>
+        $"{Page.Head(title, "trace.css", hasScript: true)}\n<body>\n{body}<script>\n{Page.Resource("trace.js")}</script>\n</body>\n</html>\n".ReplaceLineEndings(
+            "\n"
+        );
+
+    /// <summary>The header, the diagram and the panel beside it.</summary>
     /// <param name="head">What stands on top, as HTML.</param>
     /// <param name="width">The width of the diagram in pixels.</param>
     /// <param name="lanes">The names above the diagram's lanes, as HTML.</param>
     /// <param name="diagram">The diagram, as SVG.</param>
     /// <param name="steps">An article for each step of the diagram.</param>
     /// <param name="state">The state after the steps, as HTML; empty where there is none.</param>
-    internal static string Of(
-        string title,
+    internal static string Body(
         string head,
         int width,
         string lanes,
@@ -42,8 +48,6 @@ internal static class DiagramPage
         html.Append(
             CultureInfo.InvariantCulture,
             $"""
-            {Page.Head(title, "trace.css", hasScript: true)}
-            <body>
             <header class="top">
             {head}{Legend}</header>
             <main style="--diagram:{width}px">
@@ -65,10 +69,6 @@ internal static class DiagramPage
                 CultureInfo.InvariantCulture,
                 $"<div class=\"state\" aria-label=\"The state after the step\">\n{state}</div>\n"
             );
-        html.Append(
-            CultureInfo.InvariantCulture,
-            $"</section>\n</main>\n<script>\n{Page.Resource("trace.js")}</script>\n</body>\n</html>\n"
-        );
-        return html.ToString().ReplaceLineEndings("\n");
+        return html.Append("</section>\n</main>\n").ToString();
     }
 }

@@ -20,7 +20,8 @@ internal static class Page
     /// <param name="title">What the window is called.</param>
     /// <param name="style">The file with its style.</param>
     /// <param name="hasScript">Whether it has a script in it.</param>
-    internal static string Head(string title, string style, bool hasScript) =>
+    /// <param name="servedStyle">The further style of a page that the tool serves. Such a page may call its server.</param>
+    internal static string Head(string title, string style, bool hasScript, string? servedStyle = null) =>
         $"""
             <!DOCTYPE html>
             <html lang="en">
@@ -29,10 +30,10 @@ internal static class Page
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'{(
                 hasScript ? "; script-src 'unsafe-inline'" : ""
-            )}">
+            )}{(servedStyle is null ? "" : "; connect-src 'self'")}">
             <title>{Escape(title)}</title>
             <style>
-            {Resource(style)}</style>
+            {Resource(style)}{(servedStyle is null ? "" : Resource(servedStyle))}</style>
             </head>
             """;
 

@@ -1,8 +1,10 @@
 "use strict";
-(() => {
+// `isLive`: the run is being explored, so it opens at its end, and the focus stays where the user has it.
+const showRun = (isLive) => {
   document.documentElement.classList.add("js");
   const all = (selector) => [...document.querySelectorAll(selector)];
   const steps = all(".step");
+  if (steps.length === 0) return;
   const articles = all("article");
   const said = all(".said");
   const cells = all(".state td").map((cell) => [...cell.children]);
@@ -78,7 +80,7 @@
     ArrowRight: next, ArrowDown: next, ArrowLeft: previous, ArrowUp: previous,
     Home: () => found[0] ?? chosen, End: () => found.at(-1) ?? chosen,
   };
-  document.addEventListener("keydown", (e) => {
+  document.onkeydown = (e) => {
     if (e.altKey || e.ctrlKey || e.metaKey) return;
     if (e.key === "Escape" && search) {
       [search, ...lists].forEach((field) => { field.value = ""; });
@@ -97,7 +99,7 @@
     if (!move) return;
     e.preventDefault();
     choose(move(), true);
-  });
+  };
   all("nav button").forEach((b) => b.addEventListener("click", () => choose(moves[b.dataset.key](), true)));
 
   // Rows of the state are filtered by parts of their names, separated by spaces or commas.
@@ -111,8 +113,17 @@
     }
   });
 
+  if (isLive) {
+    choose(steps.length - 1, false);
+    const run = document.querySelector(".run");
+    run.scrollTop = run.scrollHeight;
+    return;
+  }
+
   // A run opens with its last state, which is what breaks the claim.
   const asked = /^#step-(\d+)$/.exec(location.hash);
   const first = document.querySelector(".end") && variables ? steps.length - 1 : 0;
   choose(asked ? Number(asked[1]) : first, Boolean(asked) || first > 0);
-})();
+};
+showRun(false);
+document.addEventListener("runchanged", () => showRun(true));

@@ -16,16 +16,26 @@ internal static class TracePage
     internal static string Of(TraceReport trace, SourceText? source)
     {
         var v = trace.Violation;
-        var story = v.Story.Value;
-        var diagram = new TraceDiagram(trace);
-        var filter = new StepFilter([.. story.Steps.Select(told => told.Step)]);
         var callees = source is null ? null : Traces.Callees(source);
         var title =
             v.Property.Length == 0
                 ? $"{trace.ProgramName}: a run of MODEL {trace.Model}"
                 : $"{trace.ProgramName}: {v.Property} is {Words.Shown(v)} in MODEL {trace.Model}";
-        return DiagramPage.Of(
-            title,
+        return DiagramPage.Of(title, Body(trace, source, callees, int.MaxValue));
+    }
+
+    /// <summary>The page without its frame. The diagram wraps its texts to fit into <paramref name="room"/> pixels, if it can.</summary>
+    internal static string Body(
+        TraceReport trace,
+        SourceText? source,
+        IReadOnlyDictionary<SourceSpan, IReadOnlyList<SourceSpan>>? callees,
+        int room
+    )
+    {
+        var story = trace.Violation.Story.Value;
+        var diagram = new TraceDiagram(trace, room);
+        var filter = new StepFilter([.. story.Steps.Select(told => told.Step)]);
+        return DiagramPage.Body(
             Head(trace) + filter.Controls(),
             diagram.Width,
             diagram.Heads(),

@@ -21,8 +21,7 @@ internal static class AttackPage
 
         var attacks = holes.ConvertAll(h => h.Told);
         var diagram = new AttackDiagram(attacks);
-        return DiagramPage.Of(
-            $"{program}: {deployment.Name} is refuted",
+        var body = DiagramPage.Body(
             Head(program, deployment, holes),
             diagram.Width,
             diagram.Heads(),
@@ -30,6 +29,7 @@ internal static class AttackPage
             attacks.SelectMany(Articles),
             Claims(holes)
         );
+        return DiagramPage.Of($"{program}: {deployment.Name} is refuted", body);
     }
 
     /// <summary>What an attack is called.</summary>

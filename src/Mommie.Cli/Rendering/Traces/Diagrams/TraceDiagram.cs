@@ -14,10 +14,12 @@ internal sealed class TraceDiagram
     private const int BoxHeight = 18;
     private const int LineHeight = 14;
     private const int RowGap = 8;
-    private const int TextWidth = 520;
+    private const int LeastTextWidth = 240;
+    private const int MostTextWidth = 520;
 
     private readonly Story story;
     private readonly Lanes lanes;
+    private readonly int textWidth;
     private readonly Drawing arrows = new();
     private readonly Drawing rows = new();
 
@@ -29,7 +31,7 @@ internal sealed class TraceDiagram
     private readonly Dictionary<int, List<string>> arrowsOf = [];
     private int arrowCount;
 
-    internal TraceDiagram(TraceReport trace)
+    internal TraceDiagram(TraceReport trace, int room)
     {
         story = trace.Violation.Story.Value;
         var steps = story.Steps.Select(told => told.Step).ToList();
@@ -43,11 +45,12 @@ internal sealed class TraceDiagram
             .Append("Byzantine")
             .Max(n => n.Length);
         lanes = new Lanes(trace.Lanes, named, (7 * longest) + 4, room: 0);
+        textWidth = Math.Clamp(room - lanes.Width, LeastTextWidth, MostTextWidth);
         Height = Draw(trace.Violation.Property.Length > 0);
     }
 
     /// <summary>The width in pixels.</summary>
-    internal int Width => lanes.Width + TextWidth;
+    internal int Width => lanes.Width + textWidth;
 
     /// <summary>The height in pixels.</summary>
     internal int Height { get; }
@@ -118,7 +121,7 @@ internal sealed class TraceDiagram
         return y + 28;
     }
 
-    private static List<(string Style, string Text)> LinesOf(StoryStep told) =>
+    private List<(string Style, string Text)> LinesOf(StoryStep told) =>
         [
             .. Describe(told)
                 .Prepend(
@@ -130,11 +133,11 @@ internal sealed class TraceDiagram
                     )
                 )
                 .SelectMany(line =>
-                    Drawing.Wrapped(line.Style, line.Text, TextWidth - 12).Select(text => (line.Style, text))
+                    Drawing.Wrapped(line.Style, line.Text, textWidth - 12).Select(text => (line.Style, text))
                 ),
         ];
 
-    private static int RowHeight(StoryStep told) => Math.Max(BoxHeight + 6, LinesOf(told).Count * LineHeight) + RowGap;
+    private int RowHeight(StoryStep told) => Math.Max(BoxHeight + 6, LinesOf(told).Count * LineHeight) + RowGap;
 
     private void DrawRow(StoryStep told, int y)
     {
@@ -149,14 +152,14 @@ internal sealed class TraceDiagram
             $"<g class=\"step\" role=\"button\" tabindex=\"0\" data-step=\"{step.Number}\" data-statements=\"{string.Join(' ', arrowsOf.GetValueOrDefault(step.Number, []))}\" aria-label=\"step {step.Number}: {title}\"><title>{title}</title>"
         );
         rows.Add(
-            $"<rect class=\"row\" x=\"{lanes.Width - 6}\" y=\"{y - 2}\" width=\"{TextWidth}\" height=\"{RowHeight(told) - 2}\" rx=\"4\"/>"
+            $"<rect class=\"row\" x=\"{lanes.Width - 6}\" y=\"{y - 2}\" width=\"{textWidth}\" height=\"{RowHeight(told) - 2}\" rx=\"4\"/>"
         );
         rows.Add(
             $"<rect class=\"box\" x=\"{middle - (width / 2)}\" y=\"{y}\" width=\"{width}\" height=\"{BoxHeight}\" rx=\"5\"/>"
         );
         rows.Text("name", "middle", middle, y + 13, step.Number == 0 ? "start" : $"{step.Number}", width + 8);
         foreach (var (i, (style, text)) in LinesOf(told).Index())
-            rows.Text(style, "start", lanes.Width, y + 12 + (i * LineHeight), text, TextWidth);
+            rows.Text(style, "start", lanes.Width, y + 12 + (i * LineHeight), text, textWidth);
         rows.Add($"</g>\n");
     }
 

@@ -1,0 +1,115 @@
+using Mommie.Api;
+using Mommie.Cli.Rendering;
+
+namespace Mommie.Cli.Exploring;
+
+/// <summary>Carries out the page's requests, one at a time. All tabs share one run.</summary>
+internal sealed class PageSession(Session session, WatchedRun run)
+{
+    private readonly Lock turn = new();
+    private (int Revision, StepMenu Steps)? menu;
+
+    private StepMenu Menu
+    {
+        get
+        {
+            if (menu is not { } listed || listed.Revision != run.Revision)
+                menu = listed = (run.Revision, new StepMenu(run.Current));
+            return listed.Steps;
+        }
+    }
+
+    /// <summary>Serves the page until Ctrl-C.</summary>
+    internal ExitCode Serve(IRenderer renderer)
+    {
+        var terminal = session.Terminal;
+        using (var server = new PageServer(Answer, session.ReportFailure))
+        {
+            var output = renderer.ForPeople ? terminal.Output : terminal.Error;
+            output.WriteLine($"Exploring MODEL {run.Current.Model} at {server.Start()}");
+            output.WriteLine("Press Ctrl-C to stop.");
+            output.Flush();
+            terminal.Interrupted.WaitHandle.WaitOne();
+        }
+
+        // The interrupt ends every computation, but a SCENARIO that is being written must be finished.
+        lock (turn)
+            return ExitCode.Ok;
+    }
+
+    private PageUpdate Answer(PageRequest request)
+    {
+        lock (turn)
+        {
+            Refresh();
+            var reply = Act(request);
+            return new(run.Revision, session.Compute(() => Parts(request, reply)));
+        }
+    }
+
+    private void Refresh() =>
+        session.Compute(() =>
+        {
+            run.Refresh();
+            return run.Revision;
+        });
+
+    // Null if the page only asks what has changed.
+    private ExplorationReply? Act(PageRequest request)
+    {
+        var argument = request.Argument.Trim();
+        switch (request.Action)
+        {
+            case "poll" or "filter":
+                return null;
+            case "why":
+                return session.Compute(() => run.Current.Why(argument));
+            case "eval":
+                return session.Compute(() => Evaluate(argument));
+            // After a reload or a click in another tab, the same id means another step.
+            case var _ when request.Revision != run.Revision:
+                return Replies.Refused("the run changed before this click arrived", "Choose again.");
+            case "save":
+                var saved = ScenarioSaving.Save(session, run, argument);
+                Refresh();
+                return saved;
+            case "counterexample":
+                return session.Compute(() => Counterexamples.Load(run, session.Terminal.Interrupted));
+            default:
+                return session.Compute(() => Move(request.Action, argument));
+        }
+    }
+
+    private ExplorationReply Evaluate(string expression)
+    {
+        var reply = run.Current.Evaluate(expression);
+        return reply.Lines is [var value] ? Replies.Done($"{expression} = {value}") : reply;
+    }
+
+    private ExplorationReply Move(string action, string argument)
+    {
+        var reply = action switch
+        {
+            "take" when Menu.Find(argument) is { } step => run.Current.Take(step),
+            "undo" => run.Current.Undo(argument),
+            "start" when argument.Length > 0 => run.Current.Start(argument),
+            _ => Replies.Refused($"the page does not offer '{action} {argument}'", "Reload the page."),
+        };
+        if (reply.Diagnostics.Count > 0)
+            return reply;
+        run.Adopt(run.Current);
+        return Replies.Done();
+    }
+
+    private Dictionary<string, string> Parts(PageRequest request, ExplorationReply? reply)
+    {
+        var isStale = request.Revision != run.Revision;
+        var parts = isStale ? ExploreParts.Of(run) : [];
+        if (isStale || request.Action == "filter")
+            parts["offers"] = StepButtons.Of(Menu.Matching(request.Filter), request.Filter, Menu.Problems);
+        // An answer about an earlier state would mislead, so a change of the run clears it.
+        if (isStale || reply is not null)
+            parts["reply"] = ExploreParts.Reply(reply ?? Replies.Done());
+        return parts;
+    }
+}

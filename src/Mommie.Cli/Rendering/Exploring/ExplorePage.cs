@@ -1,0 +1,47 @@
+using System.Security.Cryptography;
+using System.Text;
+
+namespace Mommie.Cli.Rendering;
+
+/// <summary>The frame of the page of <c>explore --serve</c>. Its script fills the empty elements with parts from the server.</summary>
+internal static class ExplorePage
+{
+    /// <summary>The pixels for the diagram: its column in explore.css, less a scroll bar.</summary>
+    internal const int DiagramRoom = 860;
+
+    private static readonly string Script = Page.Resource("trace.js") + Page.Resource("explore.js");
+
+    /// <summary>The policy for the response header. Only the page's own script runs, even if some value were not escaped.</summary>
+    internal static string Policy { get; } =
+        $"script-src 'sha256-{Convert.ToBase64String(SHA256.HashData(Encoding.UTF8.GetBytes(Script)))}'; "
+        + "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+    /// <summary>The document.</summary>
+    internal static string Html { get; } =
+        $"""
+            {Page.Head("mommie explore", "trace.css", hasScript: true, servedStyle: "explore.css")}
+            <body>
+            <div class="shown"><div id="problems" role="alert"></div><div id="run"></div></div>
+            <aside aria-label="What to do next">
+            <div class="row">
+            <button data-action="undo" data-argument="1">&#x2190; Back</button>
+            <button data-action="counterexample">Find a counterexample</button>
+            <output id="busy"></output>
+            </div>
+            <div id="remarks" role="status"></div>
+            <div id="starts"></div>
+            <label class="row"><b>Next step</b><input id="filter" type="text" placeholder="filter, such as r1 lie n=2" autocomplete="off"></label>
+            <div class="menu" tabindex="-1">
+            <div id="offers"></div>
+            <details open><summary>Disabled steps: click to ask why</summary><div id="disabled"></div></details>
+            </div>
+            <div id="reply" role="status"></div>
+            <form class="row" data-action="eval"><input type="text" required aria-label="expression" placeholder="expression, such as r1.term"><button>Evaluate</button></form>
+            <form class="row" data-action="save"><input type="text" required aria-label="name of the SCENARIO" value="explored"><button>Save as SCENARIO</button></form>
+            </aside>
+            <script>{Script}</script>
+            </body>
+            </html>
+
+            """.ReplaceLineEndings("\n");
+}

@@ -1,0 +1,140 @@
+using System.Text.Json;
+using Mommie.Cli.Tests.Rendering;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Exploring;
+
+/// <summary>The page of <c>explore --serve</c> in a browser at 1280 x 720, driven by the pointer.</summary>
+[Integration]
+public sealed class ExplorePageTests
+{
+    private const string Revision = "document.body.dataset.revision";
+
+    // Boxes that are cut at the side, and pairs of controls or of diagram texts that overlap.
+    private const string Flaws = """
+        (() => {
+          const all = (s) => [...document.querySelectorAll(s)].filter(e => e.checkVisibility());
+          const cut = all('html, h1, .run, .steps, .state, .menu, aside, button, pre').filter(e => e.scrollWidth > e.clientWidth + 1);
+          const overlapping = ['svg text', '.heads span', '.menu button', 'aside > *', '.shown header, .run, .steps, .state, aside'].flatMap(s => {
+            const boxes = all(s).map(e => [e, e.getBoundingClientRect()]);
+            return boxes.filter(([, a], i) => boxes.slice(i + 1).some(([, b]) =>
+              a.left < b.right - 2 && b.left < a.right - 2 && a.top < b.bottom - 2 && b.top < a.bottom - 2)).map(([e]) => e);
+          });
+          const below = document.documentElement.scrollHeight > innerHeight ? [document.body] : [];
+          return [...cut, ...overlapping, ...below].map(e => e.outerHTML.slice(0, 80)).join('\n');
+        })()
+        """;
+
+    private static async Task Open(Browser browser, ServedPage page)
+    {
+        await browser.Open(page.Address.AbsoluteUri);
+        await browser.Until($"{Revision} !== undefined");
+    }
+
+    private static async Task Click(Browser browser, string text)
+    {
+        await browser.Value(
+            $$"""
+            document.querySelector('.wanted')?.classList.remove('wanted');
+            [...document.querySelectorAll('button, summary')]
+              .find(b => b.checkVisibility() && b.textContent.includes({{JsonSerializer.Serialize(
+                text
+            )}})).classList.add('wanted')
+            """
+        );
+        await browser.Point(".wanted", click: true);
+    }
+
+    // Clicks, waits for the run to change, and checks the layout.
+    private static async Task Move(Browser browser, string text)
+    {
+        var before = await browser.Text(Revision);
+        await Click(browser, text);
+        await browser.Until($"{Revision} !== '{before}'");
+        Assert.Equal("", await browser.Text(Flaws));
+    }
+
+    private static Task Shows(Browser browser, string selector, string text) =>
+        browser.Until($"document.querySelector('{selector}').innerText.includes({JsonSerializer.Serialize(text)})");
+
+    [Fact]
+    public async Task The_equivocation_is_reached_and_saved_by_clicking()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await Open(browser, page);
+        await Click(browser, "c1.Win");
+        await Shows(browser, "#reply", "c1.Win: ");
+        await Move(browser, "Byzantine = {v1}");
+        foreach (var step in Explored.Equivocation)
+            await Move(browser, step);
+        await Shows(browser, "h1", "OneLeader is violated");
+        Assert.Equal(2, await browser.Number("document.querySelectorAll('.said.lie').length"));
+        await Move(browser, "Save as SCENARIO");
+        await Shows(browser, "#reply", "SCENARIO explored IN small");
+
+        await Move(browser, "Back");
+        await Shows(browser, "nav output", "step 3 of 3");
+        await browser.Point(".step[data-step='1'] .box", click: true);
+        await Move(browser, "Go back to here");
+        await Shows(browser, "nav output", "step 1 of 1");
+        await browser.Press("ArrowLeft");
+        await Shows(browser, "nav output", "the start");
+        Assert.Empty(browser.Errors);
+        Assert.Equal([page.Address.AbsoluteUri], browser.Requests.Distinct());
+    }
+
+    [Fact]
+    public async Task Saving_the_program_updates_the_page_without_a_click()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await Open(browser, page);
+        await Move(browser, "Find a counterexample");
+        scratch.Write("Election.mommie", Explored.Election.Replace("V >= 2", "V >= three"));
+        await Shows(browser, "#problems", "three");
+        await Shows(browser, "nav output", "step 4 of 4");
+        Assert.Equal("", await browser.Text(Flaws));
+        scratch.Write("Election.mommie", Explored.Election.Replace("V >= 2", "V >= 3"));
+        await Shows(browser, "#remarks", "no longer fits");
+    }
+
+    [Fact]
+    public async Task A_string_that_holds_HTML_is_shown_as_text()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Marked.mommie", Explored.Marked));
+        await Open(browser, page);
+        await Move(browser, "a.Say");
+        await Move(browser, "a.Hear");
+        await browser.Point("[data-action=eval] input", click: true);
+        await browser.Type("a.last");
+        await Click(browser, "Evaluate");
+        foreach (var part in new[] { "#reply", "#offers", ".state", ".steps", ".why" })
+            await Shows(browser, part, Explored.Markup);
+        Assert.Equal(0, await browser.Number("document.images.length"));
+        Assert.Empty(browser.Errors);
+    }
+
+    [Fact]
+    public async Task Thousands_of_steps_are_grouped_and_filtered()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Wide.mommie", Explored.Wide));
+        await Open(browser, page);
+        const string Visible =
+            "[...document.querySelectorAll('#offers button')].filter(b => b.checkVisibility()).length";
+        Assert.Equal(0, await browser.Number(Visible));
+        await Click(browser, "p2.Put");
+        await browser.Until($"{Visible} === 100");
+        await browser.Point("#filter", click: true);
+        await browser.Type("x=15 y=15 z=15");
+        await browser.Until($"{Visible} === 2");
+        await Move(browser, "p2.Put");
+        await Shows(browser, ".state", "45");
+    }
+}

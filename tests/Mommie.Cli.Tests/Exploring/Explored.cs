@@ -1,0 +1,71 @@
+namespace Mommie.Cli.Tests.Exploring;
+
+/// <summary>Programs for the tests of <c>explore --serve</c>.</summary>
+internal static class Explored
+{
+    /// <summary>The election of the README, whose quorum of two lets a Byzantine voter elect both candidates.</summary>
+    internal const string Election = """
+        PROGRAM Election
+
+        ROLE Candidate C;
+        ROLE Voter V;
+        ASSUME COUNT(V) == 4;
+        FAULTS { V BYZANTINE AT MOST 1; }
+
+        RECORD Vote { Candidate choice; }
+
+        NODE Voter IN V {
+          VAR Bool voted <- FALSE;
+          INPUT vote(Candidate c);
+          TRANSITION Cast ON vote(c) WHERE !voted
+          @@{ voted <- TRUE; PUBLISH [ME, c, NOONE] Vote(c); @@}
+        }
+
+        NODE Candidate IN C {
+          VAR Bool leader <- FALSE;
+          TRANSITION Win WHEN [V >= 2, ME, NOONE] Vote(ME)
+          @@{ leader <- TRUE; @@}
+        }
+
+        INVARIANT OneLeader : FORALL a IN C, b IN C : a.leader && b.leader => a == b
+
+        MODEL small { C = { c1, c2 }; V = { v1, v2, v3, v4 }; }
+
+        """;
+
+    /// <summary>How the buttons of that run begin, once v1 is Byzantine.</summary>
+    internal static readonly string[] Equivocation = ["v2.Cast c = c1", "c1.Win", "v3.Cast c = c2", "c2.Win"];
+
+    /// <summary>Markup that would show as an element, and run a script, if it were not escaped.</summary>
+    internal const string Markup = "</pre></script><img src=x onerror='document.title=1'>";
+
+    /// <summary>A program with <see cref="Markup"/> in a binding, a variable, a statement, an invariant and the source of a step.</summary>
+    internal const string Marked = $$"""
+        PROGRAM Marked
+        ROLE Peer P;
+        RECORD Note { String text; }
+        NODE Peer IN P {
+          VAR String last <- "";
+          INPUT go();
+          TRANSITION Say ON go() @@{ PUBLISH [ME, P, NOONE] Note("{{Markup}}"); @@}
+          TRANSITION Hear WHEN [P >= 1, ME, NOONE] Note n @@{ last <- n.text; @@}
+        }
+        INVARIANT Plain : FORALL p IN P : p.last != "{{Markup}}"
+        MODEL m { P = { a, b }; }
+
+        """;
+
+    /// <summary>Two nodes with 4,096 enabled steps each.</summary>
+    internal const string Wide = """
+        PROGRAM Wide
+        ROLE Peer P;
+        NODE Peer IN P {
+          VAR Int sum <- 0;
+          INPUT put(Int x, Int y, Int z);
+          TRANSITION Put ON put(x, y, z) @@{ sum <- x + y + z; @@}
+        }
+        INVARIANT Small : FORALL p IN P : p.sum < 100
+        MODEL m { P = { p1, p2 }; INT 0 .. 15; }
+
+        """;
+}
