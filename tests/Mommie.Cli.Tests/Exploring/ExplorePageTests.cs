@@ -14,7 +14,7 @@ public sealed class ExplorePageTests
     private const string Flaws = """
         (() => {
           const all = (s) => [...document.querySelectorAll(s)].filter(e => e.checkVisibility());
-          const cut = all('html, h1, .run, .steps, .state, .menu, aside, button, pre').filter(e => e.scrollWidth > e.clientWidth + 1);
+          const cut = all('html, h1, .find, .run, .steps, .state, .menu, aside, button, pre').filter(e => e.scrollWidth > e.clientWidth + 1);
           const overlapping = ['svg text', '.heads span', '.menu button', 'aside > *', '.shown header, .run, .steps, .state, aside'].flatMap(s => {
             const boxes = all(s).map(e => [e, e.getBoundingClientRect()]);
             return boxes.filter(([, a], i) => boxes.slice(i + 1).some(([, b]) =>

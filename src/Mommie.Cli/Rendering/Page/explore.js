@@ -2,11 +2,13 @@
 // The controls of explore --serve. The server keeps the run and renders all HTML; this sends it clicks and swaps in what it returns.
 (() => {
   const pollMilliseconds = 500;
+  const retryMilliseconds = 5000;
   const typingMilliseconds = 120;
   /** @param {string} selector */
   const element = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
   const filter = /** @type {HTMLInputElement} */ (element("#filter"));
   let revision = -1;
+  let hasFailed = false;
   let queue = Promise.resolve();
 
   const addReturnButtons = () => {
@@ -20,13 +22,28 @@
     });
   };
 
+  // Space is added below the diagram, so that the first visible step is not cut by the names of the lanes.
+  const scrollToEnd = () => {
+    const pane = element(".run");
+    pane.scrollTop = pane.scrollHeight;
+    if (pane.scrollTop === 0) return;
+    const edge = element(".heads").getBoundingClientRect().bottom;
+    const tops = [...pane.querySelectorAll(".step")].map((step) => step.getBoundingClientRect().top - edge);
+    element(".run svg").style.paddingBottom = `${tops.find((top) => top >= 0) ?? 0}px`;
+    pane.scrollTop = pane.scrollHeight;
+  };
+
   /** @param {{ revision: number, parts: Record<string, string> }} update */
   const show = (update) => {
     revision = update.revision;
+    hasFailed = false;
     for (const [id, html] of Object.entries(update.parts)) element(`#${id}`).innerHTML = html;
     if (!("run" in update.parts)) return;
     addReturnButtons();
+    // The panel is too low for a step's source, which opens on a click.
+    for (const source of document.querySelectorAll(".source")) source.removeAttribute("open");
     document.dispatchEvent(new Event("runchanged"));
+    scrollToEnd();
     // The focused button is gone, so Tab continues from the top of the new ones.
     if (document.activeElement === document.body) element(".menu").focus({ preventScroll: true });
     document.body.dataset.revision = String(revision);
@@ -34,6 +51,7 @@
 
   /** @param {string} text */
   const showFailure = (text) => {
+    hasFailed = true;
     const box = document.createElement("pre");
     box.className = "refused";
     box.textContent = text;
@@ -88,6 +106,6 @@
     typing = setTimeout(() => refresh("filter"), typingMilliseconds);
   });
 
-  const poll = () => refresh("poll").then(() => setTimeout(poll, pollMilliseconds));
+  const poll = () => refresh("poll").then(() => setTimeout(poll, hasFailed ? retryMilliseconds : pollMilliseconds));
   poll();
 })();

@@ -113,17 +113,11 @@ const showRun = (isLive) => {
     }
   });
 
-  if (isLive) {
-    choose(steps.length - 1, false);
-    const run = document.querySelector(".run");
-    run.scrollTop = run.scrollHeight;
-    return;
-  }
-
   // A run opens with its last state, which is what breaks the claim.
   const asked = /^#step-(\d+)$/.exec(location.hash);
   const first = document.querySelector(".end") && variables ? steps.length - 1 : 0;
-  choose(asked ? Number(asked[1]) : first, Boolean(asked) || first > 0);
+  if (isLive) choose(steps.length - 1, false);
+  else choose(asked ? Number(asked[1]) : first, Boolean(asked) || first > 0);
 };
 showRun(false);
 document.addEventListener("runchanged", () => showRun(true));
