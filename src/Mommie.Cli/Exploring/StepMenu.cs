@@ -96,7 +96,7 @@ internal sealed partial class StepMenu
 
     private static string Normalized(string text) => EqualsSign().Replace(text, "=");
 
-    // A word that ends in a digit is a whole number there, so that r1 does not find r10.
+    // A match must not end inside a number, so that r1 does not find r10.
     private static bool Contains(string text, string word)
     {
         const StringComparison AnyCase = StringComparison.OrdinalIgnoreCase;
