@@ -80,7 +80,7 @@ internal static class PlainTypes
             ? null
         : (
             $"holds a value of type {type.Name}",
-            "use a type that docs/stored-types.md lists as plain, or add a [JsonConverter], with [Versioned(ConverterAddedIn = N)] in a running service"
+            "use a type that docs/internals/codec.md lists as plain, or add a [JsonConverter], with [Versioned(ConverterAddedIn = N)] in a running service"
         );
 
     // A reference assembly replaces the private fields of a struct with a dummy one.

@@ -248,6 +248,9 @@ internal sealed class GateRun(
             Undivided = [.. names.Where(name => !IsWorthDividing(entry, name))],
             ExpectedStates = ExpectedStates(entry),
         };
+        // The searches with more integers only warn, which changes no verdict of a gate that is not strict.
+        if (!strict)
+            options.Budgets = new Dictionary<string, long>(options.Budgets) { ["integers"] = 0 };
         progress.Begin(Path.GetFileName(source.Path));
         var report = Verifier.Verify(source, texts, options, progress, cancel);
         if (cancel.IsCancellationRequested)

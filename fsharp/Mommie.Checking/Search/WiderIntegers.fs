@@ -174,7 +174,13 @@ let examine
         result
     else
         let allowance = Budgets.Allowance Map.empty
-        let candidates = stages allowance resolved plan
+        
+        let candidates =
+            if Budgets.amount options.Amounts Budgets.Verify.integers < statesPerStage then
+                [ [ 2L ] ]
+            else
+                stages allowance resolved plan
+
         let trials = Trials(search, options, resolved, not plan.Temporal.IsEmpty)
         trials.IsCut <- not allowance.Shortfalls.IsEmpty
         widen trials options.Amounts candidates result

@@ -17,7 +17,7 @@ internal sealed class PlainSchema
         IsPaged = random.Next(2) == 0;
         Leaf = NewType("Leaf", "sealed record", ["int", "string"]);
         Leaf.Members.ForEach(member => (member.Container, member.Setter) = ("{0}", "init"));
-        Subclasses = [NewType("Card", "sealed record", ["int", "Status"]), NewType("Cash", "sealed record", ["string", "Leaf"])];
+        Subclasses = [NewType("Card", "sealed record", ["int", "Status"]), NewType("Cash", "sealed record", ["int", "string", "Leaf"])];
         Inner = NewType("Inner", Pick(Kinds), ["int", "string", Pick(["Payment", "Status", "Leaf"])]);
         Root = NewType("Root", Pick(Kinds), ["int", "Inner", "Payment", "Status", "Leaf", "Money"]);
     }

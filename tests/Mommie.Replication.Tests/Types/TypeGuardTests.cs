@@ -109,7 +109,7 @@ public sealed class TypeGuardTests : IDisposable
         Assert.Equal(File.ReadAllText(scratch["backup.types.json"]), File.ReadAllText(scratch["rescue.types.json"]));
         Directory.Delete(Keys, recursive: true);
         await Tool.MommieAsync(
-            ["keys", "specs/Services/RaftService2.mommie", "--deployment", "specs/Services/raft2.deploy", "--hosted", "--members", "C=5", "--address", Scratch.FreeAddress(), "--restore", scratch["backup"], "-o", Keys]
+            ["keys", "specs/Services/RaftService2.mommie", "--deployment", "specs/Services/raft2.deploy", "--hosted", "--members", "C=5", "--addresses", Scratch.FreeAddress(), "--restore", scratch["backup"], "-o", Keys]
         );
         await using var restored = new LocalService(Keys);
         Assert.Contains("in another order", await RefusalAsync(restored, Shop.Of<Reordered>(isPlain: true)));

@@ -230,7 +230,7 @@ let entries: CatalogueEntry list =
             "MOM4031"
             "invalid explore command"
             "The MODEL, SCENARIO or step does not exist or is ambiguous, or the step fails. A session at a terminal \
-             continues; one that reads a pipe ends with exit code 2."
+             or in a browser continues; one that reads a pipe ends with exit code 2."
             "echo r1.Lead | mommie explore P.mommie"
             "model-checking.md, Exploring a run"
         entry

@@ -105,6 +105,15 @@ let entries: CatalogueEntry list =
             "public static readonly Owner Self = new(Environment.MachineName);"
             "replication.md, Static objects"
         entry
+            "MOM5111"
+            "stored member is not plain data"
+            "A hidden field, an ignored member, an interface or an unlisted subclass may mean something else after a \
+             restart, or in the next build. Under `[assembly: PlainData]` this is an error, and a replica refuses to \
+             start. Otherwise it stays a warning under warnings-as-errors. On a running service, change the member \
+             only with a new application version."
+            "private int? hash;"
+            "stored-types.md, Plain data"
+        entry
             "MOM5201"
             "tla2tools.jar not found"
             "The tool tries --tla2tools, MOMMIE_TLA2TOOLS and ~/.mommie/tla2tools.jar. The TLA+ project publishes the \

@@ -14,5 +14,9 @@ public sealed class SimulationTests
             query: random => new Get(Key(random))
         );
 
+    // Commit types.json. It shows whether a replica would refuse to start with your next build.
+    [Fact]
+    public void Stored_types_change_only_with_a_new_version() => StoredTypes.Check(() => new KeyValueStore());
+
     private static string Key(Random random) => $"key {random.Next(20)}";
 }
