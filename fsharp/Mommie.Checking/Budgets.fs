@@ -39,6 +39,16 @@ let outOfStates (limit: int64) (count: int64) (what: string) : Shortfall =
         Option = $"--max-states {10L * limit}"
     }
 
+/// The same for lies that the limit on accepted lies has withheld.
+let withheldLies (limit: int) : Shortfall =
+    {
+        Budget = "accepted-lies"
+        What =
+            $"lies with a digest or result that a node tests for after {limit} lies, or replies that a lie could cause"
+        Count = 1L
+        Option = $"DEPTH {limit + 1} in the MODEL"
+    }
+
 /// "1 event" or "2 events".
 let counted (count: int64) (noun: string) : string =
     $"""{count.ToString("N0", System.Globalization.CultureInfo.InvariantCulture)} {noun}{if count = 1L then "" else "s"}"""

@@ -223,6 +223,9 @@ let private explored
 
     let beyondLimit =
         [
+            if lies |> List.exists _.Fact.IsWithheld then
+                Budgets.withheldLies (Plan.adversary plan).MostLies
+
             for most in Option.toList options.MaxStates do
                 let largest = List.max (e.Distinct :: [ for _, a in answers -> a.States ])
 

@@ -209,6 +209,11 @@ let computedEarly (allowance: Budgets.Allowance) (plan: Plan.Plan) (placements: 
 
     List.ofSeq seen
 
+/// An integer far above these. It passes a threshold even if the lie's integer is first reduced or divided by some of them.
+let farAbove (integers: int64 list) : int64 =
+    let largest = integers |> List.fold (fun most n -> max most (abs (float n))) 2.0
+    int64 (min 1e9 (10.0 ** ceil (log10 (4.0 * largest * largest))))
+
 /// The integers outside INT that the transition computes, and then their neighbours; and how far lies get without them.
 let private survey
     (allowance: Budgets.Allowance)
@@ -250,7 +255,7 @@ let private survey
     if most < others.Length then
         allowance.RanOut code
 
-    List.take most others, reached
+    List.distinct (List.take most others @ [ farAbove computed ]), reached
 
 let private warning (model: Model) (t: Transition) (place: Span, index: int) (integers: int64 list) : Diagnostic =
     let what =

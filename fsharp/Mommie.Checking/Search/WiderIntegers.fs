@@ -35,7 +35,8 @@ let private applies (resolved: ResolvedModel) (plan: Plan.Plan) : bool =
     Span.same plan.Model.Ints.Span plan.Model.Span
     && List.exists hasIntegers (Omissions.plansOf resolved plan)
 
-/// The sets of further integers to try: 2, and then what the program writes or computes, with its neighbours, from the smallest on.
+/// The sets of further integers to try: 2; a far one of each sign; and what the program writes or computes, with its neighbours, from
+/// the smallest on.
 let private stages (allowance: Budgets.Allowance) (resolved: ResolvedModel) (plan: Plan.Plan) : int64 list list =
     let written =
         Walk.visited (fun visitor -> Walk.program visitor resolved.Program)
@@ -60,7 +61,8 @@ let private stages (allowance: Budgets.Allowance) (resolved: ResolvedModel) (pla
         |> List.except [ 0L; 1L ]
         |> List.sortBy (fun n -> abs (float n), n)
 
-    [ 2L ] :: List.chunkBySize integersPerStage others
+    let far = Runs.MissedIntegers.farAbove others
+    [ 2L ] :: [ far; -far ] :: List.chunkBySize integersPerStage others
 
 /// The searches of one MODEL, each with other integers.
 type private Trials
@@ -174,7 +176,7 @@ let examine
         result
     else
         let allowance = Budgets.Allowance Map.empty
-        
+
         let candidates =
             if Budgets.amount options.Amounts Budgets.Verify.integers < statesPerStage then
                 [ [ 2L ] ]

@@ -90,6 +90,8 @@ let private replay
 
 let private verdictOf (result: Result<LogReplay.Report, Diagnostic>) : string =
     match result with
+    // A stated limit of the checker, and no verdict on the log.
+    | Error refusal when refusal.Message.Contains "the checker enumerates at most" -> "too large"
     | Error _ -> "malformed"
     | Ok report when report.IsValid -> "valid"
     | Ok report when List.exists Diagnostic.isError report.Diagnostics -> "invalid"

@@ -19,6 +19,8 @@ let private any: string = "WHEN [_, ME, NOONE] Block b"
 
 let private missed: string list =
     [
+        $"{any} @@{{ IF (b.n - 10 > 4) {{ fooled <- TRUE; }} @@}}"
+        $"{any} @@{{ fooled <- b.n / 100 > 10; @@}}"
         $"{any} @@{{ IF (b.n > 1) {{ fooled <- TRUE; }} @@}}"
         $"{any} @@{{ IF (b.n >= 0) {{ open <- {{}}; }} ELSE {{ fooled <- TRUE; }} @@}}"
         $"{any} WHERE b.n IN open {fooled}"

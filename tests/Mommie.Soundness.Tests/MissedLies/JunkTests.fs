@@ -168,4 +168,34 @@ let all: Test =
 
                 Expect.equal (check Plan.allReductions text).Verdict Verdict.Violated "the first lie is the fourth step"
             }
+            test "nor do replies to them, and a limit that withholds a value is named" {
+                let acknowledged (issuer: string) : ModelResult =
+                    follower
+                        "RECORD Block { Int n; } RECORD Append { Int n; DIGEST<Block> id; } RECORD Ack { Int n; } RECORD Guess { DIGEST<Block> id; }"
+                        $"VAR Int n <- 0; VAR Bool fooled <- FALSE;
+                          TRANSITION Send FOR Int k IN {{ n }} WHERE k < 3 @@{{ PUBLISH [ME, F, NOONE] Append(k, DIGEST(Block(k))); @@}}
+                          TRANSITION Store WHEN [{issuer}, ME, NOONE] Append a @@{{ PUBLISH [ME, F, NOONE] Ack(a.n); @@}}
+                          TRANSITION Commit WHEN [F >= 1, ME, NOONE] Ack a WHERE a.n == n && n < 3 @@{{ n <- n + 1; @@}}
+                          TRANSITION Pay WHEN [l L == 1, ME, NOONE] Guess g WHERE n == 3 && g.id == DIGEST(Block(n * 100)) @@{{ fooled <- TRUE; @@}}"
+                        "!f.fooled"
+                        "INT 0 .. 1;"
+                    |> check Plan.allReductions
+
+                Expect.equal (acknowledged "p F == 1").Verdict Verdict.Violated "no reply can stem from a lie"
+                Expect.exists (acknowledged "_").LeftOut (fun cut -> cut.Budget = "accepted-lies") "some can"
+            }
+            test "digests that differ in a principal which a constant names are told apart" {
+                (follower
+                    "CONST Leader one; CONST Leader other; RECORD Block { Int n; Leader payee; } RECORD Guess { DIGEST<Block> id; }"
+                    ("VAR Bool fooled <- FALSE; VAR SET<DIGEST<Block>> kept <- {};
+                      INIT @@{ PUBLISH [ME, F, NOONE] Guess(DIGEST(Block(7, one))); @@}
+                      TRANSITION Open WHERE kept != {} @@{ PUBLISH [ME, F, NOONE] Block(7, other); @@}
+                      TRANSITION Test WHEN [F >= 1, ME, NOONE] Block b @@{ fooled <- DIGEST(b) IN kept; @@}"
+                     + store)
+                    "!f.fooled"
+                    "one = l1; other = l2; INT 0 .. 1;")
+                    .Replace("{ l1 }", "{ l1, l2 }")
+                |> check Plan.allReductions
+                |> expectFoundOrReported "the other payee"
+            }
         ]

@@ -33,6 +33,7 @@ let private partsOf (fact: Fact) : int * int64 * string list =
     | Fact.Keeps junk -> 5, 0L, [ junk ]
     | Fact.Accepts shape -> 6, shape, []
     | Fact.Mixes record -> 7, 0L, [ record ]
+    | Fact.Withheld -> 8, 0L, []
 
 let private ofParts (tag: int, number: int64, texts: string list) : Fact =
     match tag, texts with
@@ -44,6 +45,7 @@ let private ofParts (tag: int, number: int64, texts: string list) : Fact =
     | 5, [ junk ] -> Fact.Keeps junk
     | 6, [] -> Fact.Accepts number
     | 7, [ record ] -> Fact.Mixes record
+    | 8, [] -> Fact.Withheld
     | _ -> raise (InvalidDataException "unknown kind of note")
 
 let write (out: BinaryWriter) (plan: Plan.Plan) : unit =

@@ -11,10 +11,10 @@ internal static class LeftOut
 
     /// <summary>
     /// Those of a MODEL that show by default. The summary has the reason for an undecided MODEL, and nearly every search for a
-    /// warning takes a sample. But a search with more integers that stops may have missed a violation.
+    /// warning takes a sample. But a lie that was not tried may hide a violation.
     /// </summary>
     internal static IEnumerable<Shortfall> Of(ModelReport model, bool verbose) =>
-        model.LeftOut.Where(s => verbose || s.Budget == "integers");
+        model.LeftOut.Where(s => verbose || s.Budget is "integers" or "accepted-lies");
 
     internal static string Text(Shortfall shortfall) =>
         shortfall.Option.Length == 0 ? shortfall.What : $"{shortfall.What}; try {shortfall.Option}";

@@ -21,12 +21,18 @@ let private byzantineAmong (principals: Expr) : Expr =
 let private hasByzantine (principals: Expr) : Expr =
     test BinaryOp.Greater (call Builtin.Count TInt [ byzantineAmong principals ]) (integer 0L)
 
-let private someoneLies (program: Program) : Expr list =
-    [
-        for fault in program.Faults do
-            if fault.Kind.IsByzantine then
-                hasByzantine (make (TSet(TRole fault.Role)) (RoleSet fault.Role))
-    ]
+/// The roles that may have Byzantine members.
+let private byzantineRoles (program: Program) : string list =
+    program.Faults |> List.filter _.Kind.IsByzantine |> List.map _.Role
+
+/// Those of them that the type of the pattern's issuer slot allows.
+let private byzantineIssuers (program: Program) (p: Pattern) : string list =
+    match Walk.issuerExprs p.Issuer with
+    | { Type = TRole role | TSet(TRole role) } :: _ -> List.filter ((=) role) (byzantineRoles program)
+    | _ -> byzantineRoles program
+
+let private someoneLies (roles: string list) : Expr list =
+    [ for role in roles -> hasByzantine (make (TSet(TRole role)) (RoleSet role)) ]
 
 /// A condition that is true whenever the pattern may have matched a lie. It evaluates only the slots that `isUsable` allows.
 let private mayBeLie (program: Program) (isUsable: Expr -> bool) (p: Pattern) : Expr list =
@@ -47,7 +53,7 @@ let private mayBeLie (program: Program) (isUsable: Expr -> bool) (p: Pattern) : 
         [
             test BinaryOp.GreaterEqual (call Builtin.Weight TInt [ byzantineAmong among; weights ]) total
         ]
-    | _ -> someoneLies program
+    | _ -> someoneLies (byzantineIssuers program p)
 
 /// The variables that decide the values of the given ones, which are included: by what is assigned, or by whether it is.
 let rec private sources (node: Node) (variables: Set<string>) : Set<string> =
@@ -92,6 +98,7 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
                 looksOf node t
                 |> List.exists (fun look ->
                     carries program learned look.Pattern.Record
+                    && not (byzantineIssuers program look.Pattern).IsEmpty
                     || known.Contains look.Pattern.Record)
 
             let changed =
@@ -113,7 +120,7 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
                     |> List.collect _.Body
                     |> Walk.statements do
                     match s.Node with
-                    | PublishStatement p when not (carries program learned p.RecordType) -> p.RecordType
+                    | PublishStatement p -> p.RecordType
                     | _ -> ()
             ]
 
@@ -121,7 +128,7 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
         | more when more = known -> known
         | more -> close more
 
-    close Set.empty
+    close Set.empty |> Set.filter (carries program learned >> not)
 
 /// Conditions, for the start of the body, of which one holds if the firing uses a lie with a value of the `learned` types, or one of
 /// their `reactions`.
@@ -143,7 +150,7 @@ let private usesLie
         if carries program learned look.Pattern.Record then
             mayBeLie program (if look.IsTrigger then readsNoStatement else isConstant) look.Pattern
         elif reactions.Contains look.Pattern.Record then
-            someoneLies program
+            someoneLies (byzantineRoles program)
         else
             [])
     |> List.distinctBy (Show.expr program)

@@ -24,6 +24,8 @@ type Fact =
     | Accepts of shape: int64
     /// Anywhere: honest nodes published, held or looked for a statement of this type with junk in it.
     | Mixes of record: string
+    /// Anywhere: a lie lacked a value at a node that was past the limit on accepted lies.
+    | Withheld
 
 /// The notes of a whole MODEL are those of its parts together.
 [<NoEquality; NoComparison>]

@@ -51,7 +51,7 @@ type Detector(world: World, liar: Universe.Liar) =
 
     let rec shapeOf (v: Value) : int64 =
         if not (shapes.ContainsKey v) then
-            shapes[v] <- Junk.shapeOf shapeOf v
+            shapes[v] <- Junk.shapeOf world shapeOf v
 
         shapes[v]
 
@@ -76,7 +76,7 @@ type Detector(world: World, liar: Universe.Liar) =
     let lackedBy (receiver: Receiver) (value: Junk.Typed) : Junk.Typed list option =
         needs (fun (t, v) -> liar.Says(receiver.State, t, v)) value
 
-    // What the limit on accepted lies withholds has a `bound` line.
+    // What the limit on accepted lies withholds is left out, and no warning.
     let isPastLimit (receiver: Receiver) : bool =
         receiver.Node.Plan.Node.Variables
         |> List.tryFindIndex (fun v -> v.Name = Learnable.acceptedLies)
@@ -120,9 +120,12 @@ type Detector(world: World, liar: Universe.Liar) =
         match receiver with
         | _ when not (mustBeLearned value) -> ()
         | ValueNone -> await span "" value
-        | ValueSome node when isPastLimit node -> ()
         | ValueSome node ->
+            let isLimited = isPastLimit node
+
             match defaultArg (lackedBy node value) [] with
+            | [] when isLimited -> ()
+            | _ when isLimited -> log.Add(Span.none, Fact.Withheld)
             | [] -> await span "" value
             | (_, missing) :: _ -> log.Add(span, Fact.Lacks("", shown missing))
 
@@ -198,9 +201,12 @@ type Detector(world: World, liar: Universe.Liar) =
             |> Option.bind _.Alone.TryFind(i)
             |> Option.forall (fun admits -> admits v)
 
-        if List.exists mustBeLearned values && not (isPastLimit receiver) then
+        if List.exists mustBeLearned values then
             match List.map (lackedBy receiver) values with
             | lacked when List.contains None lacked || not (Array.forall isAdmitted fields) -> ()
+            | lacked when isPastLimit receiver ->
+                if List.exists (Option.get >> List.isEmpty >> not) lacked then
+                    log.Add(Span.none, Fact.Withheld)
             | lacked ->
                 for _, missing in List.collect Option.get lacked do
                     for record in Views.typesOf p do

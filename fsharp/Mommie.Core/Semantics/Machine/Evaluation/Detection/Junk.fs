@@ -109,11 +109,14 @@ let rec needs (world: World) (isKnown: Typed -> bool) (t: Type, v: Value) : Type
     | _ -> ofItems () |> Option.orElse (Some [ t, v ])
 
 /// A hash that is the same for all the values that *symmetry* may identify, whether or not that reduction is on.
-let shapeOf (ofItem: Value -> int64) (v: Value) : int64 =
+let shapeOf (world: World) (ofItem: Value -> int64) (v: Value) : int64 =
     let hashOf (number: int64) (text: string) (items: int64[]) : int64 =
         int64 (Value(v.Kind, number, text, Array.map ofInt items).Hash)
 
     match v.Kind with
+    // No symmetry moves the value of a constant.
+    | Kind.Principal
+    | Kind.Atom when world.Constants.ContainsValue v -> int64 v.Hash
     | Kind.Principal
     | Kind.Atom -> hashOf 0L "" [||]
     | Kind.Set
