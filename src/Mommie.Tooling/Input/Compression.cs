@@ -27,8 +27,18 @@ internal static class Compression
         var copy = File.Create(Path.GetTempFileName(), 1 << 16, FileOptions.DeleteOnClose);
         try
         {
-            using var gzip = new GZipStream(file, CompressionMode.Decompress, leaveOpen: true);
-            gzip.CopyToAsync(copy, cancel).GetAwaiter().GetResult();
+            using var gzip = new GZipStream(new LastByteApart(file), CompressionMode.Decompress, leaveOpen: true);
+            var buffer = new byte[1 << 16];
+            // CopyTo would read the file to its end, whatever it has used of it.
+            for (int count; (count = gzip.Read(buffer)) > 0; cancel.ThrowIfCancellationRequested())
+                copy.Write(buffer, 0, count);
+            if (file.Position < file.Length)
+                throw new InputException(
+                    "MOM8003",
+                    path,
+                    "this gzip file has other data after its end",
+                    "Put that data into a file of its own."
+                );
             copy.Position = 0;
             return copy;
         }

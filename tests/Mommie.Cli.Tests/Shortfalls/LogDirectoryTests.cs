@@ -80,6 +80,19 @@ public sealed class LogDirectoryTests : IDisposable
         Assert.Contains("damaged or incomplete", outcome.Output + outcome.Error);
     }
 
+    [Fact]
+    public void Data_after_a_gzip_member_is_read_or_refused()
+    {
+        var second = File.ReadAllBytes(Write("p1.ndjson.gz", Stand(2)));
+        var path = Write("p1.ndjson.gz", Header + Stand(1));
+        File.AppendAllBytes(path, second);
+        Assert.Contains("2 events, all valid", Replay().Output);
+
+        File.AppendAllText(path, Stand(3));
+        var outcome = Replay();
+        Assert.Contains("other data after its end", outcome.Output + outcome.Error);
+    }
+
     private static string Stand(int term) =>
         $$$"""{"node":"p1","sent":{"value":{"term":{{{term}}} },"to":["p2"],"record":"Ask"}}""" + "\n";
 
