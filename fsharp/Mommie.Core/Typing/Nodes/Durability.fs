@@ -16,7 +16,7 @@ let private forgetsEverything (program: Program) (node: Node) : Diagnostic list 
             && not (List.exists _.Stable node.Variables)
         then
             for clause in program.Restarts |> List.filter (fun c -> c.Kind.IsRestart && isRelated c) ->
-                Diagnostic.warning "MOM2905" clause.Span $"a {node.Role} may restart, but has no STABLE variable"
+                Diagnostic.warning "MOM2905" clause.Span $"NODE {node.Role} may restart, but has no STABLE variable"
                 |> Diagnostic.withMend
                     "Declare the variables that it keeps on disk as STABLE VAR. If it has no disk, write AMNESIA instead of RESTART."
     ]
@@ -27,7 +27,7 @@ let private neverRestarts (program: Program) (node: Node) : Diagnostic list =
     [
         if not (Restarts.mayRestart program node.Role) then
             for v in node.Variables |> List.filter _.Stable |> List.truncate 1 ->
-                Diagnostic.warning "MOM2906" v.Span $"'{v.Name}' is STABLE, but a {node.Role} never restarts"
+                Diagnostic.warning "MOM2906" v.Span $"'{v.Name}' is STABLE, but NODE {node.Role} never restarts"
                 |> Diagnostic.withMend $"Write FAULTS {{ {members} RESTART; }}, or remove STABLE."
     ]
 
