@@ -28,7 +28,8 @@ internal static class OptInErrors
         var configured = Configured(context, rule.Id, location.SourceTree!);
         if (configured != ReportDiagnostic.Suppress)
         {
-            var severity = isError || configured == ReportDiagnostic.Error ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
+            var severity =
+                isError || configured == ReportDiagnostic.Error ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
             context.ReportDiagnostic(
                 Diagnostic.Create(rule, location, severity, additionalLocations: null, properties: null, arguments)
             );

@@ -84,7 +84,10 @@ internal sealed class PlainDataMembers(StoredTypes stored)
             .Declared.SelectMany(codec => codec.AllInterfaces)
             .Any(face =>
                 IsOfLibrary(face, "ICodec")
-                && (face.TypeArguments[0] is ITypeParameterSymbol || SymbolEqualityComparer.Default.Equals(face.TypeArguments[0], type))
+                && (
+                    face.TypeArguments[0] is ITypeParameterSymbol
+                    || SymbolEqualityComparer.Default.Equals(face.TypeArguments[0], type)
+                )
             );
 
     private string? ObjectionTo(TypeUse use)
@@ -122,7 +125,11 @@ internal sealed class PlainDataMembers(StoredTypes stored)
         var unlisted = stored
             .Declared.Where(other =>
                 !other.IsAbstract
-                && PlainTypes.Bases(other).Skip(1).Concat(other.AllInterfaces).Contains(type, SymbolEqualityComparer.Default)
+                && PlainTypes
+                    .Bases(other)
+                    .Skip(1)
+                    .Concat(other.AllInterfaces)
+                    .Contains(type, SymbolEqualityComparer.Default)
                 && !listed.Exists(subclass => StoredTypes.Is(subclass, other))
             )
             .OrderBy(other => other.Name, StringComparer.Ordinal)
@@ -135,7 +142,11 @@ internal sealed class PlainDataMembers(StoredTypes stored)
     // Google.Protobuf's messages are plain by their contract, although their fields are private.
     private void Enter(INamedTypeSymbol type, TypeUse holder)
     {
-        if (PlainTypes.HasConverter(type) || type.AllInterfaces.Any(face => face.ToDisplayString() == "Google.Protobuf.IMessage") || !entered.Add(type))
+        if (
+            PlainTypes.HasConverter(type)
+            || type.AllInterfaces.Any(face => face.ToDisplayString() == "Google.Protobuf.IMessage")
+            || !entered.Add(type)
+        )
         {
             return;
         }
@@ -159,11 +170,18 @@ internal sealed class PlainDataMembers(StoredTypes stored)
         var use = new TypeUse(type, $"{member.ContainingType.Name}.{name}", location, holder.IsState);
         if (PlainTypes.IsIgnored(member))
         {
-            found.Add((use, "has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time"));
+            found.Add(
+                (use, "has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time")
+            );
         }
         else if (!IsVisible(member))
         {
-            found.Add((use, "is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"));
+            found.Add(
+                (
+                    use,
+                    "is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
+                )
+            );
         }
         else if (!PlainTypes.HasConverter(member))
         {

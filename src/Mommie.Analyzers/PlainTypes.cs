@@ -69,7 +69,10 @@ internal static class PlainTypes
     /// <summary>Null unless it is a set or dictionary whose keys are not plain.</summary>
     public static (string Reason, string Fix)? KeyObjection(INamedTypeSymbol type) =>
         Keyed.Contains(type.Name) && CanChange(type.TypeArguments[0])
-            ? ("has keys that can change, or that are compared by reference", "use scalars, or immutable records of them, as keys")
+            ? (
+                "has keys that can change, or that are compared by reference",
+                "use scalars, or immutable records of them, as keys"
+            )
             : null;
 
     private static (string Reason, string Fix)? FrameworkObjection(INamedTypeSymbol type, bool isState) =>

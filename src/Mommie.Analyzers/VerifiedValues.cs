@@ -34,7 +34,8 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
     );
 
     /// <inheritdoc/>
-    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } = ImmutableArray.Create(Rule, NotPlain);
+    public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
+        ImmutableArray.Create(Rule, NotPlain);
 
     /// <inheritdoc/>
     public override void Initialize(AnalysisContext context)
@@ -63,7 +64,9 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
             ReportVerified(context, stored, reported);
         }
 
-        foreach (var (use, objection) in new PlainDataMembers(stored).Find().Where(one => reported.Add(one.Use.Location)))
+        foreach (
+            var (use, objection) in new PlainDataMembers(stored).Find().Where(one => reported.Add(one.Use.Location))
+        )
         {
             OptInErrors.Report(context, NotPlain, use.Location, isDeclared, use.Name, objection);
         }
@@ -74,7 +77,11 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
         }
     }
 
-    private static void ReportVerified(CompilationAnalysisContext context, StoredTypes stored, HashSet<Location> reported)
+    private static void ReportVerified(
+        CompilationAnalysisContext context,
+        StoredTypes stored,
+        HashSet<Location> reported
+    )
     {
         var uses = stored
             .Roots.OrderBy(root => !root.IsState)

@@ -36,7 +36,13 @@ public static class StoredTypes
         ArgumentNullException.ThrowIfNull(create);
         ICommandExecutor Create()
         {
-            var executor = new CommandExecutor<TCommand, TResult>(create(), commandCodec, resultCodec, "", NullLogger.Instance);
+            var executor = new CommandExecutor<TCommand, TResult>(
+                create(),
+                commandCodec,
+                resultCodec,
+                "",
+                NullLogger.Instance
+            );
 
             // As at a host, this finds the dictionaries that were made outside the constructor.
             executor.Snapshot();
@@ -65,15 +71,24 @@ public static class StoredTypes
         var committed = file.Read();
         if (committed is not null && TypeDifferences.UpTo(committed.LatestVersion, committed, built) is [_, ..] found)
         {
-            throw Failure($"The types differ from {file.Path}. If no service has stored the old ones, delete that file. Otherwise:", found);
+            throw Failure(
+                $"The types differ from {file.Path}. If no service has stored the old ones, delete that file. Otherwise:",
+                found
+            );
         }
 
         if (built.LatestVersion < committed?.LatestVersion)
         {
-            throw new InvalidOperationException($"{file.Path} has application version {committed.LatestVersion}, which this build lacks.");
+            throw new InvalidOperationException(
+                $"{file.Path} has application version {committed.LatestVersion}, which this build lacks."
+            );
         }
 
-        if (committed is null || built.LatestVersion > committed.LatestVersion || built.In(1).Roots.Count != committed.In(1).Roots.Count)
+        if (
+            committed is null
+            || built.LatestVersion > committed.LatestVersion
+            || built.In(1).Roots.Count != committed.In(1).Roots.Count
+        )
         {
             File.WriteAllBytes(file.Path, built.Write());
             throw new InvalidOperationException($"Wrote {file.Path}: commit it, and run the test again.");

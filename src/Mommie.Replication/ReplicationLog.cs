@@ -168,10 +168,18 @@ internal static partial class ReplicationLog
     )]
     public static partial void NotPlain(ILogger logger, string node, string objections);
 
-    [LoggerMessage(121, LogLevel.Warning, "{Node} runs a build that may diverge or misread stored values, because {Reason}: {Differences}")]
+    [LoggerMessage(
+        121,
+        LogLevel.Warning,
+        "{Node} runs a build that may diverge or misread stored values, because {Reason}: {Differences}"
+    )]
     public static partial void ChangedTypes(ILogger logger, string node, string reason, string differences);
 
-    [LoggerMessage(122, LogLevel.Warning, "{Node} cannot record its types, so it cannot check the next build against them: {Reason}")]
+    [LoggerMessage(
+        122,
+        LogLevel.Warning,
+        "{Node} cannot record its types, so it cannot check the next build against them: {Reason}"
+    )]
     public static partial void NoDescription(ILogger logger, string node, string reason);
 
     [LoggerMessage(
@@ -181,6 +189,10 @@ internal static partial class ReplicationLog
     )]
     public static partial void UnequalHeaps(ILogger logger, string node, long own, string peer, long theirs);
 
-    [LoggerMessage(124, LogLevel.Warning, "{Node} has now finished the batch at position {Position}, so it must not be skipped")]
+    [LoggerMessage(
+        124,
+        LogLevel.Warning,
+        "{Node} has now finished the batch at position {Position}, so it must not be skipped"
+    )]
     public static partial void Completed(ILogger logger, string node, long position);
 }

@@ -112,13 +112,20 @@ public sealed class BadInputTests
     {
         var answer = Execute(DirectReplica.Of(() => new Parsing(), new()), []);
         Assert.Contains("or mark it [JsonIgnore] if it is a cache", Encoding.UTF8.GetString(answer.Payload.Span));
-        Assert.EndsWith("or compute it each time", Assert.Throws<CommandFailedException>(() => answer.PayloadOrThrow()).Message);
+        Assert.EndsWith(
+            "or compute it each time",
+            Assert.Throws<CommandFailedException>(() => answer.PayloadOrThrow()).Message
+        );
     }
 
     private static MemoryStream Stream(string text) => new(Encoding.Latin1.GetBytes(text));
 
     private static Messages.Answer Execute(ReplicatedState replica, string[] command) =>
-        DirectReplica.Execute(replica, "c1", Call.Command(ServiceFormat.Latest, Codec.Json<string[]>().Encode(command)))[0];
+        DirectReplica.Execute(
+            replica,
+            "c1",
+            Call.Command(ServiceFormat.Latest, Codec.Json<string[]>().Encode(command))
+        )[0];
 
     private sealed class Parsing() : StateMachine<int, string[], bool>(0)
     {

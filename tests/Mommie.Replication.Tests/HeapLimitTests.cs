@@ -23,7 +23,9 @@ public sealed class HeapLimitTests : IDisposable
         ServiceKeys.Create(scratch["keys"], ReplicationProtocol.Raft, Scratch.FreeAddress());
         int[] limits = [leader, second, third];
         processes.AddRange(limits.Select((limit, i) => Start($"r{i + 1}", limit)));
-        await using var client = new ReplicatedClient<int, int>(new() { Keys = scratch["keys"], Timeout = TimeSpan.FromMinutes(2) });
+        await using var client = new ReplicatedClient<int, int>(
+            new() { Keys = scratch["keys"], Timeout = TimeSpan.FromMinutes(2) }
+        );
         var cancellation = TestContext.Current.CancellationToken;
         Assert.Equal(1, await client.InvokeAsync(1, cancellation));
         await LoggedAsync("r1 leads");

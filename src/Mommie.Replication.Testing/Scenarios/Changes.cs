@@ -41,7 +41,9 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
         }
 
         var revocation =
-            ServiceFormat.Of(cluster.Format).SessionRules.OrdersCredentials && revoked is null && Happens(Troubles.Operators, 0.15)
+            ServiceFormat.Of(cluster.Format).SessionRules.OrdersCredentials
+            && revoked is null
+            && Happens(Troubles.Operators, 0.15)
                 ? RevokeAsync()
                 : Task.CompletedTask;
         var interruption = Happens(Troubles.Operators, 0.2) ? Dice.Between(Moment, Interlude) : (TimeSpan?)null;

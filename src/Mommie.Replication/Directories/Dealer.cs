@@ -16,8 +16,7 @@ internal static class Dealer
 {
     /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
     public static bool HasTooFewClients(Plan plan) =>
-        HasSessions(plan)
-        && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
+        HasSessions(plan) && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
 
     /// <param name="plan">The plan.</param>
     /// <param name="directory">Where the directories go.</param>
@@ -36,7 +35,8 @@ internal static class Dealer
             (named, root) => Complete(named, root, isHosted)
         );
 
-    private static bool HasSessions(Plan plan) => ServiceFormat.Of(plan.ServiceFormat ?? ServiceFormat.Legacy).HasSessions;
+    private static bool HasSessions(Plan plan) =>
+        ServiceFormat.Of(plan.ServiceFormat ?? ServiceFormat.Legacy).HasSessions;
 
     private static void Complete(Plan plan, string root, bool isHosted)
     {

@@ -20,7 +20,8 @@ internal sealed record TypeFile(string Path)
         {
             return File.Exists(Path) ? TypeDescription.Read(PlanText.ToUtf8(File.ReadAllBytes(Path))) : null;
         }
-        catch (Exception e) when (e is IOException or UnauthorizedAccessException or InvalidDataException or ArgumentException)
+        catch (Exception e)
+            when (e is IOException or UnauthorizedAccessException or InvalidDataException or ArgumentException)
         {
             throw new InvalidDataException($"{Path} cannot be read: {e.Message.TrimEnd('.')}", e);
         }

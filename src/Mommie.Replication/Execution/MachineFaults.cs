@@ -43,7 +43,9 @@ internal static class MachineFaults
         {
             null => null,
             OutOfMemoryException lack => lack,
-            AggregateException all => all.InnerExceptions.Select(OutOfMemoryIn).FirstOrDefault(lack => lack is not null),
+            AggregateException all => all
+                .InnerExceptions.Select(OutOfMemoryIn)
+                .FirstOrDefault(lack => lack is not null),
             _ => OutOfMemoryIn(e.InnerException),
         };
 

@@ -210,7 +210,11 @@ internal sealed class MachineRunner
     // It must not fail the command, since a build without the attribute would execute it.
     private void WarnOfLateRoot(StoredRoot root)
     {
-        if (lateRoots.TryAdd(root, true) && IsPlain && ApplicationTypes.Mentioned(root.Type).Any(type => !ApplicationTypes.IsFramework(type)))
+        if (
+            lateRoots.TryAdd(root, true)
+            && IsPlain
+            && ApplicationTypes.Mentioned(root.Type).Any(type => !ApplicationTypes.IsFramework(type))
+        )
         {
             observer.Caution(
                 $"{root.Title} has the type {TypeNames.Short(root.Type)}, which was not checked at the start: create one such dictionary in the state machine's constructor"

@@ -72,7 +72,15 @@ internal sealed class EpochReplica : IAsyncDisposable
             Lease = lease,
         };
         state.Begin(initial);
-        var setup = ReplicaSetup.Open(directory, name, state, View, host.Machine.Types, application.Options, application.Logger);
+        var setup = ReplicaSetup.Open(
+            directory,
+            name,
+            state,
+            View,
+            host.Machine.Types,
+            application.Options,
+            application.Logger
+        );
         (protocol, supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
         setup = Joined(application.Complete(Placed(setup))) with { Acceptor = door.EntranceOf(tag ?? "") };
         setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);

@@ -11,7 +11,8 @@ namespace Mommie.Replication.Hosting;
 /// <param name="directory">The host's directory.</param>
 /// <param name="application">Constructs the machine.</param>
 /// <param name="record">Stores a link in the host's chain.</param>
-internal sealed class HostedMachine(HostDirectory directory, HostedApplication application, Action<ChainLink> record) : IDisposable
+internal sealed class HostedMachine(HostDirectory directory, HostedApplication application, Action<ChainLink> record)
+    : IDisposable
 {
     private readonly string name = directory.Name;
     private readonly DictionaryClaim claim = new(directory.Name);
@@ -20,7 +21,12 @@ internal sealed class HostedMachine(HostDirectory directory, HostedApplication a
     public MachineOwnership Ownership { get; } = new(record);
 
     public TypeGuard Types { get; } =
-        new(directory.Name, TypeFile.In(directory.Location), application.Options.AcceptChangedTypes, application.Logger);
+        new(
+            directory.Name,
+            TypeFile.In(directory.Location),
+            application.Options.AcceptChangedTypes,
+            application.Logger
+        );
 
     /// <summary>Only a service's first epoch uses the initial state, and a host opens that before any other.</summary>
     /// <param name="format">The format of the initial state.</param>

@@ -531,7 +531,10 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
                 member => AddressOf(epoch, member),
                 member => Hello.OfMember(Name, keys, epoch, member.Name)
             );
-            Machine.Types.Compare(await survey.TakeAsync(Name, SurveyTime, stopping.Token).NoContext(), survey.Witnesses);
+            Machine.Types.Compare(
+                await survey.TakeAsync(Name, SurveyTime, stopping.Token).NoContext(),
+                survey.Witnesses
+            );
         }
     }
 

@@ -59,7 +59,9 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
     /// <summary>Whether this replica lacked the memory for the command. Others may have executed it.</summary>
     public bool IsOutOfMemory =>
         Status == AnswerStatus.Failed
-        && Message.Split(';')[0] is $"{Threw} {nameof(OutOfMemoryException)}" or $"{Threw} {nameof(InsufficientMemoryException)}";
+        && Message.Split(';')[0]
+            is $"{Threw} {nameof(OutOfMemoryException)}"
+                or $"{Threw} {nameof(InsufficientMemoryException)}";
 
     private string Message => Codecs.Shapes.Cautions.Corrected(Encoding.UTF8.GetString(Payload.Span));
 

@@ -26,7 +26,10 @@ internal sealed class TypeSurvey(Epoch epoch, Func<Member, string> addressOf, Fu
         using var deadline = new Deadline(patience, cancellation);
         var members = epoch.Configuration.Seated.Where(member => member.Name != except).ToList();
         var answers = await Task.WhenAll(members.Select(member => AskAsync(member, deadline.Token))).NoContext();
-        return [.. members.Zip(answers).Where(one => one.Second is not null).Select(one => (one.First.Name, one.Second!))];
+        return
+        [
+            .. members.Zip(answers).Where(one => one.Second is not null).Select(one => (one.First.Name, one.Second!)),
+        ];
     }
 
     // A member says Retry until it has executed the proposal that names a joining asker.

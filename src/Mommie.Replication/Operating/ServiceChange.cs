@@ -87,7 +87,8 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
 
         // A leaked credential must not have to wait for a proof, or for a handover that may fail.
         var ordersCredentials = known.Revoked is not null;
-        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => caller.IsRevocation)] : [], stop).NoContext();
+        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => caller.IsRevocation)] : [], stop)
+            .NoContext();
         if (ordersCredentials && !change.NeedsHandover && !sessions.UsesLanes)
         {
             change.Prepare();
@@ -152,13 +153,16 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
         }
 
         change.Prepare();
-        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => !caller.IsRevocation)] : [], stop).NoContext();
+        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => !caller.IsRevocation)] : [], stop)
+            .NoContext();
         foreach (var member in change.Members.Where(member => member.IsNew))
         {
             host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");
         }
 
-        var format = ordersCredentials ? await client.Connection.AskFormatAsync(stop).NoContext() : ServiceFormat.Sessions;
+        var format = ordersCredentials
+            ? await client.Connection.AskFormatAsync(stop).NoContext()
+            : ServiceFormat.Sessions;
         var next = new NextEpoch(
             plan,
             source,

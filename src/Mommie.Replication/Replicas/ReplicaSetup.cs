@@ -32,7 +32,10 @@ internal static class ReplicaSetup
         var setup = keys.Open(name, keys.Protocol.Application(supervisor, null), options);
         try
         {
-            types.Admit(state.Machine, hasData: state.Lease.IsOwner && (setup.Directory!.IsUsed || setup.Plan.Backup is not null));
+            types.Admit(
+                state.Machine,
+                hasData: state.Lease.IsOwner && (setup.Directory!.IsUsed || setup.Plan.Backup is not null)
+            );
             Prepare(state, new(keys.DirectoryOf(name)), setup);
             return setup with { Extension = supervisor, CaptureReset = supervisor.CaptureReset };
         }

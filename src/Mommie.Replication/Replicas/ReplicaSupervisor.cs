@@ -478,7 +478,9 @@ internal sealed class ReplicaSupervisor(
         }
 
         var advice = string.Concat(
-            new[] { heaps.DivergenceAdvice, state.Machine.DivergenceAdvice }.OfType<string>().Select(text => $". {text}")
+            new[] { heaps.DivergenceAdvice, state.Machine.DivergenceAdvice }
+                .OfType<string>()
+                .Select(text => $". {text}")
         );
         Host.Withdraw(new InvalidDataException($"{reason}. {ReplicaSetup.FixFor(files)}{advice}"));
     }

@@ -21,14 +21,7 @@ internal sealed record EpochView(
 {
     public static EpochView? Of(ReplicatedState state) =>
         state.Epoch is { } epoch
-            ? new(
-                epoch.Record,
-                epoch.Pinned,
-                epoch.Staged,
-                state.Sessions.Callers,
-                state.Sessions.Rules,
-                state.Format
-            )
+            ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers, state.Sessions.Rules, state.Format)
             : null;
 
     public bool IsSameAs(EpochView? other) =>

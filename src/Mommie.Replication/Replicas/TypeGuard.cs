@@ -37,7 +37,8 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
     public bool IsPending => !isConfirmed;
 
     /// <summary>The answer to <see cref="Epochs.Request.Types"/>.</summary>
-    public Answer Answer => recorded is { } text ? Answer.Ok(text) : Answer.Reject($"{name} has no description of its types");
+    public Answer Answer =>
+        recorded is { } text ? Answer.Ok(text) : Answer.Reject($"{name} has no description of its types");
 
     /// <summary>Checks the declarations, before the log is replayed. Only the first successful call counts.</summary>
     /// <param name="machine">The state machine.</param>
@@ -88,7 +89,11 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
             return;
         }
 
-        if (built is not null && (stored is null || differences.Count > 0) && machine.FindUnreadable() is [_, ..] failures)
+        if (
+            built is not null
+            && (stored is null || differences.Count > 0)
+            && machine.FindUnreadable() is [_, ..] failures
+        )
         {
             Object("it cannot read its state", [.. failures, .. differences], isRefusal: true);
         }
@@ -117,7 +122,9 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
                 ReplicationLog.NotPlain(
                     logger,
                     name,
-                    isPlain ? throw new SettingException($"{name} {Refusal}, because it declares plain data: {list}") : list
+                    isPlain
+                        ? throw new SettingException($"{name} {Refusal}, because it declares plain data: {list}")
+                        : list
                 );
             }
 
@@ -145,7 +152,9 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
         {
             return acceptsChanges
                 ? null
-                : throw new SettingException($"{e.Message}. Copy another replica's, or delete it if this build's types have not changed");
+                : throw new SettingException(
+                    $"{e.Message}. Copy another replica's, or delete it if this build's types have not changed"
+                );
         }
     }
 

@@ -304,7 +304,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         }
         catch (Exception e) when (!LocalFaults.Includes(e))
         {
-            failures.Add($"a stored {TypeNames.Short(typeof(TValue))} cannot be read ({Cautions.Corrected(e.Message)})");
+            failures.Add(
+                $"a stored {TypeNames.Short(typeof(TValue))} cannot be read ({Cautions.Corrected(e.Message)})"
+            );
         }
     }
 

@@ -9,7 +9,12 @@ namespace Mommie.Cli.Tests.Packaging;
 internal static class AnalyzedSource
 {
     /// <summary>A line must get a warning exactly if it ends with a comment, whose text the message contains.</summary>
-    public static async Task ExpectWarningsAsync(string source, DiagnosticAnalyzer analyzer, string code, DiagnosticSeverity severity = DiagnosticSeverity.Warning)
+    public static async Task ExpectWarningsAsync(
+        string source,
+        DiagnosticAnalyzer analyzer,
+        string code,
+        DiagnosticSeverity severity = DiagnosticSeverity.Warning
+    )
     {
         var cancel = TestContext.Current.CancellationToken;
         var references = Directory
@@ -27,7 +32,9 @@ internal static class AnalyzedSource
         );
         Assert.Empty(compilation.GetDiagnostics(cancel).Where(d => d.Severity == DiagnosticSeverity.Error));
 
-        var found = (await compilation.WithAnalyzers([analyzer]).GetAnalyzerDiagnosticsAsync(cancel)).Where(d => d.Id == code).ToList();
+        var found = (await compilation.WithAnalyzers([analyzer]).GetAnalyzerDiagnosticsAsync(cancel))
+            .Where(d => d.Id == code)
+            .ToList();
         var byLine = found.ToLookup(d => d.Location.GetLineSpan().StartLinePosition.Line, d => d.GetMessage(null));
         foreach (var (index, line) in source.Split('\n').Index())
         {

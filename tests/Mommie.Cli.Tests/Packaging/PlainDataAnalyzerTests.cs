@@ -39,6 +39,14 @@ public sealed class PlainDataAnalyzerTests
     [Theory]
     [InlineData("[assembly: PlainData]", DiagnosticSeverity.Error)]
     [LongData("", DiagnosticSeverity.Warning)]
-    public Task Each_member_is_named_and_the_attribute_makes_that_an_error(string attribute, DiagnosticSeverity severity) =>
-        AnalyzedSource.ExpectWarningsAsync(Source.Replace("ATTRIBUTE", attribute), new VerifiedValues(), "MOM5111", severity);
+    public Task Each_member_is_named_and_the_attribute_makes_that_an_error(
+        string attribute,
+        DiagnosticSeverity severity
+    ) =>
+        AnalyzedSource.ExpectWarningsAsync(
+            Source.Replace("ATTRIBUTE", attribute),
+            new VerifiedValues(),
+            "MOM5111",
+            severity
+        );
 }

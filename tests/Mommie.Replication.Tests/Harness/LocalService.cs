@@ -113,7 +113,8 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
 
     /// <summary>Starts the named replicas, or all.</summary>
     public Task StartAsync<TMachine>(params string[] names)
-        where TMachine : TestMachine => StartAsync((services, options) => services.AddReplica<TMachine, TestCommand, string>(options), names);
+        where TMachine : TestMachine =>
+        StartAsync((services, options) => services.AddReplica<TMachine, TestCommand, string>(options), names);
 
     /// <summary>The same for any application.</summary>
     public async Task StartAsync(Action<IServiceCollection, ReplicationOptions> addReplica, params string[] names)

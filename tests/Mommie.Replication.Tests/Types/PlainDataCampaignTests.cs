@@ -13,8 +13,14 @@ public sealed class PlainDataCampaignTests
     /// <summary>Types whose fields mean something else in another process or build. Each loses data or diverges if it is admitted.</summary>
     private static readonly TypeTemplate[] Hazards =
     [
-        CachedHash("cached hash", "private int? hash; public override int GetHashCode() => hash ??= Text.GetHashCode();"),
-        CachedHash("hash behind field", "public int? Hash => field ??= Text.GetHashCode(); public override int GetHashCode() => Hash.Value;"),
+        CachedHash(
+            "cached hash",
+            "private int? hash; public override int GetHashCode() => hash ??= Text.GetHashCode();"
+        ),
+        CachedHash(
+            "hash behind field",
+            "public int? Hash => field ??= Text.GetHashCode(); public override int GetHashCode() => Hash.Value;"
+        ),
         new(
             "ignored member",
             "User#",
@@ -36,7 +42,12 @@ public sealed class PlainDataCampaignTests
             }
             """
         ),
-        new("changed list class", "IReadOnlyList<int>", "$Next new[] { n } $Else new List<int> { n } $End", "v[0].ToString()"),
+        new(
+            "changed list class",
+            "IReadOnlyList<int>",
+            "$Next new[] { n } $Else new List<int> { n } $End",
+            "v[0].ToString()"
+        ),
     ];
 
     [Fact]
@@ -67,7 +78,9 @@ public sealed class PlainDataCampaignTests
         var trials = plain.Run(ServiceFormat.Portable);
         MachineTrial.AssertNone(trials.Where(trial => trial.IsFault));
         MachineTrial.AssertNone(
-            trials.Zip(undeclared.Run(ServiceFormat.Portable), (one, other) => one.DifferenceFrom(other)).OfType<string>()
+            trials
+                .Zip(undeclared.Run(ServiceFormat.Portable), (one, other) => one.DifferenceFrom(other))
+                .OfType<string>()
         );
         TestContext.Current.TestOutputHelper?.WriteLine(
             $"seed {seed}: {admitted.Count} machines admitted, {trials.Count(trial => trial.IsRight)} right"

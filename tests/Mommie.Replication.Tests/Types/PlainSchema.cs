@@ -7,7 +7,15 @@ internal sealed class PlainSchema
 {
     private static readonly string[] Kinds = ["sealed record", "sealed class", "record struct"];
 
-    private static readonly string[] Containers = ["{0}", "{0}", "List<{0}>", "{0}[]", "ImmutableArray<{0}>", "Dictionary<string, {0}>"];
+    private static readonly string[] Containers =
+    [
+        "{0}",
+        "{0}",
+        "List<{0}>",
+        "{0}[]",
+        "ImmutableArray<{0}>",
+        "Dictionary<string, {0}>",
+    ];
 
     private readonly Random random;
 
@@ -17,7 +25,11 @@ internal sealed class PlainSchema
         IsPaged = random.Next(2) == 0;
         Leaf = NewType("Leaf", "sealed record", ["int", "string"]);
         Leaf.Members.ForEach(member => (member.Container, member.Setter) = ("{0}", "init"));
-        Subclasses = [NewType("Card", "sealed record", ["int", "Status"]), NewType("Cash", "sealed record", ["int", "string", "Leaf"])];
+        Subclasses =
+        [
+            NewType("Card", "sealed record", ["int", "Status"]),
+            NewType("Cash", "sealed record", ["int", "string", "Leaf"]),
+        ];
         Inner = NewType("Inner", Pick(Kinds), ["int", "string", Pick(["Payment", "Status", "Leaf"])]);
         Root = NewType("Root", Pick(Kinds), ["int", "Inner", "Payment", "Status", "Leaf", "Money"]);
     }
@@ -53,7 +65,9 @@ internal sealed class PlainSchema
     public string Source(string name, int latestVersion)
     {
         var statuses = string.Join(", ", StatusNames.Select(status => $"Status.{status}"));
-        var listed = string.Concat(Subclasses.Select(one => $"[JsonDerivedType(typeof({one.Name}), \"{one.Discriminator ?? one.Name}\")]"));
+        var listed = string.Concat(
+            Subclasses.Select(one => $"[JsonDerivedType(typeof({one.Name}), \"{one.Discriminator ?? one.Name}\")]")
+        );
         var shown = string.Concat(Subclasses.Take(2).Select(one => $"{one.Name} x => Show(x), "));
         return $$"""
             namespace {{name}} {
@@ -94,7 +108,14 @@ internal sealed class PlainSchema
 
     private Declaration NewType(string name, string kind, string[] types)
     {
-        var members = types.Select((type, i) => new Member($"M{i}", type, random.Next(100)) { Setter = Pick(["init", "init", "set"]), Container = i == 0 ? "{0}" : Pick(Containers) });
+        var members = types.Select(
+            (type, i) =>
+                new Member($"M{i}", type, random.Next(100))
+                {
+                    Setter = Pick(["init", "init", "set"]),
+                    Container = i == 0 ? "{0}" : Pick(Containers),
+                }
+        );
         return new(name, kind, [.. members]);
     }
 
@@ -104,10 +125,19 @@ internal sealed class PlainSchema
 
     private string Declare(Declaration type)
     {
-        var text = new StringBuilder($"{type.Attributes} {type.Kind} {type.Name} {(Subclasses.Contains(type) ? ": Payment" : "")} {{\n");
+        var text = new StringBuilder(
+            $"{type.Attributes} {type.Kind} {type.Name} {(Subclasses.Contains(type) ? ": Payment" : "")} {{\n"
+        );
         foreach (var member in type.Members)
         {
-            text.Append(member.Attributes).Append(" public ").Append(TypeOf(member)).Append(' ').Append(member.Name).Append(" { get; ").Append(member.Setter).Append("; }\n");
+            text.Append(member.Attributes)
+                .Append(" public ")
+                .Append(TypeOf(member))
+                .Append(' ')
+                .Append(member.Name)
+                .Append(" { get; ")
+                .Append(member.Setter)
+                .Append("; }\n");
         }
 
         return text.Append(type.Extra).Append("}\n").ToString();
@@ -136,11 +166,17 @@ internal sealed class PlainSchema
     private string Functions(Declaration type)
     {
         var members = string.Join(", ", type.Members.Select(member => $"{member.Name} = {Make(member)}"));
-        var shown = type.Members.Where(member => member.IsShown).OrderBy(member => member.Id, StringComparer.Ordinal).Select(Show);
+        var shown = type
+            .Members.Where(member => member.IsShown)
+            .OrderBy(member => member.Id, StringComparer.Ordinal)
+            .Select(Show);
         var shared = type == Leaf ? $"n % 3 == 0 ? {SharedLeaf ?? "new()"} : " : "";
         return $$"""
             public static {{type.Name}} Make{{type.Id}}(int n) => {{shared}}new() { {{members}} };
-            public static string Show({{type.Name}} v) => string.Join(",", ["{{type.Id}}", {{string.Join(", ", shown)}}]);
+            public static string Show({{type.Name}} v) => string.Join(",", ["{{type.Id}}", {{string.Join(
+                ", ",
+                shown
+            )}}]);
 
             """;
     }
@@ -152,7 +188,7 @@ internal sealed class PlainSchema
                 {
                     readonly PagedDictionary<int, {{Root.Name}}> all = new();
                     public int LatestVersion => {{latestVersion}};
-                    public string Apply({{Root.Name}} command) { all[all.Count] = command; return string.Join(";", all.Values.Select(v => Values.Show(v))); }
+                    public string Apply({{Root.Name}} command) { all[all.Count] = command; return string.Join(";", all.OrderBy(e => e.Key).Select(e => Values.Show(e.Value))); }
                     public IReadOnlyList<Page> Snapshot() => all.Snapshot();
                     public void Restore(IReadOnlyList<Page> pages) => all.Restore(pages);
                 }

@@ -12,13 +12,20 @@ internal static class Shop
     // The test assembly cannot declare plain data, so the key's assembly does.
     private static readonly Lazy<Type> PlainKey = new(() =>
         AssemblyBuilder
-            .DefineDynamicAssembly(new("PlainShop"), AssemblyBuilderAccess.Run, [new(typeof(PlainDataAttribute).GetConstructor([])!, [])])
+            .DefineDynamicAssembly(
+                new("PlainShop"),
+                AssemblyBuilderAccess.Run,
+                [new(typeof(PlainDataAttribute).GetConstructor([])!, [])]
+            )
             .DefineDynamicModule("PlainShop")
             .DefineEnum("PlainKey", TypeAttributes.Public, typeof(int))
             .CreateType()
     );
 
-    public static Action<IServiceCollection, ReplicationOptions> Of<TValue>(bool isPlain, bool acceptsChanges = false) =>
+    public static Action<IServiceCollection, ReplicationOptions> Of<TValue>(
+        bool isPlain,
+        bool acceptsChanges = false
+    ) =>
         (services, options) =>
             typeof(ReplicationServices)
                 .GetMethod(nameof(ReplicationServices.AddReplica))!

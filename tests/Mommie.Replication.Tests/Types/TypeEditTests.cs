@@ -32,12 +32,18 @@ public sealed class TypeEditTests
         using var scratch = new Scratch();
         using var builds = new ApplicationBuilds();
         ApplicationProcess Start(string name, Func<Case, string> source) =>
-            builds.Start(name, builds.Compile(Prelude + string.Concat(cases.Select(source)), Library.Current), Library.Current);
+            builds.Start(
+                name,
+                builds.Compile(Prelude + string.Concat(cases.Select(source)), Library.Current),
+                Library.Current
+            );
         using var old = Start("old", one => one.First);
         using var next = Start("next", one => one.Next);
         MachineTrial.AssertNone(
             from one in cases
-            let failure = Record.Exception(() => Upgrade(one, old, next, Directory.CreateDirectory(scratch[one.Name]).FullName, random))
+            let failure = Record.Exception(() =>
+                Upgrade(one, old, next, Directory.CreateDirectory(scratch[one.Name]).FullName, random)
+            )
             where failure is not null
             select $"{one.Edit.Name}: {failure.Message}"
         );
@@ -51,7 +57,13 @@ public sealed class TypeEditTests
         return new(name, edit, first.Source(name, 1), next.Source(name, 2));
     }
 
-    private static void Upgrade(Case one, ApplicationProcess old, ApplicationProcess next, string directory, Random random)
+    private static void Upgrade(
+        Case one,
+        ApplicationProcess old,
+        ApplicationProcess next,
+        string directory,
+        Random random
+    )
     {
         Call Command(ApplicationProcess caller) => caller.Encode(ServiceFormat.Portable, random.Next(1000));
         string Answer(ApplicationProcess replica, Call call) => ApplicationProcess.TextOf(replica.Execute(call)[0]);

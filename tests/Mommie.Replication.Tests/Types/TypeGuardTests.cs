@@ -19,7 +19,9 @@ public sealed class TypeGuardTests : IDisposable
     [Theory]
     [InlineData(ReplicationProtocol.Raft)]
     [LongData(ReplicationProtocol.Pbft)]
-    public async Task An_unreadable_value_refuses_any_build_even_as_the_first_to_be_described(ReplicationProtocol protocol)
+    public async Task An_unreadable_value_refuses_any_build_even_as_the_first_to_be_described(
+        ReplicationProtocol protocol
+    )
     {
         await using var service = await StockedAsync(isPlain: false, protocol);
         await service.KillAsync("r3");
@@ -29,7 +31,10 @@ public sealed class TypeGuardTests : IDisposable
         await service.StopAsync();
         Assert.Contains("[JsonPropertyName(\"Name\")]", await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false)));
         File.Delete(Path.Combine(Keys, "r3", "types.json"));
-        Assert.Contains("a stored Renamed cannot be read", await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false)));
+        Assert.Contains(
+            "a stored Renamed cannot be read",
+            await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false))
+        );
 
         await service.StartAsync(Shop.Of<Reordered>(isPlain: false));
         Assert.Contains("in another order", $"{service.Log}");
@@ -43,7 +48,10 @@ public sealed class TypeGuardTests : IDisposable
         await service.StopAsync("r3");
         var before = FilesOf("r3");
         Assert.Contains("in another order", await RefusalAsync(service, Shop.Of<Reordered>(isPlain: true)));
-        Assert.Contains("Hidden.cents is a hidden field", await RefusalAsync(service, Shop.Of<Hidden>(isPlain: true, acceptsChanges: true)));
+        Assert.Contains(
+            "Hidden.cents is a hidden field",
+            await RefusalAsync(service, Shop.Of<Hidden>(isPlain: true, acceptsChanges: true))
+        );
         Assert.Equal(before, FilesOf("r3"));
         await service.StartAsync(Shop.Of<Reordered>(isPlain: true, acceptsChanges: true), "r3");
     }
@@ -56,7 +64,10 @@ public sealed class TypeGuardTests : IDisposable
         Assert.Contains("those of r1, r2", await RefusalAsync(service, Shop.Of<Reordered>(isPlain: true)));
         await service.StopAsync("r2");
         await service.StartAsync(Shop.Of<Reordered>(isPlain: true), "r3");
-        Assert.Contains("may diverge or misread stored values, because its types differ from those of r1", $"{service.Log}");
+        Assert.Contains(
+            "may diverge or misread stored values, because its types differ from those of r1",
+            $"{service.Log}"
+        );
     }
 
     [Theory]
@@ -85,7 +96,10 @@ public sealed class TypeGuardTests : IDisposable
         await service.StopAsync();
         await service.StartAsync(Shop.Of<InEuros>(isPlain: true), "r1", "r2");
         await service.StartAsync(Shop.Of<Tagged>(isPlain: true), "r3");
-        Assert.Contains("version 2 would make the replicas diverge", await Tool.RefusalAsync("upgrade", "--keys", Keys, "--to", "2"));
+        Assert.Contains(
+            "version 2 would make the replicas diverge",
+            await Tool.RefusalAsync("upgrade", "--keys", Keys, "--to", "2")
+        );
 
         await service.StopAsync("r3");
         await service.StartAsync(Shop.Of<InEuros>(isPlain: true), "r3");
@@ -108,9 +122,21 @@ public sealed class TypeGuardTests : IDisposable
         await Tool.MommieAsync("backup", "--from", Path.Combine(Keys, "r1"), "-o", scratch["rescue"]);
         Assert.Equal(File.ReadAllText(scratch["backup.types.json"]), File.ReadAllText(scratch["rescue.types.json"]));
         Directory.Delete(Keys, recursive: true);
-        await Tool.MommieAsync(
-            ["keys", "specs/Services/RaftService2.mommie", "--deployment", "specs/Services/raft2.deploy", "--hosted", "--members", "C=5", "--addresses", Scratch.FreeAddress(), "--restore", scratch["backup"], "-o", Keys]
-        );
+        await Tool.MommieAsync([
+            "keys",
+            "specs/Services/RaftService2.mommie",
+            "--deployment",
+            "specs/Services/raft2.deploy",
+            "--hosted",
+            "--members",
+            "C=5",
+            "--addresses",
+            Scratch.FreeAddress(),
+            "--restore",
+            scratch["backup"],
+            "-o",
+            Keys,
+        ]);
         await using var restored = new LocalService(Keys);
         Assert.Contains("in another order", await RefusalAsync(restored, Shop.Of<Reordered>(isPlain: true)));
         await restored.StartAsync(Shop.Of<Price>(isPlain: true));
@@ -126,7 +152,9 @@ public sealed class TypeGuardTests : IDisposable
         var bytes = File.ReadAllBytes(log);
         bytes[bytes.AsSpan().LastIndexOfAnyExcept((byte)0) - 100] ^= 1;
         File.WriteAllBytes(log, bytes);
-        var failure = await Assert.ThrowsAnyAsync<Exception>(() => service.StartAsync(Shop.Of<Price>(isPlain: true), "r3"));
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() =>
+            service.StartAsync(Shop.Of<Price>(isPlain: true), "r3")
+        );
         Assert.Contains("mommie reconfigure --replace r3", failure.Message);
         Assert.DoesNotContain("new keys for all", failure.Message);
     }
@@ -134,7 +162,10 @@ public sealed class TypeGuardTests : IDisposable
     [Fact]
     public void The_committed_description_is_written_once_for_each_version()
     {
-        string? Check<T>() => Record.Exception(() => StoredTypes.Check(() => Shop.Create<T>(isPlain: true), scratch["types.json"]))?.Message;
+        string? Check<T>() =>
+            Record
+                .Exception(() => StoredTypes.Check(() => Shop.Create<T>(isPlain: true), scratch["types.json"]))
+                ?.Message;
 
         Assert.Contains("commit it", Check<Price>());
         Assert.Null(Check<Price>());
@@ -155,7 +186,9 @@ public sealed class TypeGuardTests : IDisposable
             .. Directory
                 .GetFiles(Path.Combine(Keys, replica), "*", SearchOption.AllDirectories)
                 .Order(StringComparer.Ordinal)
-                .Select(file => $"{file} {Convert.ToHexString(System.Security.Cryptography.SHA256.HashData(File.ReadAllBytes(file)))}"),
+                .Select(file =>
+                    $"{file} {Convert.ToHexString(System.Security.Cryptography.SHA256.HashData(File.ReadAllBytes(file)))}"
+                ),
         ];
 
     private async Task<LocalService> StockedAsync(bool isPlain, ReplicationProtocol protocol = ReplicationProtocol.Raft)

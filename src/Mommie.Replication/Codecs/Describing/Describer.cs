@@ -36,7 +36,11 @@ internal sealed class Describer
 
     private static List<T>? NullIfEmpty<T>(IEnumerable<T> items) => items.ToList() is [_, ..] list ? list : null;
 
-    private static string? ConverterOf(JsonConverterAttribute? attribute, VersionedAttribute? versions, ShapeSet shapes) =>
+    private static string? ConverterOf(
+        JsonConverterAttribute? attribute,
+        VersionedAttribute? versions,
+        ShapeSet shapes
+    ) =>
         attribute is null || !shapes.View.HasConverter(versions)
             ? null
             : TypeNames.StoredDefinition(TypeNames.DefinitionOf(attribute.ConverterType ?? attribute.GetType()));
@@ -104,7 +108,10 @@ internal sealed class Describer
             _ when ApplicationTypes.IsFramework(type) && !type.IsConstructedGenericType && !type.IsArray => null,
             { IsPointer: true } or { IsFunctionPointer: true } => null,
             { IsEnum: true } => new("enum") { Converter = converter, Values = ValuesOf(type, shapes) },
-            { IsArray: true } => new($"array of rank {type.GetArrayRank()}") { Items = [Refer(type.GetElementType()!)] },
+            { IsArray: true } => new($"array of rank {type.GetArrayRank()}")
+            {
+                Items = [Refer(type.GetElementType()!)],
+            },
             _ when ApplicationTypes.IsFramework(type) || shapes.Collections.Find(type) is not null => new(
                 TypeNames.StoredDefinition(TypeNames.DefinitionOf(type))
             )
@@ -150,7 +157,9 @@ internal sealed class Describer
         var subclasses = new SortedDictionary<string, string>(StringComparer.Ordinal);
         foreach (var variant in variants?.All.Where(one => one.Discriminator is not null) ?? [])
         {
-            var name = variant.Discriminator is int number ? FormattableString.Invariant($"#{number}") : (string)variant.Discriminator!;
+            var name = variant.Discriminator is int number
+                ? FormattableString.Invariant($"#{number}")
+                : (string)variant.Discriminator!;
             subclasses[name] = Refer(variant.Type);
         }
 

@@ -44,9 +44,7 @@ internal sealed class PlainData
     private static string? ObjectionToClass(Type type) =>
         type switch
         {
-            _ when TypeTraits.FrameworkBase(type) is var root
-                    && root != type
-                    && StoredMember.AllFieldsOf(root).Any() =>
+            _ when TypeTraits.FrameworkBase(type) is var root && root != type && StoredMember.AllFieldsOf(root).Any() =>
                 $"derives from {TypeNames.Short(root)}: keep that in a member instead",
             _ when TypeTraits.IsOpaque(type) || type.IsExplicitLayout =>
                 "has pointers, inline elements or an explicit layout: use ordinary members and arrays",
@@ -78,7 +76,8 @@ internal sealed class PlainData
         {
             _ when Scalars.Contains(type) || IsLibraryValue(type) => null,
             _ when type == typeof(object) => "can hold anything: declare the value's own type",
-            _ when type.IsAssignableTo(typeof(Delegate)) => "is a delegate: store an enum or a record that says what to do",
+            _ when type.IsAssignableTo(typeof(Delegate)) =>
+                "is a delegate: store an enum or a record that says what to do",
             _ when shapes.Collections.Find(type) is { } collection => ObjectionToCollection(collection, holder),
             { IsInterface: true } when ApplicationTypes.IsFramework(type) =>
                 "is an interface, so the stored bytes depend on the class behind it: declare that class, such as List or ImmutableArray",
@@ -124,7 +123,10 @@ internal sealed class PlainData
 
     private string? ObjectionToInstance(Type type, string holder)
     {
-        if (type.IsInterface || (!ApplicationTypes.IsFramework(type) && type.IsDefined(typeof(JsonConverterAttribute), inherit: false)))
+        if (
+            type.IsInterface
+            || (!ApplicationTypes.IsFramework(type) && type.IsDefined(typeof(JsonConverterAttribute), inherit: false))
+        )
         {
             return null;
         }
@@ -132,7 +134,9 @@ internal sealed class PlainData
         var objection = ObjectionToClass(type);
         if (objection is null && (entered.Add(type) || ApplicationTypes.IsFramework(type)))
         {
-            foreach (var member in StoredMember.Of(type).Where(one => one.Versions is not { RemovedIn: < int.MaxValue }))
+            foreach (
+                var member in StoredMember.Of(type).Where(one => one.Versions is not { RemovedIn: < int.MaxValue })
+            )
             {
                 CheckMember(type, member, holder);
             }
@@ -146,7 +150,9 @@ internal sealed class PlainData
         var name = ApplicationTypes.IsFramework(owner) ? holder : $"{TypeNames.Short(owner)}.{member.SourceName}";
         if (member.IsIgnored)
         {
-            objections.Add($"{name} has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time");
+            objections.Add(
+                $"{name} has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time"
+            );
         }
         else if (!IsVisible(member) && !TypeTraits.IsStructural(owner))
         {

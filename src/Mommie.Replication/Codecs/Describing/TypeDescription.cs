@@ -50,11 +50,7 @@ internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersi
 /// <param name="From">The first application version that has these types.</param>
 /// <param name="Roots">In the order in which the state machine creates their codecs.</param>
 /// <param name="Types">By C# name. Scalars have no entry.</param>
-internal sealed record TypeView(
-    int From,
-    IReadOnlyList<RootEntry> Roots,
-    IReadOnlyDictionary<string, TypeEntry> Types
-);
+internal sealed record TypeView(int From, IReadOnlyList<RootEntry> Roots, IReadOnlyDictionary<string, TypeEntry> Types);
 
 internal sealed record RootEntry(Usage Usage, string Type);
 

@@ -12,7 +12,8 @@ internal sealed class TypeDifferences
     private readonly TypeView built;
     private readonly int next;
 
-    private TypeDifferences(TypeView stored, TypeView built, int next) => (this.stored, this.built, this.next) = (stored, built, next);
+    private TypeDifferences(TypeView stored, TypeView built, int next) =>
+        (this.stored, this.built, this.next) = (stored, built, next);
 
     /// <summary>One sentence for each difference up to a version, with the attribute that bridges it.</summary>
     /// <remarks>Earlier versions count too: logs, backups and older callers' commands are still read by them.</remarks>
@@ -56,7 +57,8 @@ internal sealed class TypeDifferences
     // single build has is no difference, since the application decides from which version on it is in the snapshot.
     private void PairRoots(Usage usage)
     {
-        List<string> TypesOf(TypeView view) => [.. view.Roots.Where(root => root.Usage == usage).Select(root => root.Type)];
+        List<string> TypesOf(TypeView view) =>
+            [.. view.Roots.Where(root => root.Usage == usage).Select(root => root.Type)];
         var (before, after, kept) = (TypesOf(stored), TypesOf(built), new List<string>());
         foreach (var type in before.ToList().Where(after.Remove))
         {
@@ -87,10 +89,19 @@ internal sealed class TypeDifferences
         }
 
         var hasMembers = old?.Members is not null && now?.Members is not null;
-        if (old is null || now is null || (old.Items?.Count, hasMembers ? null : old.Kind) != (now.Items?.Count, hasMembers ? null : now.Kind))
+        if (
+            old is null
+            || now is null
+            || (old.Items?.Count, hasMembers ? null : old.Kind) != (now.Items?.Count, hasMembers ? null : now.Kind)
+        )
         {
-            var change = types.Stored == types.Built ? $"another kind of {types.Built}" : $"the type {types.Built} instead of {types.Stored}";
-            found.Add($"{holder} has {change}: keep the old type, and add a member with [Versioned(AddedIn = {next}, From = ...)]");
+            var change =
+                types.Stored == types.Built
+                    ? $"another kind of {types.Built}"
+                    : $"the type {types.Built} instead of {types.Stored}";
+            found.Add(
+                $"{holder} has {change}: keep the old type, and add a member with [Versioned(AddedIn = {next}, From = ...)]"
+            );
             return;
         }
 
@@ -122,14 +133,20 @@ internal sealed class TypeDifferences
         if (old != now)
         {
             found.Add(
-                old is null ? $"{owner} has a new converter: add [Versioned(ConverterAddedIn = {next})]"
-                : $"{owner} no longer has the converter {old}: keep it, with [Versioned(ConverterRemovedIn = {next})]"
+                old is null
+                    ? $"{owner} has a new converter: add [Versioned(ConverterAddedIn = {next})]"
+                    : $"{owner} no longer has the converter {old}: keep it, with [Versioned(ConverterRemovedIn = {next})]"
             );
         }
     }
 
     // Without a converter only numbers are stored, so a value may be renamed. One that keeps its name must keep its number.
-    private void CompareValues(string type, IReadOnlyDictionary<string, string>? old, IReadOnlyDictionary<string, string>? now, bool hasNames)
+    private void CompareValues(
+        string type,
+        IReadOnlyDictionary<string, string>? old,
+        IReadOnlyDictionary<string, string>? now,
+        bool hasNames
+    )
     {
         if (old is null || now is null)
         {
@@ -138,14 +155,21 @@ internal sealed class TypeDifferences
 
         var renumbered = old.Where(value => now.GetValueOrDefault(value.Key, value.Value) != value.Value).ToList();
         found.AddRange(
-            renumbered.Select(value => $"{type}.{value.Key} was {value.Value} and is now {now[value.Key]}: give it its old number, and put new values last")
+            renumbered.Select(value =>
+                $"{type}.{value.Key} was {value.Value} and is now {now[value.Key]}: give it its old number, and put new values last"
+            )
         );
         if (renumbered.Count == 0)
         {
-            IEnumerable<string> Unmatched(IReadOnlyDictionary<string, string> own, IReadOnlyDictionary<string, string> other) =>
-                own.Where(value => hasNames ? !other.ContainsKey(value.Key) : !other.Values.Contains(value.Value)).Select(value => value.Key);
+            IEnumerable<string> Unmatched(
+                IReadOnlyDictionary<string, string> own,
+                IReadOnlyDictionary<string, string> other
+            ) =>
+                own.Where(value => hasNames ? !other.ContainsKey(value.Key) : !other.Values.Contains(value.Value))
+                    .Select(value => value.Key);
             Report(
-                Unmatched(old, now).Select(name => ($"the enum value {type}.{name}", $"[JsonStringEnumMemberName(\"{name}\")]")),
+                Unmatched(old, now)
+                    .Select(name => ($"the enum value {type}.{name}", $"[JsonStringEnumMemberName(\"{name}\")]")),
                 Unmatched(now, old).Select(name => $"the enum value {type}.{name}")
             );
         }
@@ -155,12 +179,16 @@ internal sealed class TypeDifferences
     {
         var (before, after) = (old.Select(one => one.Name).ToList(), now.Select(one => one.Name).ToList());
         Report(
-            before.Except(after).Select(name => ($"the member {types.Built}.{name}", $"[JsonPropertyName(\"{name}\")]")),
+            before
+                .Except(after)
+                .Select(name => ($"the member {types.Built}.{name}", $"[JsonPropertyName(\"{name}\")]")),
             after.Except(before).Select(name => $"the member {types.Built}.{name}")
         );
         if (types.HasOrder && !before.Intersect(after).SequenceEqual(after.Intersect(before)))
         {
-            found.Add($"the members of {types.Built} are in another order: keep {string.Join(", ", before)}, if need be with [JsonPropertyOrder]");
+            found.Add(
+                $"the members of {types.Built} are in another order: keep {string.Join(", ", before)}, if need be with [JsonPropertyOrder]"
+            );
         }
 
         foreach (var (first, second) in old.Join(now, one => one.Name, one => one.Name, (a, b) => (a, b)))
@@ -181,23 +209,40 @@ internal sealed class TypeDifferences
 
     private void CompareSubclasses(Pair types, TypeEntry old, TypeEntry now)
     {
-        var (before, after) = (old.Subclasses ?? new Dictionary<string, string>(), now.Subclasses ?? new Dictionary<string, string>());
+        var (before, after) = (
+            old.Subclasses ?? new Dictionary<string, string>(),
+            now.Subclasses ?? new Dictionary<string, string>()
+        );
         Report(
-            before.Keys.Except(after.Keys).Select(name => ($"the subclass '{name}' of {types.Built}", $"[JsonDerivedType(typeof(...), \"{name}\")]")),
+            before
+                .Keys.Except(after.Keys)
+                .Select(name =>
+                    ($"the subclass '{name}' of {types.Built}", $"[JsonDerivedType(typeof(...), \"{name}\")]")
+                ),
             after.Keys.Except(before.Keys).Select(name => $"the subclass '{name}' of {types.Built}")
         );
         foreach (var name in before.Keys.Intersect(after.Keys))
         {
-            Add(new(before[name], after[name], types.HasOrder) { IsExact = true }, $"the subclass '{name}' of {types.Built}");
+            Add(
+                new(before[name], after[name], types.HasOrder) { IsExact = true },
+                $"the subclass '{name}' of {types.Built}"
+            );
         }
 
         if (before.Count > 0 && after.Count > 0 && old.Discriminator != now.Discriminator)
         {
-            found.Add($"{types.Built} has another discriminator: keep TypeDiscriminatorPropertyName = \"{old.Discriminator}\"");
+            found.Add(
+                $"{types.Built} has another discriminator: keep TypeDiscriminatorPropertyName = \"{old.Discriminator}\""
+            );
         }
     }
 
-    private void CompareNames(string kind, IReadOnlyList<string>? old, IReadOnlyList<string>? now, Func<string, string> rename) =>
+    private void CompareNames(
+        string kind,
+        IReadOnlyList<string>? old,
+        IReadOnlyList<string>? now,
+        Func<string, string> rename
+    ) =>
         Report(
             (old ?? []).Except(now ?? []).Select(name => ($"the {kind} {name}", rename(name))),
             (now ?? []).Except(old ?? []).Select(name => $"the {kind} {name}")
@@ -206,7 +251,9 @@ internal sealed class TypeDifferences
     private void Report(IEnumerable<(string What, string Rename)> missing, IEnumerable<string> added)
     {
         found.AddRange(
-            missing.Select(one => $"{one.What} is missing: keep it, with [Versioned(RemovedIn = {next})], or mark its new name with {one.Rename}")
+            missing.Select(one =>
+                $"{one.What} is missing: keep it, with [Versioned(RemovedIn = {next})], or mark its new name with {one.Rename}"
+            )
         );
         found.AddRange(added.Select(what => $"{what} is new: mark it [Versioned(AddedIn = {next})]"));
     }

@@ -20,7 +20,11 @@ internal static class Cautions
     public static string Corrected(string message) =>
         message
             .Replace(UsePlainData, "store plain data instead, or compute it each time", StringComparison.Ordinal)
-            .Replace("a removed one as [JsonIgnore]", "a removed one as [Versioned(RemovedIn = N)]", StringComparison.Ordinal);
+            .Replace(
+                "a removed one as [JsonIgnore]",
+                "a removed one as [Versioned(RemovedIn = N)]",
+                StringComparison.Ordinal
+            );
 
     public static string Copied(string name) =>
         $"{name} has mutable parts, so commands, results and dictionaries hold a copy of it, which is not == to it: {Decide}";

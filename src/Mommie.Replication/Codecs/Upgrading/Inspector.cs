@@ -81,9 +81,15 @@ internal sealed class Inspector(CodecContext present, ServiceFormat target, int 
             where shape is IMemberwiseShape && version > present.Version
             from member in StoredMember.Of(shape.Type)
             where member.Versions?.RemovedIn == version
-            let isConverted = StoredMember.Of(shape.Type).Any(one => one.Versions is { From: not null } added && added.AddedIn == version)
+            let isConverted = StoredMember
+                .Of(shape.Type)
+                .Any(one => one.Versions is { From: not null } added && added.AddedIn == version)
             select $"the stored values of {TypeNames.Short(shape.Type)}.{member.SourceName} are deleted"
-                + (isConverted ? ", after their conversion" : $". To convert them instead, give their successor [Versioned(AddedIn = {version}, From = ...)]")
+                + (
+                    isConverted
+                        ? ", after their conversion"
+                        : $". To convert them instead, give their successor [Versioned(AddedIn = {version}, From = ...)]"
+                )
         );
 
     private void InspectCommands(Type root, Usage usage)

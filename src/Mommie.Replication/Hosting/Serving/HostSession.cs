@@ -93,7 +93,8 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
                     .PollAsync()
                     .NoContext(),
                 Request.Constants when IsPeer(ServiceJson.Read<Hello>(payload)) => host.Constants.Own,
-                Request.Types => ServiceJson.Read<Hello>(payload) is var asker && (IsPeer(asker) || Verify(asker) is not null)
+                Request.Types => ServiceJson.Read<Hello>(payload) is var asker
+                && (IsPeer(asker) || Verify(asker) is not null)
                     ? host.Machine.Types.Answer
                     : Retry,
                 Request.Vouch when isCaller && payload.Length == SHA256.HashSizeInBytes => await VouchAsync(

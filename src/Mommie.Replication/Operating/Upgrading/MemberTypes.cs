@@ -12,19 +12,29 @@ internal static class MemberTypes
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
     /// <summary>The description of a backup. Null unless an honest member vouches for it.</summary>
-    public static async Task<TypeDescription?> AgreedAsync(SessionClient sessions, int version, CancellationToken cancellation)
+    public static async Task<TypeDescription?> AgreedAsync(
+        SessionClient sessions,
+        int version,
+        CancellationToken cancellation
+    )
     {
         var all = (await AskAsync(sessions, cancellation).NoContext()).ConvertAll(one => one.Types);
         var agreed = all.Find(types =>
             types.LatestVersion >= version
-            && all.Count(other => TypeDifferences.UpTo(version, types, other).Count == 0) >= sessions.Chain.Head.Witnesses
+            && all.Count(other => TypeDifferences.UpTo(version, types, other).Count == 0)
+                >= sessions.Chain.Head.Witnesses
         );
         return agreed is null ? null : agreed with { Version = version };
     }
 
     /// <summary>Each start compares only the versions that the service has reached, so two builds may still disagree on the next.</summary>
     /// <exception cref="ChangeRefusedException">They do, and one declares plain data.</exception>
-    public static async Task RequireEqualAsync(SessionClient sessions, int version, Action<string> note, CancellationToken cancellation)
+    public static async Task RequireEqualAsync(
+        SessionClient sessions,
+        int version,
+        Action<string> note,
+        CancellationToken cancellation
+    )
     {
         var members = await AskAsync(sessions, cancellation).NoContext();
         List<string> causes =
@@ -50,7 +60,10 @@ internal static class MemberTypes
         causes.ForEach(note);
     }
 
-    private static Task<List<(string Member, TypeDescription Types)>> AskAsync(SessionClient sessions, CancellationToken cancellation)
+    private static Task<List<(string Member, TypeDescription Types)>> AskAsync(
+        SessionClient sessions,
+        CancellationToken cancellation
+    )
     {
         var (caller, epoch) = (sessions.Directory, sessions.Chain.Head);
         return new TypeSurvey(

@@ -225,7 +225,9 @@ internal sealed class ObjectLayout<T>
             }
         }
 
-        foreach (var (field, value) in converted.Where(one => !Removed.Values.Any(old => old.Member.Field == one.Field)))
+        foreach (
+            var (field, value) in converted.Where(one => !Removed.Values.Any(old => old.Member.Field == one.Field))
+        )
         {
             field.SetValue(instance, value);
         }

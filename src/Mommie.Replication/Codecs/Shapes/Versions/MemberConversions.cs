@@ -58,7 +58,10 @@ internal sealed class MemberConversions
     {
         var (owner, name) = (member.Field!.DeclaringType!, member.Versions!.From!);
         var method = owner.GetMethod(name, Instance, []) ?? owner.GetProperty(name, Instance)?.GetMethod;
-        return method is { ContainsGenericParameters: false } && member.Type.IsAssignableFrom(method.ReturnType) && member.Versions.AddedIn > 1
+        return
+            method is { ContainsGenericParameters: false }
+            && member.Type.IsAssignableFrom(method.ReturnType)
+            && member.Versions.AddedIn > 1
             ? method
             : throw new UnsupportedValueException(
                 $"{TypeNames.Short(owner)}.{member.SourceName} has From = \"{name}\": give it an AddedIn above 1, and name a property, "

@@ -57,7 +57,11 @@ internal sealed class VersionedMembers(Type type, ConstructorInfo? constructor)
     /// <param name="isIncomplete">Whether the constructor refused the stored members, or needed an argument that is not stored.</param>
     public void RequireInitialised(object instance, IEnumerable<StoredMember> lacking, bool isIncomplete)
     {
-        foreach (var member in lacking.Where(one => one is { Field: not null, Versions: not { From: not null } } && !TypeTraits.IsForeign(one.Type)))
+        foreach (
+            var member in lacking.Where(one =>
+                one is { Field: not null, Versions: not { From: not null } } && !TypeTraits.IsForeign(one.Type)
+            )
+        )
         {
             var name = member.Field!.Name;
             if (Varying.Contains(name))
