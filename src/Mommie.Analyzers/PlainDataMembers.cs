@@ -70,7 +70,7 @@ internal sealed class PlainDataMembers(StoredTypes stored)
     private IEnumerable<TypeUse> CallsOf(INamedTypeSymbol machine) =>
         from face in machine.AllInterfaces
         where IsOfLibrary(face, "IStateMachine")
-        from index in new[] { 0, 1 }
+        from index in Enumerable.Range(0, 2)
         where !HasOwnCodec(face.TypeArguments[index])
         select new TypeUse(
             face.TypeArguments[index],

@@ -185,10 +185,7 @@ public sealed class Format4ServiceTests
     {
         public byte[] Encode(string value) => [(byte)value.Length, .. Encoding.ASCII.GetBytes(value)];
 
-        public string Decode(ReadOnlySpan<byte> bytes)
-        {
-            using var reader = new BinaryReader(new MemoryStream(bytes.ToArray()));
-            return reader.ReadString();
-        }
+        public string Decode(ReadOnlySpan<byte> bytes) =>
+            bytes[0] == bytes.Length - 1 ? Encoding.ASCII.GetString(bytes[1..]) : throw new IOException("wrong length");
     }
 }

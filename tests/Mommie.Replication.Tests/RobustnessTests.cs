@@ -109,7 +109,7 @@ public sealed class RobustnessTests : IDisposable
         await service.StartAsync<TestMachine>();
         await using var client = service.Connect(timeoutSeconds: 40);
         await client.InvokeAsync(new("slow"), Cancel);
-        Assert.Contains("make Apply quicker", $"{service.Log}");
+        Assert.Contains("or Apply or Snapshot is slow", $"{service.Log}");
         var status = JsonNode.Parse(
             await Tool.MommieAsync("status", scratch["keys"], "--self", "r1,r2,r3", "--format", "json")
         )!;

@@ -18,6 +18,7 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
 
     private readonly Dictionary<string, CancellationTokenSource> watches = [];
     private readonly ConcurrentDictionary<string, HostStatus> statuses = new();
+    private readonly ConcurrentDictionary<string, HostStatus> failed = new();
 
     /// <summary>The facts of all watched hosts that answer. Nothing about them has been verified.</summary>
     public IEnumerable<Certificate> Facts =>
@@ -32,6 +33,9 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
 
     /// <summary>Null if the host does not answer.</summary>
     public HostStatus? StatusOf(string address) => statuses.GetValueOrDefault(address);
+
+    /// <summary>The last status in which the host had given up an epoch, even if it has crashed since. Otherwise its present one.</summary>
+    public HostStatus? LastStatusOf(string address) => failed.GetValueOrDefault(address) ?? StatusOf(address);
 
     /// <summary>Replaces the watched hosts. One thread at a time may call it.</summary>
     public void Track(IReadOnlyCollection<string> addresses)
@@ -78,6 +82,11 @@ internal sealed class PeerWatch(Func<int> number, Action<IReadOnlyList<ChainLink
             var answer = await connection.AskAsync(Request.Watch, known, stop).NoContext();
             known = SHA256.HashData(answer.Payload.Span);
             var status = statuses[address] = Read(answer);
+            if (status.Hitches?.Any(hitch => hitch?.IsFinal == true) == true)
+            {
+                failed[address] = status;
+            }
+
             changed();
             if (status.Number > number())
             {

@@ -261,7 +261,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
     )
     {
         await Clock.DelayAsync(RetryPause, cancellation).NoContext();
-        var failures = RollOf(proposed, 0, peers).Failures;
+        var failures = RollCall.Take(proposed, 0, member => peers.LastStatusOf(member.Address)).Failures;
         var reasons = failures.Count > 0 ? failures : last;
         return new(
             $"the handover was abandoned, and epoch {Head.Number} goes on: "

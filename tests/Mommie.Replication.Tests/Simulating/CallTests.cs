@@ -100,7 +100,7 @@ public sealed class CallTests
                 await SecondsAsync(15);
                 var query = await caller.QueryAsync("", milliseconds: 4000);
                 Assert.Equal(("2", 1, leader), (TextOf(query), query.QueryRuns, cluster.Leader()));
-                Assert.True(cluster.HasLogged("make Apply quicker") && cluster.HasLogged("make Query quicker"));
+                Assert.True(cluster.HasLogged("or Apply or Snapshot is slow") && cluster.HasLogged("or Query is slow"));
 
                 query = await cluster.Callers.Probe().QueryAsync("", milliseconds: 9000);
                 Assert.Equal(("2", 1), (TextOf(query), query.QueryRuns));
