@@ -41,6 +41,7 @@ internal sealed class Courier
     private readonly List<Link> unacknowledged = [];
     private readonly Action<Outbox, int> tooLong;
     private readonly Func<Principal, bool> canConnect;
+    private readonly Func<Principal, bool> mayBeAbsent;
     private TimeSpan lastBeat;
 
     public Courier(NodeSetup setup, ILoop loop, ILoopMember node, INodeCore core, HostCounters counters)
@@ -87,6 +88,7 @@ internal sealed class Courier
         Backpressure = new(setup, loop, links);
         canConnect = other =>
             setup.Plan.Principals.Any(p => p.Address is not null && (p.Name == me.Name || p.Name == other.Name));
+        mayBeAbsent = peer => setup.Extension?.MayBeAbsent(peer) == true;
         attestations = setup.Notary.Attestations;
         hasStages = setup.HasStages;
         roster = new(setup.Plan, setup.Program.RecordTypes, journal.Outboxes, setup.Notary);
@@ -384,7 +386,14 @@ internal sealed class Courier
             if (outbox.Despair(loop.Now) is { } reason)
             {
                 counters.GivenUp++;
-                HostLog.GivenUp(logger, me, outbox.Verifier, canConnect(outbox.Verifier) ? reason : reason + NoAddress);
+                var level = mayBeAbsent(outbox.Verifier) ? LogLevel.Information : LogLevel.Error;
+                HostLog.GivenUp(
+                    logger,
+                    level,
+                    me,
+                    outbox.Verifier,
+                    canConnect(outbox.Verifier) ? reason : reason + NoAddress
+                );
                 outbox.Link?.Close("this node has stopped queueing statements for the peer");
                 outbox.GiveUp(reason, journal.Staging?.Release(outbox) ?? []);
 

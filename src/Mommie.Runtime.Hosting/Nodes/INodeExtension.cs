@@ -11,6 +11,9 @@ internal interface INodeExtension : IDisposable
     /// <summary>The report with which each new link begins; null for none.</summary>
     byte[]? GreetingFor(Principal peer);
 
+    /// <summary>Whether a peer comes and goes, so that its absence is no failure.</summary>
+    bool MayBeAbsent(Principal peer);
+
     /// <summary>The most bytes that a chunked value of a TYPE may have; null if only quotas limit it.</summary>
     long? SizeLimitOf(string type);
 

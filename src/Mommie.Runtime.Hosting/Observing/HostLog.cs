@@ -42,8 +42,8 @@ internal static partial class HostLog
     [LoggerMessage(9, LogLevel.Warning, "{Peer} has refused a statement of {Node}: it is not retransmitted")]
     public static partial void RefusedThere(ILogger logger, Principal node, Principal peer);
 
-    [LoggerMessage(10, LogLevel.Error, "{Node} stops waiting for {Peer}, which {Reason}")]
-    public static partial void GivenUp(ILogger logger, Principal node, Principal peer, string reason);
+    [LoggerMessage(EventId = 10, Message = "{Node} stops waiting for {Peer}, which {Reason}")]
+    public static partial void GivenUp(ILogger logger, LogLevel level, Principal node, Principal peer, string reason);
 
     [LoggerMessage(
         11,

@@ -70,7 +70,9 @@ internal sealed class TestLog : ILogger
 {
     public ConcurrentQueue<string> Lines { get; } = [];
 
-    public LogLevel Level { get; init; } = LogLevel.Warning;
+    public ConcurrentQueue<string> Errors { get; } = [];
+
+    public LogLevel Level { get; set; } = LogLevel.Warning;
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => null;
@@ -88,6 +90,11 @@ internal sealed class TestLog : ILogger
         if (IsEnabled(logLevel))
         {
             Lines.Enqueue(formatter(state, exception));
+        }
+
+        if (logLevel >= LogLevel.Error)
+        {
+            Errors.Enqueue(formatter(state, exception));
         }
     }
 
