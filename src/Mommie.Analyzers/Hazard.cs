@@ -8,6 +8,9 @@ namespace Mommie.Analyzers;
 /// <param name="fix">What to do instead.</param>
 internal sealed class Hazard(string does, string fix)
 {
+    // Records can be recursive.
+    private const int MaxDepth = 3;
+
     // Members, types or namespaces.
     private static readonly HashSet<string> Clocks = Names(
         "System.DateTime.Now System.DateTime.UtcNow System.DateTime.Today System.DateTime.ToLocalTime System.DateTime.ToUniversalTime",
@@ -43,6 +46,10 @@ internal sealed class Hazard(string does, string fix)
         "IsSupersetOf IsProperSubsetOf IsProperSupersetOf"
     );
 
+    private static readonly HashSet<string> Comparing = Names(
+        "Equals Contains IndexOf LastIndexOf Remove Distinct SequenceEqual Except Intersect Union"
+    );
+
     public string Does => does;
 
     public string Fix => fix;
@@ -51,7 +58,12 @@ internal sealed class Hazard(string does, string fix)
     public static Hazard? Of(IOperation operation) =>
         IsHashed(operation.Type) && operation is not IConversionOperation && IsEnumeratedInOrder(operation)
             ? new($"enumerates '{operation.Syntax}' in hash order", "sort it first, or use a sorted collection")
-            : OfInput(operation);
+        : CollectionIn(ComparedBy(operation), 0) is { } member
+            ? new(
+                $"compares {member.ContainingType.Name}.{member.Name} by reference, which a restore does not keep",
+                "compare an id, or write an Equals that compares the items"
+            )
+        : OfInput(operation);
 
     /// <summary>Null unless the operation reads a clock or a random number, or does I/O.</summary>
     public static Hazard? OfInput(IOperation operation) =>
@@ -85,6 +97,36 @@ internal sealed class Hazard(string does, string fix)
             : names.Any(InputOutput.Contains) ? new($"does I/O ({shown})", "do that in the caller")
             : null;
     }
+
+    private static ITypeSymbol? ComparedBy(IOperation operation) =>
+        operation switch
+        {
+            IBinaryOperation { OperatorKind: BinaryOperatorKind.Equals or BinaryOperatorKind.NotEquals } test
+                when !test.LeftOperand.ConstantValue.HasValue && !test.RightOperand.ConstantValue.HasValue =>
+                test.LeftOperand.Type,
+            IInvocationOperation { TargetMethod: var method }
+                when Comparing.Contains(method.Name)
+                    && (method.IsImplicitlyDeclared || method.DeclaringSyntaxReferences.IsEmpty)
+                    && (method.IsGenericMethod || !method.Parameters.IsEmpty) => method.TypeArguments.FirstOrDefault()
+                ?? method.Parameters[0].Type,
+            _ => null,
+        };
+
+    // The codec stores an immutable collection as a value, but a record's generated Equals compares it by reference.
+    private static IPropertySymbol? CollectionIn(ITypeSymbol? type, int depth) =>
+        type is not { IsRecord: true }
+        || depth > MaxDepth
+        || !type.GetMembers("Equals").All(method => method.IsImplicitlyDeclared)
+            ? null
+            : type.GetMembers()
+                .OfType<IFieldSymbol>()
+                .Select(one => one is { IsStatic: false, AssociatedSymbol: IPropertySymbol property } ? property : null)
+                .Select(property =>
+                    property?.Type.ContainingNamespace?.ToDisplayString() == "System.Collections.Immutable"
+                        ? property
+                        : CollectionIn(property?.Type, depth + 1)
+                )
+                .FirstOrDefault(property => property is not null);
 
     private static HashSet<string> Names(params string[] lines) => [.. lines.SelectMany(line => line.Split(' '))];
 

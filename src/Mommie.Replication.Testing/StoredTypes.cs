@@ -56,7 +56,7 @@ public static class StoredTypes
         }
 
         Compare(
-            Describer.Describe(machine.Roots, machine.IsPlain, machine.LatestVersion),
+            Describer.Describe(machine.Roots, machine.Instance, machine.IsPlain, machine.LatestVersion),
             new(Path.Combine(Path.GetDirectoryName(callerPath) ?? "", path))
         );
     }

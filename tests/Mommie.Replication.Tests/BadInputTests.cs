@@ -53,6 +53,20 @@ public sealed class BadInputTests
         ["time zone"] = TimeZoneInfo.FindSystemTimeZoneById,
         ["zone conversion"] = text => TimeZoneInfo.ConvertTimeBySystemTimeZoneId(DateTime.UnixEpoch, text),
         ["serialised zone"] = TimeZoneInfo.FromSerializedString,
+        ["assembly name"] = text => new System.Reflection.AssemblyName($"{text},,"),
+        ["executable"] = text =>
+        {
+            using var reader = new System.Reflection.PortableExecutable.PEReader([.. Encoding.Latin1.GetBytes(text)]);
+            return reader.PEHeaders;
+        },
+        ["zlib with a dictionary"] = text =>
+        {
+            using var stream = new ZLibStream(
+                new MemoryStream(Encoding.Latin1.GetBytes($"\u0078\u00bb{text}")),
+                CompressionMode.Decompress
+            );
+            return stream.ReadByte();
+        },
         ["culture"] = text => CultureInfo.GetCultureInfo(text, predefinedOnly: true),
         ["region"] = text => new RegionInfo(text),
         ["encoding"] = Encoding.GetEncoding,

@@ -47,7 +47,7 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
         }
     }
 
-    /// <summary>Notes the type of a default codec, in any format. Each dictionary counts, even if another has the same types.</summary>
+    /// <summary>Notes the type of a codec, in any format. Each dictionary counts, even if another has the same types.</summary>
     public void Declare(StoredRoot root)
     {
         var isDictionary = root.Usage is Usage.Key or Usage.Value;
@@ -55,7 +55,7 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
         {
             declared.Add(root);
         }
-        else if (isDictionary && !declared.Contains(root))
+        else if (isDictionary && !root.HasOwnCodec && !declared.Contains(root))
         {
             noteLate?.Invoke(root);
         }

@@ -61,8 +61,16 @@ internal sealed class JsonCodec<T> : ICodec<T>
     private static ConcurrentDictionary<Usage, string?> Costs { get; } = new();
 
     /// <summary>The codec for one use: the application's own, or else this one.</summary>
-    public static ICodec<T> For(Usage usage, ICodec<T>? given) =>
-        given is null or JsonCodec<T> ? new JsonCodec<T>(usage) : given;
+    public static ICodec<T> For(Usage usage, ICodec<T>? given)
+    {
+        if (given is null or JsonCodec<T>)
+        {
+            return new JsonCodec<T>(usage);
+        }
+
+        CodecContext.Current?.Observer?.Declare(new(typeof(T), usage) { HasOwnCodec = true });
+        return given;
+    }
 
     /// <summary>Whether a migration may change the bytes of a value.</summary>
     public static bool MayChangeIn(CodecContext migration) =>

@@ -30,7 +30,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     public ICheckedState? Checked => machine is ICheckedState { NeedsCheck: true } state ? state : null;
 
-    public Type MachineType => machine.GetType();
+    public object Instance => machine;
 
     public OutOfMemoryException? TakeOutOfMemory() => Interlocked.Exchange(ref outOfMemory, null);
 

@@ -9,8 +9,8 @@ internal interface ICommandExecutor : IStateMachine<Call, Answer>
     /// <summary>Null if no command can make a later snapshot fail, as far as the library knows.</summary>
     ICheckedState? Checked { get; }
 
-    /// <summary>The class of the user's state machine.</summary>
-    Type MachineType => GetType();
+    /// <summary>The user's state machine.</summary>
+    object Instance => this;
 
     /// <summary>The first <see cref="OutOfMemoryException"/> that has failed a command since the last call.</summary>
     OutOfMemoryException? TakeOutOfMemory() => null;

@@ -14,6 +14,17 @@ namespace Mommie.Replication.Execution;
 /// </summary>
 internal static class MachineFaults
 {
+    // Types and namespaces that do no I/O of their own. Most of them are internal.
+    private static readonly string[] Parsers =
+    [
+        "System.IO.BinaryReader",
+        "System.IO.MemoryStream",
+        "System.Reflection.AssemblyNameParser",
+        "System.Reflection.PortableExecutable.",
+        "System.Reflection.Throw",
+        "Microsoft.AspNetCore.WebUtilities.MultipartReader",
+    ];
+
     private static bool HasTimeZones => TimeZoneInfo.TryFindSystemTimeZoneById("Europe/London", out _);
 
     public static bool Includes(Exception e) =>
@@ -55,17 +66,20 @@ internal static class MachineFaults
         e switch
         {
             InvalidDataException or XmlException or CryptographicException => true,
+            _ when e.GetType().FullName == "System.IO.Compression.ZLibException" => true,
 
             // The id is a path in the zone database. A host that has none must stop, since the others do find the zone.
             TimeZoneNotFoundException or InvalidTimeZoneException => HasTimeZones,
-            SecurityException => IsThrownBy(e, typeof(TimeZoneInfo)) && HasTimeZones,
+            SecurityException => IsThrownBy(e, "System.TimeZoneInfo") && HasTimeZones,
 
             // If the JIT has inlined the thrower, this replica stops. That is safe, since it then gives no answer.
-            IOException { InnerException: null } => IsThrownBy(e, typeof(BinaryReader), typeof(MemoryStream)),
+            IOException or BadImageFormatException when e.InnerException is null => IsThrownBy(e, Parsers),
             _ => false,
         };
 
-    private static bool IsThrownBy(Exception e, params Type[] types) => types.Contains(e.TargetSite?.DeclaringType);
+    private static bool IsThrownBy(Exception e, params string[] prefixes) =>
+        e.TargetSite?.DeclaringType?.FullName is { } thrower
+        && Array.Exists(prefixes, prefix => thrower.StartsWith(prefix, StringComparison.Ordinal));
 
     // The file system attaches the cause of a denial, and a real cancellation names its token.
     private static bool IsFromSystem(Exception e) =>

@@ -38,17 +38,20 @@ internal sealed class MachineRunner
         journal = NewJournal();
     }
 
-    /// <summary>The types of the default codecs that the state machine had once it was constructed.</summary>
+    /// <summary>The types of the codecs that the state machine had once it was constructed.</summary>
     public IReadOnlyList<StoredRoot> Roots { get; }
 
     /// <summary>Whether the application has <see cref="PlainDataAttribute"/>.</summary>
     public bool IsPlain =>
         Roots
             .SelectMany(root => ApplicationTypes.Mentioned(root.Type))
-            .Concat(ApplicationTypes.Bases(machine.MachineType))
+            .Concat(ApplicationTypes.Bases(Instance.GetType()))
             .Select(type => type.Assembly)
             .Append(Assembly.GetEntryAssembly())
             .Any(assembly => assembly?.IsDefined(typeof(PlainDataAttribute)) == true);
+
+    /// <inheritdoc cref="ICommandExecutor.Instance"/>
+    public object Instance => machine.Instance;
 
     public int Format => context.Format;
 

@@ -40,19 +40,19 @@ internal sealed class HeapLimits(string name, ILogger logger)
         }
     }
 
-    /// <summary>Stops the replica if a quorum of running peers has more memory.</summary>
+    /// <summary>Stops the replica if a quorum of peers has more memory.</summary>
     /// <remarks>
-    /// Those peers may complete the command, and this replica must then answer neither it nor a later read. They can serve without
-    /// it, so the command does not stop the service.
+    /// Those peers may complete the command, even one that is down now, and this replica must then answer neither it nor a later
+    /// read. They can serve without it.
     /// </remarks>
     /// <param name="position">The batch in which a command ran out of memory.</param>
     /// <param name="cause">The exception.</param>
-    /// <param name="running">The peers that can take over.</param>
+    /// <param name="members">The peers that can take over.</param>
     /// <param name="quorum">How many replicas the service needs.</param>
-    public void RanOut(long position, OutOfMemoryException cause, IEnumerable<string> running, int quorum)
+    public void RanOut(long position, OutOfMemoryException cause, IEnumerable<string> members, int quorum)
     {
         ranOutAt = position;
-        if (running.Count(peer => peers.GetValueOrDefault(peer) > Tolerance * Own) >= quorum)
+        if (members.Count(peer => peers.GetValueOrDefault(peer) > Tolerance * Own) >= quorum)
         {
             throw new InsufficientMemoryException(
                 $"{name} ran out of memory at position {position}, where the others may not. Do not skip that batch. {Summary}",

@@ -386,8 +386,8 @@ internal sealed class ReplicaSupervisor(
     {
         if (!state.IsStaging && state.Machine.TakeOutOfMemory() is { } cause)
         {
-            var running = watch!.DiedAt == state.Position ? [] : view.Peers;
-            heaps.RanOut(state.Position, cause, running, state.Epoch?.Record.Own.Quorum ?? replicas.Count);
+            IEnumerable<string> members = watch!.DiedAt == state.Position ? [] : replicas;
+            heaps.RanOut(state.Position, cause, members, state.Epoch?.Record.Own.Quorum ?? replicas.Count);
         }
     }
 

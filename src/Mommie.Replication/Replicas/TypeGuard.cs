@@ -30,8 +30,9 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
     private volatile int version;
     private volatile byte[]? recorded;
 
-    /// <summary>Whether the build has types to describe, and nothing of its own to compare them with.</summary>
-    public bool NeedsMembers => built is not null && stored is null && !isConfirmed;
+    /// <summary>Whether the build has types to describe, and may reach a version for which it has nothing to compare them with.</summary>
+    public bool NeedsMembers =>
+        built is not null && (stored?.Version ?? 0) < Math.Max(1, built.LatestVersion) && !isConfirmed;
 
     /// <summary>Whether <see cref="Confirm"/> has anything left to do.</summary>
     public bool IsPending => !isConfirmed;
@@ -67,6 +68,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
     public void Compare(List<(string Member, TypeDescription Types)> members, int witnesses)
     {
         var against = members
+            .Where(one => (one.Types.Version ?? 1) > (stored?.Version ?? 0))
             .Select(one => (one.Member, Found: TypeDifferences.UpTo(one.Types.Version ?? 1, one.Types, built!)))
             .Where(one => one.Found.Count > 0)
             .ToList();
@@ -128,7 +130,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
                 );
             }
 
-            return Describer.Describe(machine.Roots, isPlain, machine.LatestVersion);
+            return Describer.Describe(machine.Roots, machine.Instance, isPlain, machine.LatestVersion);
         }
         catch (Exception e) when (e is not SettingException && !LocalFaults.Includes(e))
         {

@@ -13,6 +13,9 @@ public sealed class NondeterministicApplyTests
         abstract record Command { public abstract void Run(); }
         record Save : Command { public override void Run() => File.Delete("x"); } // does I/O (File.Delete)
         class Order { public Guid Id { get; } = Guid.NewGuid(); } // Guid.NewGuid
+        record Cart(ImmutableArray<int> Items);
+        record Sale(Cart Cart, bool IsPaid);
+        record Named(int Id, ImmutableArray<int> Items) { public virtual bool Equals(Named other) => other?.Id == Id; public override int GetHashCode() => Id; }
         class Unreached { public DateTime Time() => DateTime.Now; }
         class Shop() : StateMachine<Dictionary<string, int>, Command, int>([])
         {
@@ -32,6 +35,11 @@ public sealed class NondeterministicApplyTests
                 List<int> copy = [.. seen]; // hash order
                 foreach (var key in State.Keys.Order(StringComparer.Ordinal)) { }
                 _ = (new SortedSet<int>(seen), seen.Where(n => n > 0).ToHashSet());
+                var (sale, sales, named) = (new Sale(new([]), true), new List<Sale>(), new Named(1, []));
+                _ = sale == sales[0]; // compares Cart.Items by reference
+                _ = sales.Remove(sale); // compares Cart.Items by reference
+                _ = sales.Distinct(); // compares Cart.Items by reference
+                _ = (sale != null, named == new Named(2, []), sale.IsPaid == sales[0].IsPaid);
                 return State.Values.Where(n => n > 0).Sum();
             }
         }

@@ -172,7 +172,7 @@ internal sealed class PlainSchema
             .Select(Show);
         var shared = type == Leaf ? $"n % 3 == 0 ? {SharedLeaf ?? "new()"} : " : "";
         return $$"""
-            public static {{type.Name}} Make{{type.Id}}(int n) => {{shared}}new() { {{members}} };
+            public static {{type.Name}} Make{{type.Id}}(int n) => {{shared}}new() { {{members}}{{type.ExtraValues}} };
             public static string Show({{type.Name}} v) => string.Join(",", ["{{type.Id}}", {{string.Join(
                 ", ",
                 shown
@@ -217,6 +217,9 @@ internal sealed class PlainSchema
         public string Attributes { get; set; } = "";
 
         public string Extra { get; set; } = "";
+
+        /// <summary>Initialisers for the members in <see cref="Extra"/>, each after a comma.</summary>
+        public string ExtraValues { get; set; } = "";
     }
 
     /// <summary>A property. The first of each type is an <c>int</c>.</summary>

@@ -89,6 +89,7 @@ internal sealed record TypeEdit(string Name, bool IsRecipe, Action<PlainSchema, 
             {
                 var (owner, old) = (next.All[type], next.All[type].Members[0]);
                 (old.Attributes, old.Shown) = ("[Versioned(RemovedIn = 2)]", "v.Wide is { } wide ? wide - 100 : v.M0");
+                owner.ExtraValues = $", Wide = Makeint(n / 2 + {old.Salt}) + 100";
                 owner.Extra =
                     "[Versioned(AddedIn = 2, From = nameof(Widen))] public long? Wide { get; init; } long? Widen() => M0 + 100L;";
             }

@@ -74,8 +74,9 @@ let entries: CatalogueEntry list =
         entry
             "MOM5107"
             "state machine is not deterministic"
-            "Code that `Apply` reaches reads a clock, a random number or the machine, does I/O, or enumerates a hash \
-             collection. Replicas would diverge. Put the value into the command, or sort the collection. This stays a \
+            "Code that `Apply` reaches reads a clock, a random number or the machine, does I/O, enumerates a hash \
+             collection, or compares records that hold immutable collections. Replicas would diverge. Put the value \
+             into the command, sort the collection, or compare an id. This stays a \
              warning under warnings-as-errors; promote it with MommieNondeterminism or .editorconfig."
             "<MommieNondeterminism>error</MommieNondeterminism>"
             "replication.md, The state machine"

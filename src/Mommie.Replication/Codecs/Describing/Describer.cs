@@ -1,4 +1,5 @@
 using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json.Serialization;
 using Mommie.Replication.Codecs.Shapes;
@@ -18,9 +19,15 @@ internal sealed class Describer
     private Describer() { }
 
     /// <exception cref="UnsupportedValueException">A type has attributes that the codec refuses.</exception>
-    public static TypeDescription Describe(IReadOnlyList<StoredRoot> roots, bool isPlain, int latestVersion)
+    public static TypeDescription Describe(
+        IReadOnlyList<StoredRoot> roots,
+        object machine,
+        bool isPlain,
+        int latestVersion
+    )
     {
         var versions = roots
+            .Where(root => !root.HasOwnCodec)
             .SelectMany(root => ShapeSet.For(root.Type, ServiceFormat.Portable, 1).Versions)
             .Append(1)
             .Where(version => version <= Math.Max(1, latestVersion))
@@ -30,7 +37,7 @@ internal sealed class Describer
             TypeDescription.LatestFormat,
             isPlain,
             latestVersion,
-            [.. versions.Select(version => new Describer().View(roots, version))]
+            [.. versions.Select(version => new Describer().View(roots, machine, version))]
         );
     }
 
@@ -60,18 +67,30 @@ internal sealed class Describer
         return values;
     }
 
+    private static SortedDictionary<string, string>? SharedBy(StoredRoot root, object machine, ShapeSet shapes)
+    {
+        var held = root.Usage == Usage.State ? shapes.Statics.ForState(shapes.OfVariable(root.Type), machine).All : [];
+        return held.Any() ? new(held.ToDictionary(one => one.Name, one => one.Digest), StringComparer.Ordinal) : null;
+    }
+
     private static string KindOf(Shape shape) =>
         shape.Type.IsValueType ? "struct"
         : shape.HasIdentity ? "object"
         : "immutable record";
 
-    private TypeView View(IReadOnlyList<StoredRoot> roots, int version)
+    private TypeView View(IReadOnlyList<StoredRoot> roots, object machine, int version)
     {
         var named = new List<RootEntry>();
         foreach (var root in roots)
         {
+            if (root.HasOwnCodec)
+            {
+                named.Add(new(root.Usage, RootEntry.OwnCodec));
+                continue;
+            }
+
             var shapes = ShapeSet.For(root.Type, ServiceFormat.Portable, version);
-            named.Add(new(root.Usage, Refer(root.Type)));
+            named.Add(new(root.Usage, Refer(root.Type)) { Shared = SharedBy(root, machine, shapes) });
             while (entries.Count < MaxTypes && pending.TryDequeue(out var type))
             {
                 if (EntryOf(type, shapes) is { } entry)
@@ -107,7 +126,11 @@ internal sealed class Describer
         {
             _ when ApplicationTypes.IsFramework(type) && !type.IsConstructedGenericType && !type.IsArray => null,
             { IsPointer: true } or { IsFunctionPointer: true } => null,
-            { IsEnum: true } => new("enum") { Converter = converter, Values = ValuesOf(type, shapes) },
+            { IsEnum: true } => new(type.IsDefined(typeof(FlagsAttribute)) ? "flags enum" : "enum")
+            {
+                Converter = converter,
+                Values = ValuesOf(type, shapes),
+            },
             { IsArray: true } => new($"array of rank {type.GetArrayRank()}")
             {
                 Items = [Refer(type.GetElementType()!)],
@@ -136,6 +159,9 @@ internal sealed class Describer
                 Statics = ApplicationTypes.IsOwned(type)
                     ? NullIfEmpty(fields.StaticNames.Distinct().Order(StringComparer.Ordinal))
                     : null,
+                Constants = ApplicationTypes.IsOwned(type)
+                    ? NullIfEmpty(fields.ConstantNames.Distinct().Order(StringComparer.Ordinal))
+                    : null,
             };
     }
 
@@ -146,6 +172,9 @@ internal sealed class Describer
         return new(name, isEntered ? Refer(member.Type) : "converted")
         {
             Converter = converter,
+            Elements = isEntered
+                ? member.Field?.GetCustomAttribute<TupleElementNamesAttribute>()?.TransformNames.ToList()
+                : null,
             IsOptional = member.IsOptional,
             IsComputedAtFirst = member.Versions?.From is not null,
         };

@@ -23,7 +23,13 @@ internal sealed class PlainData
 
     /// <summary>One sentence for each member that is not plain, with its fix.</summary>
     public static List<string> ObjectionsTo(IEnumerable<StoredRoot> roots) =>
-        [.. roots.Distinct().SelectMany(root => new PlainData(root.Type).Check(root)).Distinct()];
+        [
+            .. roots
+                .Where(root => !root.HasOwnCodec)
+                .Distinct()
+                .SelectMany(root => new PlainData(root.Type).Check(root))
+                .Distinct(),
+        ];
 
     private static bool IsLibraryValue(Type type) =>
         AllowedTypes.IsPlainValue(type) || type.GetInterface("Google.Protobuf.IMessage") is not null;
@@ -106,7 +112,10 @@ internal sealed class PlainData
         var listed = type.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)
             .Select(attribute => attribute.DerivedType)
             .ToList();
-        var unlisted = ApplicationTypes.Subtypes(type, shapes).Except(listed).ToList();
+        var unlisted = ApplicationTypes
+            .Subtypes(type, shapes)
+            .Except(listed.Concat(listed.Select(TypeNames.DefinitionOf)))
+            .ToList();
         var isClosed = TypeTraits.IsStructural(type);
         foreach (var subclass in listed.Concat(isClosed ? unlisted : []))
         {
@@ -125,7 +134,11 @@ internal sealed class PlainData
     {
         if (
             type.IsInterface
-            || (!ApplicationTypes.IsFramework(type) && type.IsDefined(typeof(JsonConverterAttribute), inherit: false))
+            || (
+                !ApplicationTypes.IsFramework(type)
+                && type.IsDefined(typeof(JsonConverterAttribute), inherit: false)
+                && shapes.View.HasConverter(type.GetCustomAttribute<VersionedAttribute>())
+            )
         )
         {
             return null;
@@ -160,7 +173,7 @@ internal sealed class PlainData
                 $"{name} is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
             );
         }
-        else if (member.Attribute<JsonConverterAttribute>() is null)
+        else if (member.Attribute<JsonConverterAttribute>() is null || !shapes.View.HasConverter(member.Versions))
         {
             variables.Enqueue((member.Type, name));
         }

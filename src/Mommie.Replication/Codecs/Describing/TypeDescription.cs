@@ -19,7 +19,7 @@ internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersi
         Views is [{ From: 1 }, ..]
         && Views.All(view =>
             view is not null
-            && view.Roots.All(root => root is not null)
+            && view.Roots.All(root => root is not null && root.Shared?.Values.Contains(null) != true)
             && view.Types.Values.All(entry => entry?.IsWellFormed == true)
         );
 
@@ -52,7 +52,13 @@ internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersi
 /// <param name="Types">By C# name. Scalars have no entry.</param>
 internal sealed record TypeView(int From, IReadOnlyList<RootEntry> Roots, IReadOnlyDictionary<string, TypeEntry> Types);
 
-internal sealed record RootEntry(Usage Usage, string Type);
+internal sealed record RootEntry(Usage Usage, string Type)
+{
+    public const string OwnCodec = "own codec";
+
+    /// <summary>The objects that a state may share with readonly fields outside it: their digests, by the names that it writes.</summary>
+    public IReadOnlyDictionary<string, string>? Shared { get; init; }
+}
 
 /// <param name="Kind">For the application's types, how they are shared and compared. Otherwise the generic definition.</param>
 internal sealed record TypeEntry(string Kind)
@@ -76,10 +82,13 @@ internal sealed record TypeEntry(string Kind)
     /// <summary>The static objects whose names are written.</summary>
     public IReadOnlyList<string>? Statics { get; init; }
 
+    /// <summary>Those of them whose contents are not written.</summary>
+    public IReadOnlyList<string>? Constants { get; init; }
+
     [JsonIgnore]
     public bool IsWellFormed =>
-        new IEnumerable<object?>?[] { Items, Members, Values?.Values, Subclasses?.Values, Statics }.All(parts =>
-            parts?.Contains(null) != true
+        new IEnumerable<object?>?[] { Items, Members, Values?.Values, Subclasses?.Values, Statics, Constants }.All(
+            parts => parts?.Contains(null) != true
         );
 }
 
@@ -88,6 +97,9 @@ internal sealed record TypeEntry(string Kind)
 internal sealed record MemberEntry(string Name, string Type)
 {
     public string? Converter { get; init; }
+
+    /// <summary>The names of the elements of the tuples in its type, which are stored by position.</summary>
+    public IReadOnlyList<string?>? Elements { get; init; }
 
     /// <summary>Whether its default value is omitted.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

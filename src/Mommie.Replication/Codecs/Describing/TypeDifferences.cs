@@ -38,6 +38,10 @@ internal sealed class TypeDifferences
         string.Join("; ", sentences.Take(MaxListed))
         + (sentences.Count > MaxListed ? $"; and {sentences.Count - MaxListed} more" : "");
 
+    // An element may be renamed, but not to the name of another.
+    private static bool HasMoved(IReadOnlyList<string?> old, IReadOnlyList<string?> now) =>
+        old.Zip(now).Any(names => names.First != names.Second && names.First is not null && now.Contains(names.First));
+
     private List<string> Find()
     {
         foreach (var usage in Enum.GetValues<Usage>())
@@ -45,6 +49,12 @@ internal sealed class TypeDifferences
             PairRoots(usage);
         }
 
+        CompareShared();
+        return Drain();
+    }
+
+    private List<string> Drain()
+    {
         while (pending.TryDequeue(out var one))
         {
             Compare(one.Types, one.Holder);
@@ -53,23 +63,55 @@ internal sealed class TypeDifferences
         return found;
     }
 
-    // Dictionaries have no names. Those whose type has kept its name belong together, and the others in their order. One that only a
-    // single build has is no difference, since the application decides from which version on it is in the snapshot.
+    // Dictionaries have no names. Those whose type has kept its name belong together, and the others in their order, or else as they
+    // fit. One that is left over is no difference, since the application decides from which version on it is in the snapshot.
     private void PairRoots(Usage usage)
     {
         List<string> TypesOf(TypeView view) =>
             [.. view.Roots.Where(root => root.Usage == usage).Select(root => root.Type)];
-        var (before, after, kept) = (TypesOf(stored), TypesOf(built), new List<string>());
+        Pair PairOf(string old, string now) => new(old, now, HasOrder: usage != Usage.Command);
+        var (before, after, pairs) = (TypesOf(stored), TypesOf(built), new List<Pair>());
         foreach (var type in before.ToList().Where(after.Remove))
         {
             before.Remove(type);
-            kept.Add(type);
+            pairs.Add(PairOf(type, type));
         }
 
-        foreach (var (old, now) in kept.Zip(kept).Concat(before.Count == after.Count ? before.Zip(after) : []))
+        pairs.AddRange(
+            before.Count == after.Count ? before.Zip(after, PairOf)
+            : before.Count < after.Count ? before.Select(old => Closest(after.Select(now => PairOf(old, now))))
+            : after.Select(now => Closest(before.Select(old => PairOf(old, now))))
+        );
+        pairs.ForEach(pair => Add(pair, StoredRoot.TitleOf(usage)));
+    }
+
+    private Pair Closest(IEnumerable<Pair> candidates) =>
+        candidates.MinBy(pair =>
         {
-            Add(new(old, now, HasOrder: usage != Usage.Command), StoredRoot.TitleOf(usage));
-        }
+            var trial = new TypeDifferences(stored, built, next);
+            trial.Add(pair, "");
+            return trial.Drain().Count;
+        })!;
+
+    // Only Apply knows which of these objects reach the state. So the one difference is an equal object under another name.
+    private void CompareShared()
+    {
+        Dictionary<string, string> SharedIn(TypeView view) =>
+            view.Roots.SelectMany(root => root.Shared?.AsEnumerable() ?? []).DistinctBy(one => one.Key).ToDictionary();
+        var (before, after) = (SharedIn(stored), SharedIn(built));
+        found.AddRange(
+            from old in before
+            where !after.ContainsKey(old.Key)
+            join now in after on old.Value equals now.Value
+            where !before.ContainsKey(now.Key)
+            let name = old.Key.Split('#')[0]
+            select $"the field {name}, whose object the state may share, is now {now.Key.Split('#')[0]}: "
+                + (
+                    name.StartsWith("this.", StringComparison.Ordinal)
+                        ? "keep its name"
+                        : $"mark it [JsonPropertyName(\"{name}\")]"
+                )
+        );
     }
 
     private void Add(Pair types, string holder)
@@ -85,6 +127,12 @@ internal sealed class TypeDifferences
         var (old, now) = (stored.Types.GetValueOrDefault(types.Stored), built.Types.GetValueOrDefault(types.Built));
         if (old is null && now is null && types.Stored == types.Built)
         {
+            return;
+        }
+
+        if (types.Stored == RootEntry.OwnCodec || types.Built == RootEntry.OwnCodec)
+        {
+            found.Add($"{holder} has gained or lost a codec of its own: keep the old codec");
             return;
         }
 
@@ -115,6 +163,11 @@ internal sealed class TypeDifferences
         CompareValues(types.Built, old.Values, now.Values, types.HasNames || now.Converter is not null);
         CompareMembers(types, old.Members ?? [], now.Members ?? []);
         CompareNames("static object", old.Statics, now.Statics, name => $"[JsonPropertyName(\"{name}\")]");
+        found.AddRange(
+            from name in (old.Statics ?? []).Intersect(now.Statics ?? [])
+            where (old.Constants ?? []).Contains(name) != (now.Constants ?? []).Contains(name)
+            select $"the static object {name} is stored by name in only one build: keep its class's Equals and constructors, and give [StoredByName] an AddedIn of {next}"
+        );
         if (!types.IsExact)
         {
             CompareSubclasses(types, old, now);
@@ -198,6 +251,13 @@ internal sealed class TypeDifferences
             if (first.Converter == second.Converter)
             {
                 Add(new(first.Type, second.Type, types.HasOrder) { HasNames = second.Converter is not null }, name);
+            }
+
+            if (HasMoved(first.Elements ?? [], second.Elements ?? []))
+            {
+                found.Add(
+                    $"the elements of the tuple {name} are in another order: keep {string.Join(", ", first.Elements!)}"
+                );
             }
 
             if ((first.IsOptional, first.IsComputedAtFirst) != (second.IsOptional, second.IsComputedAtFirst))

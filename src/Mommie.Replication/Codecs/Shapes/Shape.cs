@@ -136,6 +136,9 @@ internal interface IMemberwiseShape
     /// <inheritdoc cref="PortableStatics{T}.Names"/>
     IEnumerable<string> StaticNames { get; }
 
+    /// <summary>Those of <see cref="StaticNames"/> that are written without contents.</summary>
+    IEnumerable<string> ConstantNames { get; }
+
     /// <summary>Whether format 5 writes an instance as a constant, or with a hint.</summary>
     bool HasName(object value);
 

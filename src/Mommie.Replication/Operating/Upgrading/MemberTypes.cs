@@ -42,7 +42,7 @@ internal static class MemberTypes
             .. from other in members.Skip(1)
             let found = TypeDifferences.UpTo(version, members[0].Types, other.Types)
             where found.Count > 0
-            select $"the types of {other.Member} differ from those of {members[0].Member} in version {version}: {TypeDifferences.List(found)}",
+            select $"the types of {other.Member} differ from those of {members[0].Member} in version {version}: {TypeDifferences.List([.. found.Select(one => one.Split(": ")[0])])}",
         ];
         if (causes.Count > 0 && members.Exists(member => member.Types.IsPlain))
         {

@@ -50,6 +50,8 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
     IEnumerable<string> IMemberwiseShape.StaticNames => typeof(T).IsValueType ? [] : Portable.Names;
 
+    IEnumerable<string> IMemberwiseShape.ConstantNames => typeof(T).IsValueType ? [] : Portable.Constants.Names;
+
     // Nothing but ReferenceEquals tells such an object from a copy.
     private bool IsValue =>
         IsImmutable

@@ -34,17 +34,27 @@ internal sealed class MemberConversions
         List<(FieldInfo, object?)>? filled = null;
         foreach (var (member, compute) in conversions)
         {
-            // A caller sends every member. One that fills only the old member must not store a default after the switch.
+            // A value that the document has is never replaced, not even a default. A member that is removed in its turn is
+            // computed only for the sake of a successor.
             var isDue =
-                member.Versions!.AddedIn > version
-                    ? member.Versions.AddedIn == CodecContext.Current?.NextVersion
-                    : isMissing(member)
-                        || (IsDefault(member.Field!, instance) && removed.Exists(old => !IsDefault(old, instance)));
+                member.Versions!.AddedIn > version ? member.Versions.AddedIn == CodecContext.Current?.NextVersion
+                : member.Versions.RemovedIn > version ? isMissing(member)
+                : IsDefault(member.Field!, instance) && conversions.Exists(later => isMissing(later.Member));
             if (isDue)
             {
                 var value = compute.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [], null);
                 member.Field!.SetValue(instance, value);
                 (filled ??= []).Add((member.Field, value));
+            }
+            else if (
+                member.Versions.AddedIn <= version
+                && IsDefault(member.Field!, instance)
+                && removed.Exists(old => !IsDefault(old, instance))
+            )
+            {
+                CodecContext.Caution(
+                    $"a command has a value for a removed member of {TypeNames.Short(instance.GetType())}, which is dropped, and the default for {member.SourceName}: let every caller that has {member.SourceName} set it"
+                );
             }
         }
 

@@ -1,0 +1,124 @@
+using System.Text.Json.Serialization;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Testing;
+using Mommie.Runtime.Wire;
+using Xunit;
+
+namespace Mommie.Replication.Tests;
+
+/// <summary>Changes that leave the members' names and types as they are, and yet change what stored bytes mean.</summary>
+public sealed class TypeDifferenceTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    public void Dispose() => scratch.Dispose();
+
+    [Fact]
+    public void A_tuple_may_rename_its_elements_but_not_swap_them()
+    {
+        Assert.Null(Refusal(() => new Tables<Line>(), () => new Tables<RenamedLine>()));
+        Assert.Contains("keep Net, Tax", Refusal(() => new Tables<Line>(), () => new Tables<SwappedLine>()));
+    }
+
+    [Fact]
+    public void A_new_dictionary_does_not_hide_a_change_in_a_renamed_type()
+    {
+        Assert.Contains("commit it", Refusal(() => new Tables<Line>(), () => new MoreTables<RenamedLine>()));
+        Assert.Contains("keep Net, Tax", Refusal(() => new Tables<Line>(), () => new MoreTables<SwappedLine>()));
+    }
+
+    [Fact]
+    public void A_dictionary_keeps_its_codec() =>
+        Assert.Contains(
+            "a codec of its own",
+            Refusal(() => new Tables<string>(), () => new Tables<string>(Codec.Utf8))
+        );
+
+    [Fact]
+    public void A_field_that_the_state_may_share_keeps_its_name() =>
+        Assert.Contains("this.roles", Refusal(() => new Users(), () => new RenamedUsers()));
+
+    [Fact]
+    public void A_listed_instance_of_a_generic_subclass_is_plain() =>
+        Assert.Empty(PlainData.ObjectionsTo([new(typeof(Change), Usage.Value)]));
+
+    [Theory]
+    [InlineData("""{"IsActive":true}""", 2)]
+    [InlineData("""{"IsActive":true,"Level":0}""", 0)]
+    public void Only_a_command_that_lacks_the_new_member_is_converted(string command, int level)
+    {
+        var coding = new CodecContext(ServiceFormat.Portable) { Version = 2 };
+        using var scope = coding.ForCall(ServiceFormat.Portable, isInput: true).Enter();
+        Assert.Equal(
+            level,
+            new JsonCodec<Account>(Usage.Command).Decode(System.Text.Encoding.UTF8.GetBytes(command)).Level
+        );
+    }
+
+    private string? Refusal(Func<IStateMachine<string, string>> first, Func<IStateMachine<string, string>> second)
+    {
+        var file = scratch["types.json"];
+        File.Delete(file);
+        Assert.Contains("commit it", Record.Exception(() => StoredTypes.Check(first, file))?.Message);
+        return Record.Exception(() => StoredTypes.Check(second, file))?.Message;
+    }
+
+    internal sealed record Line((decimal Net, decimal Tax) Sum);
+
+    internal sealed record RenamedLine((decimal Net, decimal Vat) Sum);
+
+    internal sealed record SwappedLine((decimal Tax, decimal Net) Sum);
+
+    [JsonDerivedType(typeof(Assign<int>), "int")]
+    internal abstract record Change;
+
+    internal sealed record Assign<T>(T Value) : Change;
+
+    internal sealed record Account([property: Versioned(RemovedIn = 2)] bool IsActive = true)
+    {
+        [Versioned(AddedIn = 2, From = nameof(FirstLevel))]
+        public int Level { get; init; }
+
+        private int FirstLevel() => IsActive ? 2 : 0;
+    }
+
+    private class Tables<T>(ICodec<T>? codec = null) : IStateMachine<string, string>
+    {
+        private readonly PagedDictionary<int, T> values = new(valueCodec: codec);
+
+        public virtual string Apply(string command) => command;
+
+        public IReadOnlyList<Page> Snapshot() => values.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => values.Restore(pages);
+    }
+
+    private sealed class MoreTables<T> : Tables<T>
+    {
+        private readonly PagedDictionary<int, bool> flags = new();
+
+        public override string Apply(string command) => $"{flags.Count}";
+    }
+
+    private sealed class Users() : StateMachine<List<string[]>, string, string>([])
+    {
+        private readonly string[] roles = ["reader"];
+
+        public override string Apply(string command)
+        {
+            State.Add(roles);
+            return command;
+        }
+    }
+
+    private sealed class RenamedUsers() : StateMachine<List<string[]>, string, string>([])
+    {
+        private readonly string[] defaults = ["reader"];
+
+        public override string Apply(string command)
+        {
+            State.Add(defaults);
+            return command;
+        }
+    }
+}
