@@ -26,7 +26,7 @@ internal sealed class Hazard(string does, string fix)
 
     private static readonly HashSet<string> InputOutput = Names(
         "System.IO.File System.IO.FileInfo System.IO.FileStream System.IO.Directory System.IO.DirectoryInfo System.IO.Pipes",
-        "System.Net.Http System.Net.Sockets System.Net.Dns System.Net.Mail System.Data.Common System.Diagnostics.Process",
+        "System.Net.Http System.Net.Sockets System.Net.Dns System.Net.Mail.SmtpClient System.Data.Common System.Diagnostics.Process",
         "System.Console.Read System.Console.ReadLine System.Environment.GetEnvironmentVariable System.Environment.MachineName",
         "System.Environment.ProcessId System.Environment.ProcessorCount Mommie.Replication.ReplicatedClient"
     );

@@ -55,10 +55,7 @@ public static class StoredTypes
             throw Failure("The application declares plain data, but:", objections);
         }
 
-        Compare(
-            Describer.Describe(machine.Roots, machine.Instance, machine.IsPlain, machine.LatestVersion),
-            new(Path.Combine(Path.GetDirectoryName(callerPath) ?? "", path))
-        );
+        Compare(machine.Describe(), new(Path.Combine(Path.GetDirectoryName(callerPath) ?? "", path)));
     }
 
     private static void Compare(TypeDescription built, TypeFile file)
@@ -84,11 +81,7 @@ public static class StoredTypes
             );
         }
 
-        if (
-            committed is null
-            || built.LatestVersion > committed.LatestVersion
-            || built.In(1).Roots.Count != committed.In(1).Roots.Count
-        )
+        if (committed is null || built.LatestVersion > committed.LatestVersion)
         {
             File.WriteAllBytes(file.Path, built.Write());
             throw new InvalidOperationException($"Wrote {file.Path}: commit it, and run the test again.");

@@ -37,7 +37,7 @@ internal static partial class ReplicationLog
         95,
         LogLevel.Error,
         "{Node} stopped while executing the batch at position {Position}. That is harmless if it was killed, or if another replica has gone on. "
-            + "Only if every replica stops there, and again after a restart, see \"A command that stops replicas\" in the manual"
+            + "Only if no replica gets past it, even after a restart, see \"A command that stops replicas\" in the manual"
     )]
     public static partial void DiedExecuting(ILogger logger, string node, long position);
 

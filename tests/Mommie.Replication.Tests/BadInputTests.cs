@@ -54,6 +54,13 @@ public sealed class BadInputTests
         ["zone conversion"] = text => TimeZoneInfo.ConvertTimeBySystemTimeZoneId(DateTime.UnixEpoch, text),
         ["serialised zone"] = TimeZoneInfo.FromSerializedString,
         ["assembly name"] = text => new System.Reflection.AssemblyName($"{text},,"),
+        ["type name"] = text => Type.GetType(text, throwOnError: true),
+        ["qualified type name"] = text => Type.GetType($"A, {text},,"),
+        ["binary decimal"] = text =>
+        {
+            using var reader = new BinaryReader(new MemoryStream(Encoding.Latin1.GetBytes(text)));
+            return reader.ReadDecimal();
+        },
         ["executable"] = text =>
         {
             using var reader = new System.Reflection.PortableExecutable.PEReader([.. Encoding.Latin1.GetBytes(text)]);

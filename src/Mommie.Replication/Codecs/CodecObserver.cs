@@ -18,7 +18,11 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
     private readonly ConcurrentDictionary<FieldInfo, int> writtenFields = new();
     private readonly ConcurrentDictionary<(Type Type, Usage Usage), bool> roots = new();
     private readonly List<StoredRoot> declared = [];
+    private readonly HashSet<object> initialDictionaries = new(ReferenceEqualityComparer.Instance);
     private Action<StoredRoot>? noteLate;
+
+    /// <summary>How many dictionaries the snapshot of the new state machine had.</summary>
+    public int InitialDictionaries => initialDictionaries.Count;
 
     /// <summary>The types of the commands, results, states, keys and values seen so far.</summary>
     public IEnumerable<(Type Type, Usage Usage)> Roots => roots.Keys;
@@ -58,6 +62,15 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
         else if (isDictionary && !root.HasOwnCodec && !declared.Contains(root))
         {
             noteLate?.Invoke(root);
+        }
+    }
+
+    /// <summary>Notes that a dictionary is part of a snapshot.</summary>
+    public void NoteSnapshot(object dictionary)
+    {
+        if (noteLate is null)
+        {
+            initialDictionaries.Add(dictionary);
         }
     }
 

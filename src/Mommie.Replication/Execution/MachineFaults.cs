@@ -22,6 +22,8 @@ internal static class MachineFaults
         "System.Reflection.AssemblyNameParser",
         "System.Reflection.PortableExecutable.",
         "System.Reflection.Throw",
+        "System.Reflection.TypeNameResolver",
+        "System.Reflection.Metadata.",
         "Microsoft.AspNetCore.WebUtilities.MultipartReader",
     ];
 
@@ -73,7 +75,9 @@ internal static class MachineFaults
             SecurityException => IsThrownBy(e, "System.TimeZoneInfo") && HasTimeZones,
 
             // If the JIT has inlined the thrower, this replica stops. That is safe, since it then gives no answer.
-            IOException or BadImageFormatException when e.InnerException is null => IsThrownBy(e, Parsers),
+            IOException
+            or BadImageFormatException
+            or TypeLoadException when e.InnerException is null or ArgumentException => IsThrownBy(e, Parsers),
             _ => false,
         };
 

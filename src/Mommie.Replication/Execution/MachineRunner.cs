@@ -45,13 +45,10 @@ internal sealed class MachineRunner
     public bool IsPlain =>
         Roots
             .SelectMany(root => ApplicationTypes.Mentioned(root.Type))
-            .Concat(ApplicationTypes.Bases(Instance.GetType()))
+            .Concat(ApplicationTypes.Bases(machine.Instance.GetType()))
             .Select(type => type.Assembly)
             .Append(Assembly.GetEntryAssembly())
             .Any(assembly => assembly?.IsDefined(typeof(PlainDataAttribute)) == true);
-
-    /// <inheritdoc cref="ICommandExecutor.Instance"/>
-    public object Instance => machine.Instance;
 
     public int Format => context.Format;
 
@@ -182,6 +179,13 @@ internal sealed class MachineRunner
 
         return inspector.Run();
     }
+
+    /// <summary>Describes the stored types. The first call must come before any command.</summary>
+    public TypeDescription Describe() =>
+        Describer.Describe(Roots, machine.Instance, IsPlain, LatestVersion) with
+        {
+            InitialDictionaries = observer.InitialDictionaries,
+        };
 
     /// <inheritdoc cref="Inspector.ConstantsOf"/>
     public IReadOnlyDictionary<string, string> Constants()

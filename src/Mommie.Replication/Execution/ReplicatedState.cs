@@ -43,7 +43,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
     public Func<Backup>? Origin { private get; set; }
 
     /// <summary>The positions of the batches that the operator has skipped.</summary>
-    public HashSet<long> Skipped { private get; set; } = new HashSet<long>();
+    public HashSet<long> Skipped { get; set; } = new HashSet<long>();
 
     /// <summary>In a host, another epoch may be using it: see <see cref="Inspect"/>.</summary>
     public MachineRunner Machine => machine;

@@ -70,7 +70,8 @@ internal sealed class ExecutionWatch : IDisposable
         Volatile.Write(ref began, Clock.Timestamp);
     }
 
-    public void End()
+    /// <param name="isSkipped">Whether the operator has skipped the batch, so that finishing it shows nothing.</param>
+    public void End(bool isSkipped = false)
     {
         var time = Age;
         Volatile.Write(ref began, 0);
@@ -81,7 +82,7 @@ internal sealed class ExecutionWatch : IDisposable
             Total += time;
         }
 
-        if (position > 0 && (position == DiedAt || position == Volatile.Read(ref reportedHang)))
+        if (position > 0 && !isSkipped && (position == DiedAt || position == Volatile.Read(ref reportedHang)))
         {
             ReplicationLog.Completed(logger, node, position);
         }

@@ -357,7 +357,7 @@ internal sealed class ReplicaSupervisor(
         {
             var result = state.Execute(client, op);
             CheckMemory();
-            watch.End();
+            watch.End(state.Skipped.Contains(state.Position));
             return result;
         }
         catch (MachineTakenException)

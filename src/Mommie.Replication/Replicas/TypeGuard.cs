@@ -45,6 +45,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
     /// <param name="machine">The state machine.</param>
     /// <param name="hasData">False if any file is left over from another service.</param>
     /// <exception cref="SettingException">The build is refused.</exception>
+    /// <exception cref="NotSupportedException">It lacks the service's application version.</exception>
     public void Admit(MachineRunner machine, bool hasData)
     {
         if (isAdmitted)
@@ -54,6 +55,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
 
         built = machine.Roots.Count == 0 ? null : Describe(machine);
         stored = hasData && built is not null ? ReadStored() : null;
+        machine.RequireVersion(stored?.Version ?? 1);
         differences = stored is null ? [] : TypeDifferences.UpTo(stored.Version ?? 1, stored, built!);
         if (differences.Count > 0)
         {
@@ -130,7 +132,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
                 );
             }
 
-            return Describer.Describe(machine.Roots, machine.Instance, isPlain, machine.LatestVersion);
+            return machine.Describe();
         }
         catch (Exception e) when (e is not SettingException && !LocalFaults.Includes(e))
         {
@@ -167,7 +169,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
         if (isRefusal && !acceptsChanges)
         {
             throw new SettingException(
-                $"{name} {Refusal}, because {reason}: {list}. Its data is unchanged, so the previous build still runs. "
+                $"{name} {Refusal}, because {reason}: {list}. No data has changed, so the service's present build can start here. "
                     + "To start regardless, set ReplicationOptions.AcceptChangedTypes"
             );
         }

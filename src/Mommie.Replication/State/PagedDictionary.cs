@@ -123,6 +123,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public IReadOnlyList<Page> Snapshot()
     {
         DictionaryClaim.Note(this);
+        CodecContext.Current?.Observer?.NoteSnapshot(this);
         lock (gate)
         {
             Adopt();

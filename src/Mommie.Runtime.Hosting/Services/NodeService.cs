@@ -15,7 +15,7 @@ public sealed class NodeService(NodeHost node, IHostApplicationLifetime lifetime
 
     /// <summary>
     /// Call it first in a host's program. A node that may not start, or cannot, then ends the process with its reason and the exit
-    /// code 2. Left unhandled, it would abort: a service manager would restart it for ever, and core dumps would hold its keys.
+    /// code 2, or 1 if it stops while it replays its log. Left unhandled, it would abort: a service manager would restart it for ever, and core dumps would hold its keys.
     /// </summary>
     public static void ExitOnFailedStart() =>
         AppDomain.CurrentDomain.UnhandledException += (_, unhandled) =>
@@ -32,11 +32,12 @@ public sealed class NodeService(NodeHost node, IHostApplicationLifetime lifetime
                         or InvalidDataException
                         or UnauthorizedAccessException
                         or NotSupportedException
+                        or NodeStoppedException
                     )
             )
             {
                 Console.Error.WriteLine(e.Message);
-                Environment.Exit(2);
+                Environment.Exit(e is NodeStoppedException ? StoppedExitCode : 2);
             }
         };
 

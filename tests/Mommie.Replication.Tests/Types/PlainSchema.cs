@@ -60,6 +60,9 @@ internal sealed class PlainSchema
     /// <summary>An expression that callers sometimes use for a Leaf, instead of the equal new object.</summary>
     public string? SharedLeaf { get; set; }
 
+    /// <summary>The version from which the snapshot has a second dictionary; null if there is none.</summary>
+    public int? NotesFrom { get; set; }
+
     public T Pick<T>(IReadOnlyList<T> choices) => choices[random.Next(choices.Count)];
 
     public string Source(string name, int latestVersion)
@@ -172,7 +175,7 @@ internal sealed class PlainSchema
             .Select(Show);
         var shared = type == Leaf ? $"n % 3 == 0 ? {SharedLeaf ?? "new()"} : " : "";
         return $$"""
-            public static {{type.Name}} Make{{type.Id}}(int n) => {{shared}}new() { {{members}}{{type.ExtraValues}} };
+            public static {{type.Name}} Make{{type.Id}}(int n) => {{shared}}new() { {{members}} };
             public static string Show({{type.Name}} v) => string.Join(",", ["{{type.Id}}", {{string.Join(
                 ", ",
                 shown
@@ -189,8 +192,14 @@ internal sealed class PlainSchema
                     readonly PagedDictionary<int, {{Root.Name}}> all = new();
                     public int LatestVersion => {{latestVersion}};
                     public string Apply({{Root.Name}} command) { all[all.Count] = command; return string.Join(";", all.OrderBy(e => e.Key).Select(e => Values.Show(e.Value))); }
-                    public IReadOnlyList<Page> Snapshot() => all.Snapshot();
-                    public void Restore(IReadOnlyList<Page> pages) => all.Restore(pages);
+                    {{(NotesFrom is null ? "" : "readonly PagedDictionary<int, string> notes = new();")}}
+                    int version = 1;
+                    bool HasNotes => version >= {{NotesFrom ?? int.MaxValue}};
+                    public void UseVersion(int next) => version = next;
+                    public IReadOnlyList<Page> Snapshot() => HasNotes ? Pages.Combine(all.Snapshot(), {{(
+                    NotesFrom is null ? "all" : "notes"
+                )}}.Snapshot()) : Pages.Combine(all.Snapshot());
+                    public void Restore(IReadOnlyList<Page> pages) => all.Restore(Pages.Split(pages)[0]);
                 }
                 """
             : $$"""
@@ -217,9 +226,6 @@ internal sealed class PlainSchema
         public string Attributes { get; set; } = "";
 
         public string Extra { get; set; } = "";
-
-        /// <summary>Initialisers for the members in <see cref="Extra"/>, each after a comma.</summary>
-        public string ExtraValues { get; set; } = "";
     }
 
     /// <summary>A property. The first of each type is an <c>int</c>.</summary>

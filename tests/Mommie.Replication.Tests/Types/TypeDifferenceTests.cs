@@ -27,6 +27,15 @@ public sealed class TypeDifferenceTests : IDisposable
         Assert.Contains("keep Net, Tax", Refusal(() => new Tables<Line>(), () => new MoreTables<SwappedLine>()));
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void A_new_dictionary_waits_for_a_new_version(int latest, bool isInFirstVersion) =>
+        Assert.Contains(
+            "from 1 to 2",
+            Refusal(() => new Tables<Line>(), () => new MoreTables<Line>(latest, isInFirstVersion))
+        );
+
     [Fact]
     public void A_dictionary_keeps_its_codec() =>
         Assert.Contains(
@@ -45,7 +54,9 @@ public sealed class TypeDifferenceTests : IDisposable
     [Theory]
     [InlineData("""{"IsActive":true}""", 2)]
     [InlineData("""{"IsActive":true,"Level":0}""", 0)]
-    public void Only_a_command_that_lacks_the_new_member_is_converted(string command, int level)
+    [InlineData("""{"IsActive":false,"Level":0}""", -1)]
+    [InlineData("""{"IsActive":false,"Level":7}""", 7)]
+    public void A_command_is_converted_if_it_sets_only_the_old_member(string command, int level)
     {
         var coding = new CodecContext(ServiceFormat.Portable) { Version = 2 };
         using var scope = coding.ForCall(ServiceFormat.Portable, isInput: true).Enter();
@@ -79,25 +90,30 @@ public sealed class TypeDifferenceTests : IDisposable
         [Versioned(AddedIn = 2, From = nameof(FirstLevel))]
         public int Level { get; init; }
 
-        private int FirstLevel() => IsActive ? 2 : 0;
+        private int FirstLevel() => IsActive ? 2 : -1;
     }
 
     private class Tables<T>(ICodec<T>? codec = null) : IStateMachine<string, string>
     {
         private readonly PagedDictionary<int, T> values = new(valueCodec: codec);
 
-        public virtual string Apply(string command) => command;
+        public virtual int LatestVersion => 1;
 
-        public IReadOnlyList<Page> Snapshot() => values.Snapshot();
+        public string Apply(string command) => command;
+
+        public virtual IReadOnlyList<Page> Snapshot() => values.Snapshot();
 
         public void Restore(IReadOnlyList<Page> pages) => values.Restore(pages);
     }
 
-    private sealed class MoreTables<T> : Tables<T>
+    private sealed class MoreTables<T>(int latest = 2, bool isInFirstVersion = false) : Tables<T>
     {
-        private readonly PagedDictionary<int, bool> flags = new();
+        private readonly PagedDictionary<int, Account> accounts = new();
 
-        public override string Apply(string command) => $"{flags.Count}";
+        public override int LatestVersion => latest;
+
+        public override IReadOnlyList<Page> Snapshot() =>
+            isInFirstVersion ? Pages.Combine(base.Snapshot(), accounts.Snapshot()) : base.Snapshot();
     }
 
     private sealed class Users() : StateMachine<List<string[]>, string, string>([])

@@ -79,6 +79,7 @@ internal sealed record TypeEdit(string Name, bool IsRecipe, Action<PlainSchema, 
                     attribute is "" ? "Leaf.Empty" : null
                 )
         ),
+        .. Both("add a dictionary", "2", (_, next, _, version) => next.NotesFrom = version is "" ? 1 : 2),
         Recipe("nothing", (_, _, _) => { }),
         Recipe("rename a type", (_, next, type) => next.All[type % 3].Name += "Data"),
         Recipe("add a getter", (_, next, type) => next.All[type].Extra = "public int Twice => 2 * M0;"),
@@ -89,7 +90,6 @@ internal sealed record TypeEdit(string Name, bool IsRecipe, Action<PlainSchema, 
             {
                 var (owner, old) = (next.All[type], next.All[type].Members[0]);
                 (old.Attributes, old.Shown) = ("[Versioned(RemovedIn = 2)]", "v.Wide is { } wide ? wide - 100 : v.M0");
-                owner.ExtraValues = $", Wide = Makeint(n / 2 + {old.Salt}) + 100";
                 owner.Extra =
                     "[Versioned(AddedIn = 2, From = nameof(Widen))] public long? Wide { get; init; } long? Widen() => M0 + 100L;";
             }

@@ -108,6 +108,7 @@ public sealed class TypeGuardTests : IDisposable
         await service.LoggedEverywhereAsync();
         await service.KillAsync("r3");
         Assert.Contains("Euros is missing", await RefusalAsync(service, Shop.Of<Tagged>(isPlain: true)));
+        await Assert.ThrowsAsync<NotSupportedException>(() => service.StartAsync(Shop.Of<Price>(isPlain: true), "r3"));
     }
 
     [Fact]

@@ -15,6 +15,13 @@ internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersi
     /// <summary>The version that the service has reached; null outside a service.</summary>
     public int? Version { get; init; }
 
+    /// <summary>How many dictionaries the snapshot of a new state machine has, in version 1.</summary>
+    public int InitialDictionaries { get; init; }
+
+    /// <summary>How many it creates, for any version.</summary>
+    [JsonIgnore]
+    public int Dictionaries => In(1).Roots.Count(root => root.Usage == Usage.Key);
+
     private bool IsWellFormed =>
         Views is [{ From: 1 }, ..]
         && Views.All(view =>

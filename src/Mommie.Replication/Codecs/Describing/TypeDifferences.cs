@@ -30,6 +30,7 @@ internal sealed class TypeDifferences
                 .OrderDescending()
                 .SelectMany(from => new TypeDifferences(stored.In(from), built.In(from), version + 1).Find())
                 .Distinct(),
+            .. OfDictionaries(stored, built, version + 1),
         ];
     }
 
@@ -37,6 +38,21 @@ internal sealed class TypeDifferences
     public static string List(IReadOnlyList<string> sentences) =>
         string.Join("; ", sentences.Take(MaxListed))
         + (sentences.Count > MaxListed ? $"; and {sentences.Count - MaxListed} more" : "");
+
+    // Two builds with the same versions have no version from which their snapshots could differ.
+    private static string[] OfDictionaries(TypeDescription stored, TypeDescription built, int next)
+    {
+        var (before, after) =
+            stored.InitialDictionaries == built.InitialDictionaries && stored.LatestVersion == built.LatestVersion
+                ? (stored.Dictionaries, built.Dictionaries)
+                : (stored.InitialDictionaries, built.InitialDictionaries);
+        return before == after
+            ? []
+            :
+            [
+                $"the number of PagedDictionaries has changed from {before} to {after}: raise LatestVersion, and let Snapshot add or drop one only from version {next} on",
+            ];
+    }
 
     // An element may be renamed, but not to the name of another.
     private static bool HasMoved(IReadOnlyList<string?> old, IReadOnlyList<string?> now) =>
@@ -64,7 +80,7 @@ internal sealed class TypeDifferences
     }
 
     // Dictionaries have no names. Those whose type has kept its name belong together, and the others in their order, or else as they
-    // fit. One that is left over is no difference, since the application decides from which version on it is in the snapshot.
+    // fit. One that is left over is only counted.
     private void PairRoots(Usage usage)
     {
         List<string> TypesOf(TypeView view) =>

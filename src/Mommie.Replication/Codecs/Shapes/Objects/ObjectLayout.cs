@@ -38,7 +38,7 @@ internal sealed class ObjectLayout<T>
         Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
         versioned = new(typeof(T), Constructor ?? typeof(T).GetConstructor(Any, []));
         versioned.RequireDistinctFields(fields, computed);
-        conversions = new(fields, shapes.View);
+        conversions = new(fields, shapes.View, Fresh);
         var bound = Constructor?.GetParameters() ?? [];
         fields.RemoveAll(Absent.Contains);
         computed.RemoveAll(Absent.Contains);
@@ -153,7 +153,8 @@ internal sealed class ObjectLayout<T>
     {
         var converted = conversions.Apply(
             instance,
-            member => Array.FindIndex(Members, one => one.Member == member) is >= 0 and var index && !IsRead(index)
+            member => Array.FindIndex(Members, one => one.Member == member) is >= 0 and var index && !IsRead(index),
+            coding.Usage == Usage.Command
         );
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
@@ -249,6 +250,19 @@ internal sealed class ObjectLayout<T>
 
     private static bool LacksCache(object original, object copy) =>
         Caches().Exists(field => field.GetValue(original) is not null && field.GetValue(copy) is null);
+
+    private object Fresh()
+    {
+        var instance = System.Runtime.CompilerServices.RuntimeHelpers.GetUninitializedObject(typeof(T));
+        Constructor?.Invoke(
+            instance,
+            BindingFlags.DoNotWrapExceptions,
+            null,
+            Array.ConvertAll(parameters, p => p.Default),
+            null
+        );
+        return instance;
+    }
 
     // An older caller sends a removed member instead of its successor. The constructor converts it, as it did for the stored values.
     private void TakeRemoved(object instance, object?[]? arguments)

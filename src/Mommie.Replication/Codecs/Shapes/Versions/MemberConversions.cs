@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 
 namespace Mommie.Replication.Codecs.Shapes;
@@ -9,11 +10,16 @@ internal sealed class MemberConversions
 
     private readonly List<(StoredMember Member, MethodInfo Compute)> conversions;
     private readonly List<FieldInfo> removed;
+    private readonly Lazy<object?> fresh;
     private readonly int version;
 
+    /// <param name="fields">The members of a type.</param>
+    /// <param name="view">The version that reads it.</param>
+    /// <param name="construct">Makes an instance from default arguments. It may throw.</param>
     /// <exception cref="UnsupportedValueException">A member names no suitable method or property.</exception>
-    public MemberConversions(IReadOnlyList<StoredMember> fields, VersionView view)
+    public MemberConversions(IReadOnlyList<StoredMember> fields, VersionView view, Func<object> construct)
     {
+        fresh = new(() => HeldObjects.ValueOf(construct), LazyThreadSafetyMode.PublicationOnly);
         version = view.Version;
         removed = [.. fields.Where(one => one.Versions?.RemovedIn <= version).Select(one => one.Field!)];
         conversions =
@@ -28,41 +34,45 @@ internal sealed class MemberConversions
     /// <summary>Fills the members that are due, while the removed ones still have their values.</summary>
     /// <param name="instance">An object whose fields have just been read.</param>
     /// <param name="isMissing">Whether its document lacked a member that this version has.</param>
+    /// <param name="isCommand">Whether a caller wrote it.</param>
     /// <returns>The fields and their values, which must be assigned again if the constructor runs.</returns>
-    public IReadOnlyList<(FieldInfo Field, object? Value)> Apply(object instance, Func<StoredMember, bool> isMissing)
+    public IReadOnlyList<(FieldInfo Field, object? Value)> Apply(
+        object instance,
+        Func<StoredMember, bool> isMissing,
+        bool isCommand
+    )
     {
         List<(FieldInfo, object?)>? filled = null;
         foreach (var (member, compute) in conversions)
         {
-            // A value that the document has is never replaced, not even a default. A member that is removed in its turn is
-            // computed only for the sake of a successor.
+            // A member that is removed in its turn is computed only for the sake of a successor.
             var isDue =
-                member.Versions!.AddedIn > version ? member.Versions.AddedIn == CodecContext.Current?.NextVersion
-                : member.Versions.RemovedIn > version ? isMissing(member)
-                : IsDefault(member.Field!, instance) && conversions.Exists(later => isMissing(later.Member));
+                member.Versions!.AddedIn > version
+                    ? member.Versions.AddedIn == CodecContext.Current?.NextVersion
+                    : isMissing(member)
+                        || (
+                            member.Versions.RemovedIn <= version
+                            && IsEmpty(member.Field!, instance)
+                            && conversions.Exists(later => isMissing(later.Member))
+                        )
+                        || (isCommand && SetsOnlyOldMembers(instance, member.Field!));
             if (isDue)
             {
                 var value = compute.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [], null);
                 member.Field!.SetValue(instance, value);
                 (filled ??= []).Add((member.Field, value));
             }
-            else if (
-                member.Versions.AddedIn <= version
-                && IsDefault(member.Field!, instance)
-                && removed.Exists(old => !IsDefault(old, instance))
-            )
-            {
-                CodecContext.Caution(
-                    $"a command has a value for a removed member of {TypeNames.Short(instance.GetType())}, which is dropped, and the default for {member.SourceName}: let every caller that has {member.SourceName} set it"
-                );
-            }
         }
 
         return (IReadOnlyList<(FieldInfo, object?)>?)filled ?? [];
     }
 
-    private static bool IsDefault(FieldInfo field, object instance) =>
-        Equals(field.GetValue(instance), Array.CreateInstance(field.FieldType, 1).GetValue(0));
+    private static bool IsEmpty(FieldInfo field, object instance) =>
+        field.GetValue(instance) is var value
+        && (
+            Equals(value, Array.CreateInstance(field.FieldType, 1).GetValue(0))
+            || (value is IEnumerable items && !items.Cast<object>().Any())
+        );
 
     private static MethodInfo MethodOf(StoredMember member)
     {
@@ -77,5 +87,15 @@ internal sealed class MemberConversions
                 $"{TypeNames.Short(owner)}.{member.SourceName} has From = \"{name}\": give it an AddedIn above 1, and name a property, "
                     + $"or an instance method without parameters, that returns a {TypeNames.Short(member.Type)}"
             );
+    }
+
+    // A caller sends every member that its build has, so only a comparison with a new instance shows which it has set. If it has
+    // set no old one, the new one stands, even as a default.
+    private bool SetsOnlyOldMembers(object instance, FieldInfo successor)
+    {
+        bool IsUnset(FieldInfo field) =>
+            (fresh.Value is { } other && Equals(field.GetValue(instance), field.GetValue(other)))
+            || (IsEmpty(field, instance) && (fresh.Value is null || IsEmpty(field, fresh.Value)));
+        return IsUnset(successor) && !removed.TrueForAll(IsUnset);
     }
 }
