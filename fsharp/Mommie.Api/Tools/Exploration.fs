@@ -145,6 +145,31 @@ type Exploration
                 refusal $"{ScenarioText.label choice.Step} fails: {why}" "Take another step."
             ])
 
+    /// The condition of the claim with this name, or else the text as an expression.
+    let typedOf (text: string) : Result<Expr, Mommie.Core.Text.Diagnostic list> =
+        let name = text.Trim()
+
+        match
+            program.Properties |> List.tryFind (_.Name >> (=) name),
+            program.Reachables |> List.tryFind (_.Name >> (=) name)
+        with
+        | Some claim, _ when
+            claim.IsInvariant
+            && claim.Monitor.IsNone
+            && not (Model.StepClaims.isAboutSteps claim)
+            ->
+            Ok claim.Formula
+        | Some _, _ ->
+            Error
+                [
+                    refusal $"{name} is not a claim about a single state" "Evaluate a part of it."
+                ]
+        | None, Some claim -> Ok claim.Condition
+        | None, None ->
+            match Syntax.Parser.parseExpression "expression" text with
+            | Some e, _ -> Typing.Check.inModel written model e
+            | None, problems -> Error problems
+
     /// Opens an exploration, or says why not. An empty name, or a null trace, is one that was not given.
     static member Open
         (source: SourceText, model: string, scenario: string, trace: SourceText | null, cancel: CancellationToken)
@@ -325,23 +350,20 @@ type Exploration
             | _, 0 -> Error [ refusal "there is no step to undo" "Take a step first." ]
             | _, taken -> Error [ refusal $"cannot undo '{count}' steps" $"Give a number from 1 to {taken}." ])
 
-    /// The value of an expression, which may read `p.x` and PUBLISHED.
+    /// The value of an expression, which may read `p.x` and PUBLISHED, or of a claim about a state, given by its name.
     member _.Evaluate(text: string) : ExplorationReply =
         answer (fun () ->
-            match Syntax.Parser.parseExpression "expression" text with
-            | Some e, _ ->
-                Typing.Check.inModel written model e
-                |> Result.bind (fun typed ->
-                    if (Model.Outputs.unrecorded [ typed ] (Semantics.Lowering.observingAll program)).IsEmpty then
-                        Ok([ stepper.Evaluate typed ], Seq.empty)
-                    else
-                        Error
-                            [
-                                refusal
-                                    "no claim of the program reads this OUTPUT, so the run does not keep it"
-                                    "The steps of the run show each EMIT."
-                            ])
-            | None, problems -> Error problems)
+            typedOf text
+            |> Result.bind (fun typed ->
+                if (Model.Outputs.unrecorded [ typed ] (Semantics.Lowering.observingAll program)).IsEmpty then
+                    Ok([ stepper.Evaluate typed ], Seq.empty)
+                else
+                    Error
+                        [
+                            refusal
+                                "no claim of the program reads this OUTPUT, so the run does not keep it"
+                                "The steps of the run show each EMIT."
+                        ]))
 
     /// The variables of one honest node, or of all if the name is empty.
     member _.State(node: string) : ExplorationReply =

@@ -302,7 +302,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
         let sure =
             Array.init instance.Known.Length (fun r -> machine.Sure(instance, last, r))
 
-        say name (explainer.NotEnabled(i, k, last, sure)).Message
+        say name (explainer.NotEnabled(i, k, last, sure, [])).Message
 
     result |> Seq.truncate mostReasons |> List.ofSeq
 

@@ -121,6 +121,68 @@ let private missingStatement
         | Some p -> at p.Span $"WHEN {Show.pattern world.Program p} does not match: {why}"
         | None -> at t.Span why)
 
+/// The most issuers that a quorum has although it does not match, as a clause. None if it has none, or if the pattern is no quorum.
+/// `matches` tries another pattern in this one's place, and asks at each match with a function that evaluates expressions there.
+let private shortfall
+    (world: World)
+    (state: State)
+    (p: Pattern)
+    (matches: Pattern -> ((Expr -> Value) -> bool) -> bool)
+    : string option =
+    let name (issuer: Value) : string =
+        if isByzantine state issuer then
+            $"{issuer.Text} (Byzantine)"
+        else
+            issuer.Text
+
+    let among (binder: Binder option) (members: Expr) (threshold: Threshold) : string option =
+        // No program can write this name.
+        let issuers = binder |> Option.defaultValue (Build.named "the issuers" members.Type)
+
+        let describe (size: int64) (valueOf: Expr -> Value) : string option =
+            let who =
+                (valueOf (Build.local issuers)).Items |> Array.map name |> String.concat ", "
+
+            match threshold with
+            | Threshold.Weight _ -> Some $"has issuers of too little weight: {who}"
+            | Threshold.Members count ->
+                let needed = (valueOf count).Number
+
+                if size < needed then
+                    Some $"has {size} of {needed} issuers: {who}"
+                else
+                    None
+
+        let ofSize (size: int64) : string option =
+            let mutable found: string option = None
+
+            matches
+                { p with
+                    Issuer = ExactlyMany(issuers, members, Build.integer size)
+                }
+                (fun valueOf ->
+                    found <- describe size valueOf
+                    found.IsSome)
+            |> ignore
+
+            found
+
+        // The largest size comes first, since one that Byzantine nodes reach alone makes the match list all their lies.
+        try
+            Seq.tryPick ofSize (seq { int64 world.ByName.Count .. -1L .. 1L })
+        with
+        // The real quorum never examines those lies, so a failure on them is not the reason.
+        | NoValue _
+        | TooLarge _ -> None
+
+    match p.Issuer with
+    | AtLeast(binder, members, threshold) -> among binder members threshold
+    | ExactlyMany(binder, members, count) -> among (Some binder) members (Threshold.Members count)
+    | AnyIssuer
+    | ThePrincipal _
+    | OneOf _
+    | AllOf _ -> None
+
 /// Explains for one machine.
 type Explainer(started: Started, machine: Step.Machine) =
     let world = started.World
@@ -249,7 +311,7 @@ type Explainer(started: Started, machine: Step.Machine) =
 
     /// Why the transition does not fire as the step says. `index`: the node's place among the instances.
     member this.Transition(index: int, transition: int, state: State, s: Trace.Step) : Reason =
-        this.Explain(index, transition, state, Some s, None, bound s)
+        this.Explain(index, transition, state, Some s, None, bound s, [])
 
     /// Why the transition cannot fire with these bindings, on the statements that the node holds.
     member this.Bound(index: int, transition: int, state: State, bindings: (string * Value) list) : Reason =
@@ -261,12 +323,14 @@ type Explainer(started: Started, machine: Step.Machine) =
             state,
             None,
             Some nothing,
-            Map [ for name, v in bindings -> name, datum world v ]
+            Map [ for name, v in bindings -> name, datum world v ],
+            []
         )
 
     /// Why the transition cannot fire in the state, whatever its trigger binds. `sure`: by tracked type, what the node is promised or holds.
-    member this.NotEnabled(index: int, transition: int, state: State, sure: Value[]) : Reason =
-        this.Explain(index, transition, state, None, Some sure, Map.empty)
+    /// `past`: steps that have been taken, whose bindings are shown only if there are no others.
+    member this.NotEnabled(index: int, transition: int, state: State, sure: Value[], past: Trace.Step list) : Reason =
+        this.Explain(index, transition, state, None, Some sure, Map.empty, past)
 
     member private _.Explain
         (
@@ -275,7 +339,8 @@ type Explainer(started: Started, machine: Step.Machine) =
             state: State,
             told: Trace.Step option,
             sure: Value[] option,
-            wanted: Map<string, Datum>
+            wanted: Map<string, Datum>,
+            past: Trace.Step list
         ) : Reason =
         let instance = world.Instances[index]
         let node = instance.Principal
@@ -295,9 +360,10 @@ type Explainer(started: Started, machine: Step.Machine) =
                      known)
 
         // Runs the trigger, or the first conjuncts of it, and asks at every match that agrees with the trace.
-        let matching count (held: Value[]) (ask: Trigger.Trigger -> bool) : bool =
+        let matchingWith (patterns: Pattern list) (count: int) (held: Value[]) (ask: Trigger.Trigger -> bool) : bool =
             let cut =
                 { plan' with
+                    Transition = { t with When = patterns }
                     Steps = List.truncate count plan'.Steps
                 }
 
@@ -340,6 +406,18 @@ type Explainer(started: Started, machine: Step.Machine) =
                  trigger.Input < 0 || waiting.Length > 0)
             && trigger.Match ctx (fun () -> agrees trigger.Names wanted && ask trigger)
 
+        let matching: int -> Value[] -> (Trigger.Trigger -> bool) -> bool =
+            matchingWith t.When
+
+        // How far the last of the first `count` conjuncts is from its quorum.
+        let shortOf (count: int) (last: Order.Conjunct) : string option =
+            match last with
+            | Order.PickMember _ -> None
+            | Order.MatchPattern(i, _) ->
+                shortfall world state t.When[i] (fun smaller ask ->
+                    matchingWith (List.updateAt i smaller t.When) count most.Value (fun trigger ->
+                        ask (fun e -> started.Compiler.Expr trigger.Scope e ctx)))
+
         let call () =
             if deliver then wrongArgument world t wanted else None
 
@@ -372,7 +450,7 @@ type Explainer(started: Started, machine: Step.Machine) =
                         match told with
                         | Some _ -> "does not match what the trace says"
                         | None when machine.Running -> unmatched instance known wanted t step.Conjunct
-                        | None -> "matches nothing"
+                        | None -> shortOf (i + 1) step.Conjunct |> Option.defaultValue "matches nothing"
 
                     let span, text = conjunctText mismatch t step.Conjunct
                     Some(at span text))
@@ -400,12 +478,18 @@ type Explainer(started: Started, machine: Step.Machine) =
 
             ctx.Held <- held
 
+        // The state does not always remember what has fired, so the run is asked.
+        let isSpent (trigger: Trigger.Trigger) : bool =
+            past
+            |> List.exists (fun s -> s.Node = node.Text && s.Transition = t.Name && agrees trigger.Names (bound s))
+
         let condition () =
             let conjuncts = t.Where |> Option.map Walk.conjuncts |> Option.defaultValue []
 
             List.indexed conjuncts
             |> List.tryPick (fun (i, e) ->
                 let mutable values = None
+                let mutable isShownSpent = false
                 let mutable holds = false
 
                 matching plan'.Steps.Length known (fun trigger ->
@@ -421,7 +505,8 @@ type Explainer(started: Started, machine: Step.Machine) =
                             ()
                         elif isSo e then
                             holds <- true
-                        elif values.IsNone then
+                        elif values.IsNone || (isShownSpent && not (isSpent trigger)) then
+                            isShownSpent <- isSpent trigger
                             values <- Some(told ())
                     with NoValue(_, message, _) ->
                         values <- Some message

@@ -40,7 +40,14 @@ let ofPlacement (world: World) (state: State) (step: ScenarioStep) : string opti
     ]
     |> List.tryHead
 
-let private ofMove (started: Start.Started) (machine: Machine) (state: State) (cue: Cue) (move: StepId) : string =
+let private ofMove
+    (started: Start.Started)
+    (machine: Machine)
+    (past: Trace.Step list)
+    (state: State)
+    (cue: Cue)
+    (move: StepId)
+    : string =
     let world = started.World
     let node = world.Instances[move.Instance]
     let evaluator = Guiding.Evaluator started
@@ -73,16 +80,23 @@ let private ofMove (started: Start.Started) (machine: Machine) (state: State) (c
     | Trace.StepKind.Init -> $"{cue.Actor} has run its INIT"
     | Trace.StepKind.Transition ->
         match node.Plan.Transitions[move.Transition].Transition.On with
-        | Some call when isOutOfCalls call -> $"INPUT {fst call} AT MOST allows no further call"
+        | Some call when isOutOfCalls call ->
+            Restrictions.calls world.Program world.Model (fst call)
+            |> List.map (fun (limit: Restrictions.Limit) -> $"{limit.Text} (to widen: {limit.Widen})")
+            |> String.concat ", and "
         | Some(_, _ :: _) -> "its trigger is false for every argument that the MODEL offers"
         | Some(_, [])
         | None ->
             let held = machine.Arriving(move.Instance, Plain state) |> Array.map set
-            StepDiagnosis.Explainer(started, machine).NotEnabled(move.Instance, move.Transition, state, held).Message
+
+            StepDiagnosis
+                .Explainer(started, machine)
+                .NotEnabled(move.Instance, move.Transition, state, held, past)
+                .Message
     | _ -> "RESTARTS AT MOST or FAULTS allows no further restart"
 
-/// The reason, as a clause.
-let explain (started: Start.Started) (state: State) (step: ScenarioStep) : string =
+/// The reason, as a clause. `past`: the steps that have led to the state.
+let explain (started: Start.Started) (past: Trace.Step list) (state: State) (step: ScenarioStep) : string =
     let world = started.World
 
     match ofPlacement world state step, step with
@@ -107,6 +121,6 @@ let explain (started: Start.Started) (state: State) (step: ScenarioStep) : strin
         machine.Moves
         |> Array.choose (fun move ->
             Guiding.cueFor world cues move
-            |> Option.map (fun cue -> ofMove started machine state cue move))
+            |> Option.map (fun cue -> ofMove started machine past state cue move))
         |> Array.tryHead
         |> Option.defaultValue "the MODEL has no such step"

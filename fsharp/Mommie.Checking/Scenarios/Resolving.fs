@@ -203,7 +203,7 @@ let private report
                 scenario.Outline
                 |> List.find (fst >> Mismatch.ofPlacement world state >> Option.isSome))
 
-        let why = Mismatch.explain started state step
+        let why = Mismatch.explain started (traceTo started matcher at).Steps state step
 
         let problem =
             match stopped with
@@ -218,7 +218,8 @@ let private report
                     span
                     $"no run matches {title}; the longest match ends before this step: {why}"
             |> Diagnostic.withMend
-                "Name the steps that lead to it, or correct it. `mommie explore` lists the enabled steps."
+                "A SCENARIO claims that its run is possible: if it records a bug, delete it once the bug is fixed. \
+                 Otherwise correct this step, or add those that lead to it. `mommie explore` lists the enabled steps."
 
         {
             Problem = Some problem

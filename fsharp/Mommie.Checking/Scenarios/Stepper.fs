@@ -280,7 +280,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
                             }
 
                         $"{cue.Actor}.{t.Transition.Name}",
-                        lazy (Mismatch.explain started state (ScenarioStep.Take [ cue ]))
+                        lazy (Mismatch.explain started this.Trace.Steps state (ScenarioStep.Take [ cue ]))
         ]
 
     /// What is wrong with the state: the invariants that it violates, and whether it is outside BOUND.

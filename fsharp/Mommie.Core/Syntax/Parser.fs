@@ -32,7 +32,21 @@ let lookAlikes (programFile: string, program: string) (deploymentFile: string, d
 
 /// One expression.
 let parseExpression (file: string) (text: string) : Expr option * Diagnostic list =
-    Run.run Lexer.Language.Program (Run.whole Expressions.expr) file text
+    // The grammar's messages assume that the text is a whole file.
+    let reworded (sentence: string) : string =
+        sentence.Replace("end of the file", "end of the expression").Replace("The file is", "The expression is")
+
+    let parsed, problems =
+        Run.run Lexer.Language.Program (Run.whole Expressions.expr) file text
+
+    parsed,
+    [
+        for problem in problems ->
+            { problem with
+                Message = reworded problem.Message
+                Mend = Option.map reworded problem.Mend
+            }
+    ]
 
 /// One pattern.
 let parsePattern (file: string) (text: string) : Pattern option * Diagnostic list =

@@ -8,6 +8,10 @@ namespace Mommie.Cli.Exploring;
 /// <summary>Adds a run to the end of its program as a SCENARIO, if <c>verify</c> would pass it.</summary>
 internal static partial class ScenarioSaving
 {
+    private const string ViolationWarning =
+        "A SCENARIO claims that its run is possible, so delete it once the bug is fixed. "
+        + "The MODEL and its invariant remain as the test.";
+
     /// <summary>Saves the run, or leaves the file as it is and says why.</summary>
     internal static ExplorationReply Save(Session session, WatchedRun run, string name)
     {
@@ -32,7 +36,10 @@ internal static partial class ScenarioSaving
                 );
         if (problems.Count > 0)
             return new([$"Nothing was saved, since SCENARIO {name} would not verify:"], [], problems);
-        return Append(source, addition) ?? Replies.Done([$"Added to the end of {source.Path}:", .. printed.Lines]);
+        // The run is within BOUND, so any remark is about a violation.
+        string[] warning = session.Compute(run.Current.Remarks).Lines.Count > 0 ? [ViolationWarning] : [];
+        return Append(source, addition)
+            ?? Replies.Done([.. warning, $"Added to the end of {source.Path}:", .. printed.Lines]);
     }
 
     private static (ExplorationReply Printed, string Addition) Print(WatchedRun run, string name)

@@ -36,6 +36,33 @@ internal static class Explored
     /// <summary>How the buttons of that run begin, once v1 is Byzantine.</summary>
     internal static readonly string[] Equivocation = ["v2.Cast c = c1", "c1.Win", "v3.Cast c = c2", "c2.Win"];
 
+    /// <summary>The seats of the tutorial, whose clerks give each seat once.</summary>
+    internal const string Seats = """
+        PROGRAM Seats
+        ROLE Guest G;
+        ROLE Clerk K;
+        FAULTS { K BYZANTINE AT MOST 1; }
+        TYPE Seat;
+        RECORD Wish { Guest guest; Seat seat; }
+        RECORD Ticket { Wish wish; }
+        NODE Guest IN G {
+          VAR SET<Seat> mine <- {};
+          INPUT book(Seat seat);
+          OUTPUT booked(Seat seat);
+          TRANSITION Ask ON book(seat) @@{ PUBLISH [ME, K, NOONE] Wish(ME, seat); @@}
+          TRANSITION Sit WHEN [K >= 2, ME, NOONE] Ticket t WHERE t.wish.guest == ME
+          @@{ mine <- mine UNION { t.wish.seat }; EMIT booked(t.wish.seat); @@}
+        }
+        NODE Clerk IN K {
+          VAR SET<Seat> given <- {};
+          TRANSITION Give WHEN [g G == 1, ME, NOONE] Wish w {{ guest == g; }} WHERE !(w.seat IN given)
+          @@{ given <- given UNION { w.seat }; PUBLISH [ME, g, NOONE] Ticket(w); @@}
+        }
+        INVARIANT OneEach : FORALL a IN G, b IN G : FORALL s IN a.mine : a == b || !(s IN b.mine)
+        MODEL small { G = { alice, bob }; K = { k1, k2, k3, k4 }; Seat = { seat1 }; }
+
+        """;
+
     /// <summary>Markup that would show as an element, and run a script, if it were not escaped.</summary>
     internal const string Markup = "</pre></script><img src=x onerror='document.title=1'>";
 

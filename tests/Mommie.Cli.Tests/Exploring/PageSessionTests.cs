@@ -31,6 +31,65 @@ public sealed class PageSessionTests : IDisposable
         Assert.Contains("v2 is Byzantine", page.Text("run"));
     }
 
+    [Theory]
+    [InlineData("V >= 3", "has 2 of 3 issuers: v1 (Byzantine), v2")]
+    [InlineData("q V == COUNT(V)", "has 2 of 4 issuers: v1 (Byzantine), v2")]
+    [InlineData("V >= 6 BY stake", "has issuers of too little weight: v1 (Byzantine), v2")]
+    public async Task A_short_quorum_names_its_issuers(string quorum, string reason)
+    {
+        var program = Explored
+            .Election.Replace("V >= 2", quorum)
+            .Replace("RECORD", "CONST MAP<Voter, Int> stake;\nRECORD")
+            .Replace("v4 };", "v4 }; stake = MAP{ v1: 2, v2: 2, v3: 2, v4: 2 };");
+        await using var page = await ServedPage.Start(Write(program));
+        Assert.EndsWith("matches nothing", await page.Send("why", "c1.Win"));
+        await page.Equivocate(1);
+        Assert.EndsWith(reason, await page.Send("why", "c1.Win"));
+    }
+
+    [Theory]
+    [InlineData("alice", "bob")]
+    [InlineData("bob", "alice")]
+    public async Task A_false_guard_is_shown_for_a_binding_that_has_not_fired(string served, string waiting)
+    {
+        await using var page = await ServedPage.Start(scratch.Write("Seats.mommie", Explored.Seats));
+        await page.Take("alice.Ask", "bob.Ask", $"k2.Give g = {served}");
+        Assert.Contains($"w = Wish({waiting}, seat1)", await page.Send("why", "k2.Give"));
+    }
+
+    [Fact]
+    public async Task A_run_without_lies_says_how_to_get_some_if_the_MODEL_has_any()
+    {
+        const string Hint = "No node lies in this run";
+        await using var page = await ServedPage.Start(Write(Explored.Election));
+        Assert.Contains(Hint, page.Text("starts"));
+        await page.Equivocate(0);
+        Assert.DoesNotContain(Hint, page.Text("starts"));
+        await using var crashing = await ServedPage.Start(
+            scratch.Write("Crashing.mommie", Explored.Election.Replace("BYZANTINE", "CRASH"))
+        );
+        Assert.DoesNotContain(Hint, crashing.Text("starts"));
+    }
+
+    [Theory]
+    [InlineData("OneLeader", "OneLeader = FALSE")]
+    [InlineData("Elected", "Elected = TRUE")]
+    [InlineData("Ends", "Ends is not a claim about a single state")]
+    [InlineData("Stays", "Stays is not a claim about a single state")]
+    [InlineData("c1.leader &&", "found the end of the expression\nfix: The expression is incomplete")]
+    public async Task Evaluating_accepts_the_name_of_a_claim_and_speaks_of_no_file(string typed, string answer)
+    {
+        const string Claims = """
+            REACHABLE Elected : EXISTS c IN C : c.leader
+            PROPERTY Ends : EVENTUALLY EXISTS c IN C : c.leader
+            INVARIANT Stays : FORALL c IN C : OLD(c.leader) => c.leader
+
+            """;
+        await using var page = await ServedPage.Start(Write(Explored.Election + Claims));
+        await page.Equivocate();
+        Assert.Contains(answer, await page.Send("eval", typed));
+    }
+
     [Fact]
     public async Task A_click_on_an_outdated_page_takes_no_step()
     {

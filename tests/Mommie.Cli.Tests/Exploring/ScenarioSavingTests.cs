@@ -29,6 +29,21 @@ public sealed class ScenarioSavingTests
         Assert.Matches(@"split +matched +small +4", Tool.Run("verify", program).Output);
     }
 
+    [Fact]
+    public async Task A_saved_violation_is_to_be_deleted_with_its_bug()
+    {
+        using var scratch = new Scratch();
+        var program = scratch.Write("Election.mommie", Explored.Election);
+        await using var page = await ServedPage.Start(program);
+        await page.Equivocate(1);
+        Assert.DoesNotContain("bug", await page.Send("save", "harmless"));
+        await page.Take(Explored.Equivocation[1..]);
+        Assert.Contains("delete it once the bug is fixed", await page.Send("save", "split"));
+
+        scratch.Write("Election.mommie", File.ReadAllText(program).Replace("V >= 2", "V >= 3"));
+        Assert.Contains("delete it once the bug is fixed", Tool.Run("verify", program).Output);
+    }
+
     [Theory]
     [InlineData("taken", "Nothing was saved")]
     [InlineData("MODEL", "Nothing was saved")]

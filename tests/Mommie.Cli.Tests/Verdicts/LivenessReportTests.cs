@@ -56,7 +56,10 @@ public sealed class LivenessReportTests
         var run = Tool.Run("verify", scratch.Write("Calls.mommie", Program), "--verbose");
         Assert.Equal(ExitCode.Refuted, run.Code);
         Assert.Matches(@"stuck: s\d.Serve never fires: s\d has crashed", run.Output + run.Error);
-        Assert.Contains("c1.Take never fires: WHEN [S >= 2, ME, NOONE] Answer", run.Output + run.Error);
+        Assert.Matches(
+            @"c1.Take never fires: WHEN \[S >= 2, ME, NOONE\] Answer has 1 of 2 issuers: s\d",
+            run.Output + run.Error
+        );
         Assert.Matches(@"(?s)Answered is violated +(\d+) +- +- .*liveness search: \1 states", run.Output);
     }
 }

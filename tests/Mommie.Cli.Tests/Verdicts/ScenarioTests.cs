@@ -44,7 +44,10 @@ public sealed class ScenarioTests
     [Theory]
     [InlineData("a.add(0); b.Hear;", "WHERE t.n > heard is false")]
     [InlineData("a.add(1); b.Hear WHERE t.n == 2;", "t.n == 2 is false wherever it is enabled")]
-    [InlineData("a.add(1); a.add(1); a.add(1);", "allows no further call")]
+    [InlineData(
+        "a.add(1); a.add(1); a.add(1);",
+        "this step: add is called twice at most at each node (to widen: INPUT add AT MOST n;)"
+    )]
     [InlineData("RESTART a; RESTART a;", "allows no further restart")]
     [InlineData("...; EXPECT a.count == 3;", "a.count == 3 is false")]
     public void A_mismatch_names_its_cause(string steps, string cause)

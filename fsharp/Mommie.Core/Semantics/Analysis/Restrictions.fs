@@ -82,6 +82,28 @@ let private perRun (program: Program) (model: Model) (budget: RunBudget) : Limit
         Widen = Mommie.Core.Syntax.RunBudgets.item budget "n"
     }
 
+/// How often the MODEL calls an INPUT.
+let calls (program: Program) (model: Model) (input: string) : Limit list =
+    [
+        for _, nodes, most in model.InputsOf |> List.filter (fun (i, _, _) -> i = input) do
+            {
+                Text = $"{input} is {times most} at each of {Show.expr program nodes}"
+                Widen = $"INPUT {input} AT MOST n FOR {Show.expr program nodes};"
+            }
+
+        for _, _, most in model.Inputs |> List.filter (fun (_, i, _) -> i = input) |> List.truncate 1 do
+            let others =
+                if model.InputsOf |> List.exists (fun (i, _, _) -> i = input) then
+                    "other "
+                else
+                    ""
+
+            {
+                Text = $"{input} is {times most} at each {others}node"
+                Widen = $"INPUT {input} AT MOST n;"
+            }
+    ]
+
 /// The bounds that a line of the MODEL widens. `looked`: the records that patterns read; `chosen`: the EXTERNs that the MODEL answers.
 let limits (program: Program) (model: Model) byzantine looked (chosen: Extern list) : Limit list =
     let lies =
@@ -127,23 +149,7 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
                 Widen = "ASSUME \"another\" != \"\";"
             }
         for input in inputs |> List.map _.Name |> List.distinct do
-            for _, nodes, most in model.InputsOf |> List.filter (fun (i, _, _) -> i = input) do
-                {
-                    Text = $"{input} is {times most} at each of {Show.expr program nodes}"
-                    Widen = $"INPUT {input} AT MOST n FOR {Show.expr program nodes};"
-                }
-
-            for _, _, most in model.Inputs |> List.filter (fun (_, i, _) -> i = input) |> List.truncate 1 do
-                let others =
-                    if model.InputsOf |> List.exists (fun (i, _, _) -> i = input) then
-                        "other "
-                    else
-                        ""
-
-                {
-                    Text = $"{input} is {times most} at each {others}node"
-                    Widen = $"INPUT {input} AT MOST n;"
-                }
+            yield! calls program model input
         for budget in Mommie.Core.Syntax.RunBudgets.all do
             if Budgets.applies program model budget then
                 perRun program model budget

@@ -216,7 +216,8 @@ let entries: CatalogueEntry list =
             "MOM4029"
             "no run matches a SCENARIO"
             "The report shows the longest prefix that some run matches, and why the next step is impossible there. \
-             It is a warning, and the verdict undecided, if the search of a gap stopped early."
+             It is a warning, and the verdict undecided, if the search of a gap stopped early. \
+             A SCENARIO claims that its run is possible, so delete one that records a bug once the bug is fixed."
             "SCENARIO s IN m { r1.Lead; }   when Lead needs votes"
             "model-checking.md, Scenarios"
         entry

@@ -15,7 +15,7 @@ internal static class ExploreCommand
         "3, r1.Timeout    take a step, by its number or name",
         "why [STEP|NODE]  say why steps are disabled, for example why r1.Timeout",
         "undo [NUMBER]    undo the last step, or so many",
-        "eval EXPRESSION  evaluate it, for example r1.term",
+        "eval EXPRESSION  evaluate it, for example NODE.variable or the name of an invariant",
         "state [NODE]     show the variables, of all nodes or one",
         "run              show the run so far",
         "scenario [NAME]  print the run as a SCENARIO",

@@ -1,12 +1,13 @@
 using System.Globalization;
 using System.Runtime.CompilerServices;
+using System.Text.RegularExpressions;
 using Mommie.Api;
 using Mommie.Cli.Exploring;
 
 namespace Mommie.Cli.Rendering;
 
 /// <summary>The parts of <see cref="ExplorePage"/> that describe the run, as HTML.</summary>
-internal static class ExploreParts
+internal static partial class ExploreParts
 {
     // Finding the callees type-checks the program, which a click must not wait for.
     private static readonly ConditionalWeakTable<
@@ -26,7 +27,7 @@ internal static class ExploreParts
             ["problems"] = Problems(run),
             ["remarks"] = Lines("notice", run.Notice) + Reply(exploration.Remarks(), "refused"),
             ["disabled"] = string.Concat(exploration.Disabled().Lines.Select(label => Button("why", label, label))),
-            ["starts"] = Starts(exploration.Start("").Lines, trace.Violation),
+            ["starts"] = Starts(exploration.Start("").Lines, trace),
         };
     }
 
@@ -52,8 +53,9 @@ internal static class ExploreParts
     }
 
     // The first initial state usually has no faulty node, and so no lies. The others are therefore in sight until a step is taken.
-    private static string Starts(IReadOnlyList<string> listed, Violation run)
+    private static string Starts(IReadOnlyList<string> listed, TraceReport trace)
     {
+        var run = trace.Violation;
         var present = string.Join(", ", run.Trace[0].Bindings.Select(chosen => $"{chosen.Name} = {chosen.Value}"));
         var buttons = listed
             .Select(line => line.Trim().Split(' ', 2, StringSplitOptions.TrimEntries))
@@ -66,7 +68,11 @@ internal static class ExploreParts
             run.TraceLength == 0 && listed.Count > 1
                 ? "<details open><summary>Choose the initial state</summary>"
                 : "<details><summary>Start again</summary>";
-        return $"{summary}<div class=\"group\">{string.Concat(buttons)}</div></details>";
+        var hint =
+            !trace.Lanes.Any(lane => lane.Liar) && listed.Any(SomeByzantineNode().IsMatch)
+                ? "<p>No node lies in this run; choose a Byzantine node to see lies.</p>"
+                : "";
+        return $"{hint}{summary}<div class=\"group\">{string.Concat(buttons)}</div></details>";
     }
 
     private static string Button(string action, string argument, string text, bool isCurrent = false) =>
@@ -74,4 +80,7 @@ internal static class ExploreParts
 
     private static string Lines(string style, IReadOnlyList<string> lines) =>
         lines.Count == 0 ? "" : $"<pre class=\"{style}\">{Page.Escape(string.Join('\n', lines))}</pre>";
+
+    [GeneratedRegex(@"\bByzantine = \{[^}]")]
+    private static partial Regex SomeByzantineNode();
 }
