@@ -109,7 +109,7 @@ internal sealed class PageSession(Session session, WatchedRun run)
             parts["offers"] = StepButtons.Of(Menu.Matching(request.Filter), request.Filter, Menu.Problems);
         // An answer about an earlier state would mislead, so a change of the run clears it.
         if (isStale || reply is not null)
-            parts["reply"] = ExploreParts.Reply(reply ?? Replies.Done());
+            parts["reply"] = ExploreParts.Reply(reply ?? Replies.Done(), request.Action == "why" ? "reason" : "answer");
         return parts;
     }
 }

@@ -25,6 +25,21 @@ public sealed class ExplorePageTests
         })()
         """;
 
+    // Arrows that touch the box of another step, or run along a lie.
+    private const string Hidden = """
+        (() => {
+          const all = (s, within = document) => [...within.querySelectorAll(s)];
+          const points = (arrow) => all('line', arrow).flatMap(line =>
+            Array.from({ length: 50 }, (_, i) => line.getPointAtLength(line.getTotalLength() * i / 50)));
+          const others = ({ from, to }) => all(`.step:not([data-step='${from}'], [data-step='${to}']) .box`);
+          return all('.said').filter(arrow =>
+            others(arrow.dataset).some(box => points(arrow).some(p => box.isPointInFill(p)))
+            || all('.said.lie line').some(lie => !arrow.contains(lie)
+              && all('line', arrow).some(line => line.isPointInStroke(lie.getPointAtLength(lie.getTotalLength() / 2))))
+          ).map(arrow => arrow.textContent).join('\n');
+        })()
+        """;
+
     private static async Task Open(Browser browser, ServedPage page)
     {
         await browser.Open(page.Address.AbsoluteUri);
@@ -83,6 +98,54 @@ public sealed class ExplorePageTests
         await Shows(browser, "nav output", "the start");
         Assert.Empty(browser.Errors);
         Assert.Equal([page.Address.AbsoluteUri], browser.Requests.Distinct());
+    }
+
+    [Fact]
+    public async Task Back_is_disabled_at_the_start()
+    {
+        const string IsDisabled = "document.querySelector('aside [data-action=undo]').disabled.toString()";
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await Open(browser, page);
+        Assert.Equal("true", await browser.Text(IsDisabled));
+        await Move(browser, "v2.Cast");
+        await Move(browser, "Back");
+        Assert.Equal("true", await browser.Text(IsDisabled));
+    }
+
+    [Fact]
+    public async Task The_reason_stands_right_below_the_disabled_steps()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await Open(browser, page);
+        await Click(browser, "c1.Win");
+        await Shows(browser, "#reply", "c1.Win: ");
+        var gap = await browser.Number(
+            "Math.round(document.querySelector('#reply').getBoundingClientRect().top - document.querySelector('#disabled').getBoundingClientRect().bottom)"
+        );
+        Assert.InRange(gap, 0, 20);
+    }
+
+    [Theory]
+    [InlineData(Explored.Election, "v2.Cast c = c1;c1.Win;v3.Cast c = c2;c2.Win")]
+    [InlineData(Explored.Seats, "alice.Ask;bob.Ask;k2.Give g = alice;k3.Give g = bob;alice.Sit;bob.Sit")]
+    public async Task No_arrow_is_hidden_and_the_last_step_fits_its_pane(string program, string steps)
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("P.mommie", program));
+        await page.Send("start", "2");
+        await page.Take(steps.Split(';'));
+        await Open(browser, page);
+        // One more line must fit, since another font or a scroll bar may wrap one.
+        var spare = await browser.Number(
+            "Math.round(innerHeight - document.querySelector('article:not([hidden])').getBoundingClientRect().bottom)"
+        );
+        Assert.InRange(spare, 27, 720);
+        Assert.Equal("", await browser.Text(Hidden));
     }
 
     [Fact]

@@ -222,6 +222,17 @@ public sealed class TracePageTests
     }
 
     [Fact]
+    public void The_network_is_an_attacker_and_not_a_Byzantine_node()
+    {
+        using var scratch = new Scratch();
+        var program = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackupByzantine.mommie");
+        var deployment = Repository.PathOf("specs", "PrimaryBackup", "refuted", "plain.deploy");
+        Tool.Run("verify", program, "--deployment", deployment, "--no-models", "--html", scratch.Root);
+        var page = File.ReadAllText(Assert.Single(Directory.GetFiles(scratch.Root, "*.html")));
+        Assert.Contains("the network<small>attacker</small>", page);
+    }
+
+    [Fact]
     public async Task A_long_Byzantine_run_needs_no_scrolling_sideways()
     {
         await using var browser = await Browser.Start(1440, 900);

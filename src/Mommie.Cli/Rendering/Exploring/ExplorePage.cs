@@ -24,19 +24,19 @@ internal static class ExplorePage
             <div class="shown"><div id="problems" role="alert"></div><div id="run"></div></div>
             <aside aria-label="What to do next">
             <div class="row">
-            <button data-action="undo" data-argument="1">&#x2190; Back</button>
+            <button id="back" data-action="undo" data-argument="1" disabled>&#x2190; Back</button>
             <button data-action="counterexample">Find a counterexample</button>
             <output id="busy"></output>
             </div>
             <div id="remarks" role="status"></div>
             <div id="starts"></div>
-            <label class="row"><b>Next step</b><input id="filter" type="text" placeholder="filter, such as r1 lie n=2" autocomplete="off"></label>
+            <label class="row"><b>Next step</b><input id="filter" type="text" placeholder="filter by node, step, value or lie" autocomplete="off"></label>
             <div class="menu" tabindex="-1">
             <div id="offers"></div>
             <details open><summary>Disabled steps: click to ask why</summary><div id="disabled"></div></details>
             </div>
             <div id="reply" role="status"></div>
-            <form class="row" data-action="eval"><input type="text" required aria-label="expression" placeholder="expression, such as r1.term"><button>Evaluate</button></form>
+            <form class="row" data-action="eval"><input type="text" required aria-label="expression" placeholder="NODE.variable, or any expression"><button>Evaluate</button></form>
             <form class="row" data-action="save"><input type="text" required aria-label="name of the SCENARIO" value="explored"><button>Save as SCENARIO</button></form>
             </aside>
             <script>{Script}</script>

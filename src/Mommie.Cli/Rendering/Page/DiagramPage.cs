@@ -12,7 +12,8 @@ internal static class DiagramPage
     private const string Legend = """
         <details class="legend"><summary>legend and keys</summary><ul>
         <li><b class="s">&#x25cf;&#x2192;</b> a statement, from where it is published to where it is used; dashed for a KNOWN</li>
-        <li><b class="l">&#x25cf;&#x2192; LIE</b> a Byzantine node's statement</li>
+        <li><b class="l">&#x25cf;&#x2192; LIE</b> a statement from a Byzantine node or an attacker</li>
+        <li>[issuer, verifiers, auditors] Record: an auditor can be convinced of the statement by others</li>
         <li><mark>marked</mark> in the state: breaks the claim</li>
         <li><b>&#x25b8;</b> in the state: changed by this step</li>
         <li>&#x2190; &#x2192; Home End choose a step; / searches, Esc ends that</li>

@@ -40,6 +40,7 @@
     for (const [id, html] of Object.entries(update.parts)) element(`#${id}`).innerHTML = html;
     if (!("run" in update.parts)) return;
     addReturnButtons();
+    element("#back").toggleAttribute("disabled", document.querySelectorAll("#run .step").length < 2);
     // The panel is too low for a step's source, which opens on a click.
     for (const source of document.querySelectorAll(".source")) source.removeAttribute("open");
     document.dispatchEvent(new Event("runchanged"));

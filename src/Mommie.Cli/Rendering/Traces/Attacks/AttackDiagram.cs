@@ -42,7 +42,7 @@ internal sealed class AttackDiagram
     internal int Width => lanes.Width;
 
     /// <summary>The names of the lanes, as HTML.</summary>
-    internal string Heads() => lanes.Heads();
+    internal string Heads() => lanes.Heads(lying: "attacker");
 
     /// <summary>The diagram, as SVG to stand in HTML.</summary>
     internal string Svg() =>

@@ -38,26 +38,20 @@ internal sealed class Lanes
     /// <summary>Whether a name has a lane: NOONE and ANYONE have none.</summary>
     internal bool Has(string name) => centres.ContainsKey(name);
 
-    private string RoleOf(string name)
-    {
-        var role = known.GetValueOrDefault(name)?.Role ?? "";
-        return !Lies(name) ? role
-            : role.Length == 0 ? "Byzantine"
-            : $"Byzantine, {role}";
-    }
+    private string RoleOf(string name) => known.GetValueOrDefault(name)?.Role ?? "";
 
     /// <summary>Whether the principal is a liar.</summary>
     internal bool Lies(string name) => known.TryGetValue(name, out var lane) && lane.Liar;
 
     /// <summary>The names above the lanes, as HTML.</summary>
-    /// <param name="isNarrow">Whether a Byzantine node's role has to be left out.</param>
-    internal string Heads(bool isNarrow = false)
+    /// <param name="lying">What stands instead of the role of whoever lies.</param>
+    internal string Heads(string lying)
     {
         var heads = new StringBuilder();
         foreach (var (name, x) in centres)
             heads.Append(
                 CultureInfo.InvariantCulture,
-                $"<span style=\"left:{x}px\"{(Lies(name) ? " class=\"liar\"" : "")}>{Page.Escape(name)}<small>{Page.Escape(isNarrow && Lies(name) ? "Byzantine" : RoleOf(name))}</small></span>\n"
+                $"<span style=\"left:{x}px\"{(Lies(name) ? " class=\"liar\"" : "")}>{Page.Escape(name)}<small>{Page.Escape(Lies(name) ? lying : RoleOf(name))}</small></span>\n"
             );
         return heads.ToString();
     }

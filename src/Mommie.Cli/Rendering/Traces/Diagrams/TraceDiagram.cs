@@ -6,7 +6,8 @@ namespace Mommie.Cli.Rendering;
 /// <summary>
 /// A run as a sequence diagram, with time going down. Each step is a numbered box on its node's lane, and is described beside the
 /// lanes, where no arrow can cross its text. An arrow runs from the step that publishes a statement to each step that uses it.
-/// A lie comes from its issuer's lane just before it is used, since a Byzantine node may have sent it at any time.
+/// A lie comes straight across from its issuer's lane when it is used, since a Byzantine node may have sent it at any time. Other
+/// arrows slope, so none covers it.
 /// </summary>
 internal sealed class TraceDiagram
 {
@@ -14,6 +15,7 @@ internal sealed class TraceDiagram
     private const int BoxHeight = 18;
     private const int LineHeight = 14;
     private const int RowGap = 8;
+    private const int Clearance = 3;
     private const int LeastTextWidth = 240;
     private const int MostTextWidth = 520;
 
@@ -21,7 +23,11 @@ internal sealed class TraceDiagram
     private readonly Lanes lanes;
     private readonly int textWidth;
     private readonly Drawing arrows = new();
+    private readonly Drawing lies = new();
     private readonly Drawing rows = new();
+
+    // The middle and the top of each step's box, from the top down.
+    private readonly List<(int X, int Y)> boxes = [];
 
     // The steps that have published each statement.
     private readonly Dictionary<
@@ -56,13 +62,13 @@ internal sealed class TraceDiagram
     internal int Height { get; }
 
     /// <summary>The names of the lanes, as HTML.</summary>
-    internal string Heads() => lanes.Heads(isNarrow: true);
+    internal string Heads() => lanes.Heads(lying: "Byzantine");
 
     /// <summary>The diagram, as SVG to stand in HTML.</summary>
     internal string Svg() =>
         string.Create(
             CultureInfo.InvariantCulture,
-            $"<svg width=\"{Width}\" height=\"{Height}\" viewBox=\"0 0 {Width} {Height}\" role=\"group\" aria-label=\"The run, step by step\">\n{lanes.Lines(Height)}{arrows}{rows}</svg>\n"
+            $"<svg width=\"{Width}\" height=\"{Height}\" viewBox=\"0 0 {Width} {Height}\" role=\"group\" aria-label=\"The run, step by step\">\n{lanes.Lines(Height)}{arrows}{lies}{rows}</svg>\n"
         );
 
     private static string Describe(IEnumerable<StepStatement> statements, string verb) =>
@@ -101,6 +107,7 @@ internal sealed class TraceDiagram
                 (cycle, y) = (y, y + 20);
             placed.Add((told, y));
             DrawArrows(told, y);
+            boxes.Add((lanes[told.Step.Node], y));
             y += RowHeight(told);
         }
 
@@ -173,7 +180,7 @@ internal sealed class TraceDiagram
             if (sources.Count > 0 && statement.Issuer != step.Node)
                 DrawArrow(statement, style, (sources[index].Step, sources[index].Y + BoxHeight), (step, y));
             else if (sources.Count == 0 && statement.Issuer != step.Node)
-                DrawArrow(statement, style, (-1, y - RowGap), (step, y));
+                DrawArrow(statement, style, (-1, y + (BoxHeight / 2)), (step, y));
         }
 
         foreach (var statement in step.Published)
@@ -194,10 +201,37 @@ internal sealed class TraceDiagram
 
         var (x, target) = (lanes[statement.Issuer], lanes[to.Step.Node]);
         var isLie = statement.Lie || lanes.Lies(statement.Issuer);
-        arrows.Add(
+        var layer = isLie ? lies : arrows;
+        layer.Add(
             $"<g class=\"said{(isLie ? " lie" : "")}{style}\" id=\"{id}\" data-from=\"{from.Step}\" data-to=\"{to.Step.Number}\"><title>{Page.Escape((isLie ? "LIE " : "") + statement.Text)}</title>"
         );
-        arrows.Slanted((x, from.Y), (target + (x < target ? -BoxWidth / 2 : BoxWidth / 2), to.Y + (BoxHeight / 2)));
-        arrows.Add($"</g>\n");
+        var side = x < target ? -1 : 1;
+        layer.Slanted(Route((x, from.Y), (target + (side * BoxWidth / 2), to.Y + (BoxHeight / 2)), side));
+        layer.Add($"</g>\n");
+    }
+
+    // An arrow that would pass behind a box goes above it, and then down the gap on that side of its target's lane, where no box stands.
+    private (int X, int Y)[] Route((int X, int Y) from, (int X, int Y) to, int side)
+    {
+        var bend = to;
+        while (FirstCrossed(from, bend) is { } top)
+            bend = (to.X + (side * 26), top - Clearance);
+        return bend == to ? [from, to] : [from, bend, (to.X + (side * 12), to.Y - 12), to];
+    }
+
+    // The top of the highest box that a line down the page touches.
+    private int? FirstCrossed((int X, int Y) from, (int X, int Y) to)
+    {
+        int XAt(int y) => from.X + ((to.X - from.X) * (y - from.Y) / (to.Y - from.Y));
+
+        foreach (var (x, top) in boxes.Where(box => box.Y > from.Y && box.Y < to.Y))
+        {
+            var (upper, lower) = (XAt(top) - x, XAt(top + BoxHeight) - x);
+            const int Reach = (BoxWidth / 2) + Clearance;
+            if (Math.Min(upper, lower) < Reach && Math.Max(upper, lower) > -Reach)
+                return top;
+        }
+
+        return null;
     }
 }
