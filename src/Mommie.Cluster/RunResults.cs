@@ -101,7 +101,7 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
                 )),
             ],
             Faults = Faults,
-            Notes = [.. Notes(states)],
+            Notes = [.. Notes(states, comparison)],
             Diagnostics = diagnostics,
             Code = code,
         };
@@ -161,14 +161,14 @@ internal sealed class RunResults(Plan plan, RunOptions options, LocalCluster clu
             );
     }
 
-    private IEnumerable<string> Notes(IReadOnlyList<NodeState> states)
+    private IEnumerable<string> Notes(IReadOnlyList<NodeState> states, Comparison comparison)
     {
         foreach (var fault in Faults)
             yield return fault.ToString();
 
+        if (options.Compare.Count > 0 && comparison.Compared.Count == 0)
+            yield return $"nothing was compared, since no two live members of a role have {Words.List(options.Compare)}";
         var logs = states.Sum(s => s.LogBytes);
-        if (options.LogMode == LogMode.None && Faults.Count > 0)
-            yield return "nodes have no write-ahead log, so a restarted node counts as faulty";
         if (options.LogMode != LogMode.None)
             yield return $"the write-ahead logs of all nodes take {Words.Number(logs)} bytes";
         foreach (var state in states)

@@ -11,10 +11,10 @@ namespace Mommie.Cluster.Loads;
 internal sealed class Shell(LocalCluster cluster, Player player, Dialogue user, CancellationToken cancel)
 {
     private const string Help = """
-        p1 submit a           calls submit(a) at p1
-        expect p1 done a _    waits for the next OUTPUT at p1
-        drop p1 submit        cancels the first pending call of submit at p1
-        quit                  ends the run
+        NODE INPUT ARGUMENTS          calls the INPUT at that node
+        expect NODE OUTPUT ARGUMENTS  waits for the node's next OUTPUT; _ matches any argument
+        drop NODE INPUT               cancels the first pending call of the INPUT
+        quit                          ends the run
         """;
 
     private static readonly TimeSpan ShowTime = TimeSpan.FromSeconds(2);

@@ -8,7 +8,7 @@ namespace Mommie.Cluster.Loads;
 /// <param name="Text">The call, the name of an INPUT, or the OUTPUT.</param>
 internal sealed record Step(StepVerb Verb, string Principal, string Text)
 {
-    private const string Forms = "`p1 lead 0`, `expect l1 chosen x` or `drop p1 lead`";
+    private const string Forms = "`NODE INPUT ARGUMENTS`, `expect NODE OUTPUT ARGUMENTS` or `drop NODE INPUT`";
 
     /// <summary>Reads a line.</summary>
     /// <param name="line">The line.</param>

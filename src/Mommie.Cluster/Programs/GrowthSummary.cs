@@ -8,12 +8,14 @@ internal static class GrowthSummary
     private const int MaxNames = 3;
 
     /// <summary>Null if the code was generated without the analysis.</summary>
-    internal static string? Of(NodeProgram program) =>
+    /// <param name="program">The generated code.</param>
+    /// <param name="file">The file that it was generated from, if that is known.</param>
+    internal static string? Of(NodeProgram program, string file = "PROGRAM") =>
         program.MayGrow switch
         {
             null => null,
-            [] => "memory is bounded; `mommie generate --explain` shows the bounds",
-            var names => $"memory may grow: {Listed(names)}; `mommie generate --explain` says why",
+            [] => $"memory is bounded; `mommie generate {file} --explain` shows the bounds",
+            var names => $"memory may grow: {Listed(names)}; `mommie generate {file} --explain` says why",
         };
 
     private static string Listed(IReadOnlyList<string> names) =>

@@ -62,6 +62,7 @@ public sealed class UnansweredCallTests
         // With something to compare, the run waits for the nodes to come to rest.
         var run = Run("run", "", Undefined, "--compare", "prices", "--calls", scratch.Write("one.calls", "c1 ping\n"));
         Assert.Matches("MOM6024.*Serve at line 6: 1 is not a key", run.Output);
+        Assert.Contains("nothing was compared, since no two live members of a role have prices", run.Output);
     }
 
     [Fact]

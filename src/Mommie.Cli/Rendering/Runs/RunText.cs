@@ -39,8 +39,6 @@ internal static class RunText
     {
         foreach (var note in report.Notes.Concat(report.StatesEqual == false ? [] : report.Compared))
             yield return note;
-        if (report.StatesEqual is null && report.Compared.Count == 0)
-            yield return "there is no state to compare";
         if (report.Load is { } load)
         {
             yield return $"throughput  {Number(load.Throughput)} requests/s "

@@ -30,6 +30,7 @@ public sealed class RunTests
         );
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
         Assert.Contains("memory may grow: Client.Reply, Client.accepted, Client.Accept and 4 more;", run.Error);
+        Assert.Contains("PrimaryBackup.mommie --explain` says why", run.Error);
         using var json = JsonDocument.Parse(run.Output);
         var report = json.RootElement;
         Assert.Equal(300, report.GetProperty("requests").GetInt64());
@@ -199,6 +200,7 @@ public sealed class RunTests
         var input = "c1 submit a\nexpect c1 done a _\nc1 leave\nc9 submit a\nquit\n";
         var run = Tool.RunWith(input, PrimaryBackup("--shell", "--clients", "1"));
         Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        Assert.Contains("NODE INPUT ARGUMENTS", run.Output);
         Assert.Contains("c1 done(a, x", run.Output);
         Assert.Contains("Client has no INPUT leave; it has submit", run.Output);
         Assert.Contains("there is no principal c9; there are r1, r2, r3, r4 and c1", run.Output);
@@ -332,7 +334,7 @@ public sealed class RunOptionTests
         var calls = scratch.Write("Counter.calls", "// fine\nn1 add\nexpect n1\n  members N=none\n");
         var wrong = Tool.Run("run", program, "--deployment", deployment);
         Assert.Equal(ExitCode.Input, wrong.Code);
-        Assert.Contains("Counter.calls(3,1,3,10): error MOM6009: expected `p1 lead 0`", wrong.Output);
+        Assert.Contains("Counter.calls(3,1,3,10): error MOM6009: expected `NODE INPUT ARGUMENTS`", wrong.Output);
         Assert.Contains("Counter.calls(4,3,4,17): error MOM6009: expected a size such as RM=3", wrong.Output);
     }
 }
