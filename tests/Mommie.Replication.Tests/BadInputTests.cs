@@ -61,6 +61,8 @@ public sealed class BadInputTests
             using var reader = new BinaryReader(new MemoryStream(Encoding.Latin1.GetBytes(text)));
             return reader.ReadDecimal();
         },
+        ["Protobuf"] = text => Google.Protobuf.WellKnownTypes.Struct.Parser.ParseFrom(Encoding.Latin1.GetBytes(text)),
+        ["Protobuf's JSON"] = Google.Protobuf.WellKnownTypes.Struct.Parser.ParseJson,
         ["executable"] = text =>
         {
             using var reader = new System.Reflection.PortableExecutable.PEReader([.. Encoding.Latin1.GetBytes(text)]);

@@ -68,7 +68,7 @@ internal static class MachineFaults
         e switch
         {
             InvalidDataException or XmlException or CryptographicException => true,
-            _ when e.GetType().FullName == "System.IO.Compression.ZLibException" => true,
+            IOException when e.GetType() is { Name: "ZLibException" } or { Namespace: "Google.Protobuf" } => true,
 
             // The id is a path in the zone database. A host that has none must stop, since the others do find the zone.
             TimeZoneNotFoundException or InvalidTimeZoneException => HasTimeZones,

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.Globalization;
 using System.Reflection;
+using System.Security.Cryptography;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
@@ -42,13 +43,27 @@ internal sealed class MachineRunner
     public IReadOnlyList<StoredRoot> Roots { get; }
 
     /// <summary>Whether the application has <see cref="PlainDataAttribute"/>.</summary>
-    public bool IsPlain =>
+    public bool IsPlain => Assemblies.Any(assembly => assembly.IsDefined(typeof(PlainDataAttribute)));
+
+    /// <summary>Differs between any two builds of the application's stored types and state machine.</summary>
+    public string Build =>
+        Convert.ToHexStringLower(
+            SHA256.HashData([
+                .. Assemblies
+                    .Select(one => one.ManifestModule.ModuleVersionId)
+                    .Order()
+                    .SelectMany(id => id.ToByteArray()),
+            ])
+        )[..16];
+
+    private IEnumerable<Assembly> Assemblies =>
         Roots
             .SelectMany(root => ApplicationTypes.Mentioned(root.Type))
             .Concat(ApplicationTypes.Bases(machine.Instance.GetType()))
             .Select(type => type.Assembly)
             .Append(Assembly.GetEntryAssembly())
-            .Any(assembly => assembly?.IsDefined(typeof(PlainDataAttribute)) == true);
+            .OfType<Assembly>()
+            .Distinct();
 
     public int Format => context.Format;
 
@@ -252,9 +267,23 @@ internal sealed class MachineRunner
         }
 
         Restore(snapshot.Pages, context.Restoring());
+        RequireRestored(snapshot.Pages);
         if (context.IsVerifying)
         {
             journal!.Rebase(snapshot.Pages);
+        }
+    }
+
+    // Otherwise the next snapshot would replace the only copy of what Restore has dropped. If all replicas restore, none diverges.
+    private void RequireRestored(IReadOnlyList<Page> pages)
+    {
+        static long SizeOf(IReadOnlyList<Page> all) => all.Sum(page => (long)page.Bytes.Length);
+        if (Rules.IsPortable && IsPlain && SizeOf(machine.Snapshot()) is var kept && kept < SizeOf(pages))
+        {
+            throw new NotSupportedException(
+                $"Restore has kept {kept} of the snapshot's {SizeOf(pages)} bytes in application version {Version}: "
+                    + "let it restore every part that Snapshot has in that version"
+            );
         }
     }
 

@@ -93,9 +93,10 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
             return;
         }
 
+        // Values also name what no declaration shows, such as a comparer's class. So plain data is read once by each new build.
         if (
             built is not null
-            && (stored is null || differences.Count > 0)
+            && (stored is null || differences.Count > 0 || (built.IsPlain && built.Build != stored.Build))
             && machine.FindUnreadable() is [_, ..] failures
         )
         {
@@ -132,7 +133,10 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
                 );
             }
 
-            return machine.Describe();
+            return machine.Describe() with
+            {
+                Build = machine.Build,
+            };
         }
         catch (Exception e) when (e is not SettingException && !LocalFaults.Includes(e))
         {

@@ -1,5 +1,7 @@
 using System.Text.Json.Serialization;
+using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Testing;
 using Mommie.Runtime.Wire;
 using Xunit;
@@ -66,6 +68,37 @@ public sealed class TypeDifferenceTests : IDisposable
         );
     }
 
+    [Fact]
+    public void A_conversion_in_a_command_sees_the_removed_members_of_its_parts()
+    {
+        using var scope = new CodecContext(ServiceFormat.Portable) { Version = 2 }
+            .ForCall(ServiceFormat.Portable, isInput: true)
+            .Enter();
+        var customer = new JsonCodec<Customer>(Usage.Command).Decode("""{"Address":{"Phone":"555"}}"""u8);
+        Assert.Equal(("555", null), (customer.Phone, customer.Address.Phone));
+    }
+
+    [Fact]
+    public void A_tuple_that_is_a_dictionarys_value_keeps_its_order() =>
+        Assert.Contains("keep Free, Held", Refusal(() => new Seats(), () => new SwappedSeats()));
+
+    [Fact]
+    public void A_switch_converts_a_mutable_static_object_and_objects_to_an_immutable_one()
+    {
+        var runner = new MachineRunner(
+            () => new CommandExecutor<string, decimal>(new Fees(), null, null, "", NullLogger.Instance),
+            ServiceFormat.Portable,
+            "",
+            NullLogger.Instance
+        );
+        Assert.Contains(
+            "Plan.Standard is not converted",
+            Assert.Single(runner.Inspect(ServiceFormat.Portable, 2).Obstacles)
+        );
+        runner.RaiseVersion(2);
+        Assert.Equal(7, Fee.Usual.Euros);
+    }
+
     private string? Refusal(Func<IStateMachine<string, string>> first, Func<IStateMachine<string, string>> second)
     {
         var file = scratch["types.json"];
@@ -92,6 +125,53 @@ public sealed class TypeDifferenceTests : IDisposable
 
         private int FirstLevel() => IsActive ? 2 : -1;
     }
+
+    internal sealed record Address([property: Versioned(RemovedIn = 2)] string? Phone = null);
+
+    internal sealed record Customer(Address Address)
+    {
+        [Versioned(AddedIn = 2, From = nameof(PhoneOfAddress))]
+        public string? Phone { get; init; }
+
+        private string? PhoneOfAddress() => Address.Phone;
+    }
+
+    internal sealed class Fee
+    {
+        public static readonly Fee Usual = new() { Cents = 700 };
+
+        [Versioned(RemovedIn = 2)]
+        public int Cents { get; set; }
+
+        [Versioned(AddedIn = 2, From = nameof(InEuros))]
+        public decimal Euros { get; set; }
+
+        private decimal InEuros() => Cents / 100m;
+    }
+
+    internal sealed class Plan(int cents = 0)
+    {
+        public static readonly Plan Standard = new(500);
+
+        [Versioned(RemovedIn = 2)]
+        public int Cents { get; } = cents;
+
+        [Versioned(AddedIn = 2, From = nameof(InEuros))]
+        public decimal Euros { get; init; }
+
+        private decimal InEuros() => Cents / 100m;
+    }
+
+    private sealed class Fees() : StateMachine<List<(Fee, Plan)>, string, decimal>([(Fee.Usual, Plan.Standard)])
+    {
+        public override int LatestVersion => 2;
+
+        public override decimal Apply(string command) => State[0].Item1.Euros;
+    }
+
+    private sealed class Seats : Tables<(int Free, int Held)>;
+
+    private sealed class SwappedSeats : Tables<(int Held, int Free)>;
 
     private class Tables<T>(ICodec<T>? codec = null) : IStateMachine<string, string>
     {

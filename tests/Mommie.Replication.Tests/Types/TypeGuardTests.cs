@@ -1,5 +1,11 @@
+using System.Text.Json;
+using Microsoft.Extensions.Logging.Abstractions;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Messages;
 using Mommie.Replication.Testing;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Wire;
 using Xunit;
 
 namespace Mommie.Replication.Tests;
@@ -54,6 +60,33 @@ public sealed class TypeGuardTests : IDisposable
         );
         Assert.Equal(before, FilesOf("r3"));
         await service.StartAsync(Shop.Of<Reordered>(isPlain: true, acceptsChanges: true), "r3");
+    }
+
+    [Fact]
+    public void With_plain_data_a_Restore_that_drops_a_dictionary_is_refused()
+    {
+        var runner = new MachineRunner(
+            () =>
+                new CommandExecutor<string, string>(
+                    new Forgetful(Shop.Create<Price>(isPlain: true)),
+                    null,
+                    null,
+                    "",
+                    NullLogger.Instance
+                ),
+            ServiceFormat.Portable,
+            "",
+            NullLogger.Instance
+        );
+        var empty = runner.Capture();
+        runner.Restore(empty, ServiceFormat.Portable, 1);
+        runner.Apply(Call.Command(ServiceFormat.Portable, JsonSerializer.SerializeToUtf8Bytes(Tea)));
+        Assert.Contains(
+            "Restore has kept 0",
+            Assert
+                .Throws<NotSupportedException>(() => runner.Restore(runner.Capture(), ServiceFormat.Portable, 1))
+                .Message
+        );
     }
 
     [Fact]
@@ -223,6 +256,15 @@ public sealed class TypeGuardTests : IDisposable
         public decimal Euros { get; init; }
 
         private decimal CentsInEuros() => Cents / 100m;
+    }
+
+    private sealed class Forgetful(IStateMachine<string, string> shop) : IStateMachine<string, string>
+    {
+        public string Apply(string command) => shop.Apply(command);
+
+        public IReadOnlyList<Page> Snapshot() => shop.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => shop.Restore([]);
     }
 
     internal sealed class Hidden(int cents)

@@ -38,8 +38,23 @@ internal sealed class Describer
             isPlain,
             latestVersion,
             [.. versions.Select(version => new Describer().View(roots, machine, version))]
-        );
+        )
+        {
+            Tuples = NullIfEmpty(TuplesOf(machine.GetType())),
+        };
     }
+
+    // Only the declaration that uses a tuple has its names: a dictionary's field, or a class with its base types.
+    private static IEnumerable<string> TuplesOf(Type machine) =>
+        from type in ApplicationTypes.Bases(machine)
+        from member in StoredMember
+            .AllFieldsOf(type)
+            .Where(field => TypeNames.DefinitionOf(field.FieldType) == typeof(PagedDictionary<,>))
+            .Append<MemberInfo>(type)
+        let names = member.GetCustomAttribute<TupleElementNamesAttribute>(inherit: false)?.TransformNames
+        where names is not null
+        group member by string.Join(", ", names) into alike
+        select alike.Key;
 
     private static List<T>? NullIfEmpty<T>(IEnumerable<T> items) => items.ToList() is [_, ..] list ? list : null;
 

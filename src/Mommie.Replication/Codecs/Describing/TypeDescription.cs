@@ -15,6 +15,12 @@ internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersi
     /// <summary>The version that the service has reached; null outside a service.</summary>
     public int? Version { get; init; }
 
+    /// <summary>Identifies the application's code; null outside a service.</summary>
+    public string? Build { get; init; }
+
+    /// <summary>The element names of the tuples in the state machine's own declaration, such as a dictionary's keys.</summary>
+    public IReadOnlyList<string>? Tuples { get; init; }
+
     /// <summary>How many dictionaries the snapshot of a new state machine has, in version 1.</summary>
     public int InitialDictionaries { get; init; }
 
@@ -24,6 +30,7 @@ internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersi
 
     private bool IsWellFormed =>
         Views is [{ From: 1 }, ..]
+        && Tuples?.Contains(null) != true
         && Views.All(view =>
             view is not null
             && view.Roots.All(root => root is not null && root.Shared?.Values.Contains(null) != true)

@@ -31,6 +31,10 @@ internal sealed class TypeDifferences
                 .SelectMany(from => new TypeDifferences(stored.In(from), built.In(from), version + 1).Find())
                 .Distinct(),
             .. OfDictionaries(stored, built, version + 1),
+            .. from old in (stored.Tuples ?? []).Except(built.Tuples ?? [])
+            from now in (built.Tuples ?? []).Except(stored.Tuples ?? [])
+            where old.Split(", ").ToHashSet().SetEquals(now.Split(", "))
+            select $"the elements of the state machine's tuple ({now}) are in another order: keep {old}",
         ];
     }
 
@@ -50,7 +54,7 @@ internal sealed class TypeDifferences
             ? []
             :
             [
-                $"the number of PagedDictionaries has changed from {before} to {after}: raise LatestVersion, and let Snapshot add or drop one only from version {next} on",
+                $"the number of PagedDictionaries has changed from {before} to {after}: keep the Snapshot of each existing version as it is, and add or drop one only in a new version, such as {next}",
             ];
     }
 

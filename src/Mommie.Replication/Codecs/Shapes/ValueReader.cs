@@ -18,6 +18,7 @@ internal sealed class ValueReader
     private readonly int maxDepth;
     private Dictionary<long, object>? pinned;
     private List<Action>? postponed;
+    private List<RemovedValue>? removed;
     private long expandedBytes;
 
     private int deepest;
@@ -44,6 +45,11 @@ internal sealed class ValueReader
     public bool IsHinted => hintDepth > 0;
 
     public int Depth { get; set; }
+
+    /// <summary>The values of removed members that the objects of a command had, for the conversions of the objects around them.</summary>
+    public List<RemovedValue> Removed => removed ??= [];
+
+    public int RemovedCount => removed?.Count ?? 0;
 
     /// <summary>Where the JSON reader's input begins in the document. Zero unless a part is being read again.</summary>
     public long Origin { get; private set; }

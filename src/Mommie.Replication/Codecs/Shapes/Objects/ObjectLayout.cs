@@ -148,14 +148,34 @@ internal sealed class ObjectLayout<T>
     /// <param name="isMissing">By member, whether the input lacked it; null if it lacked none.</param>
     /// <param name="properties">By member, the values that were read for properties.</param>
     /// <param name="mustAccept">Whether the constructor's exceptions reject the input.</param>
-    /// <param name="coding">That of its document.</param>
-    public void Initialise(object instance, bool[]? isMissing, object?[]? properties, bool mustAccept, Coding coding)
+    /// <param name="reader">That of its document.</param>
+    /// <param name="firstRemoved">Where the values of its parts begin in <see cref="ValueReader.Removed"/>.</param>
+    public void Initialise(
+        object instance,
+        bool[]? isMissing,
+        object?[]? properties,
+        bool mustAccept,
+        ValueReader reader,
+        int firstRemoved
+    )
     {
+        var coding = reader.Coding;
+        var isCommand = coding.Usage == Usage.Command;
+
+        // As at the switch, a conversion sees the removed members of the object's parts.
+        var cleared =
+            isCommand && conversions.IsNeeded ? reader.Removed[firstRemoved..].ConvertAll(one => one.Swap()) : [];
         var converted = conversions.Apply(
             instance,
             member => Array.FindIndex(Members, one => one.Member == member) is >= 0 and var index && !IsRead(index),
-            coding.Usage == Usage.Command
+            isCommand
         );
+        cleared.ForEach(one => one.Swap());
+        foreach (var (_, field) in isCommand && !typeof(T).IsValueType ? removedFields : [])
+        {
+            reader.Removed.Add(new(instance, field, field.GetValue(instance)));
+        }
+
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
         {

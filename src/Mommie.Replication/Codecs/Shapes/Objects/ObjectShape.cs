@@ -252,6 +252,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     {
         var value = Allocate(ref json, reader);
         var members = Layout.Members;
+        var firstRemoved = reader.RemovedCount;
         var (next, isMissing, properties) = (0, default(bool[]), default(object?[]));
         reader.Enter();
         while (json.Read() && json.TokenType != JsonTokenType.EndObject)
@@ -288,7 +289,7 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
 
         var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
         return isMissing is not null || mustAccept || HasCallbacks || Layout.HasIgnored || Layout.Absent.Count > 0
-            ? Initialised(value!, isMissing, properties, mustAccept, reader)
+            ? Initialised(value!, isMissing, properties, mustAccept, reader, firstRemoved)
             : value;
     }
 
@@ -327,12 +328,13 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         bool[]? isMissing,
         object?[]? properties,
         bool mustAccept,
-        ValueReader reader
+        ValueReader reader,
+        int firstRemoved
     )
     {
         void Initialise(object target)
         {
-            Layout.Initialise(target, isMissing, properties, mustAccept, reader.Coding);
+            Layout.Initialise(target, isMissing, properties, mustAccept, reader, firstRemoved);
             (target as IJsonOnDeserialized)?.OnDeserialized();
         }
 

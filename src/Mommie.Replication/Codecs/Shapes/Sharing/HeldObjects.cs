@@ -181,6 +181,11 @@ internal sealed class HeldObjects
     public static void Restore(ShapeSet shapes, object held, object stored)
     {
         var type = held.GetType();
+        foreach (var member in CodecContext.Current?.NextVersion is { } next ? MemberConversions.Of(type, next) : [])
+        {
+            member.Field!.SetValue(held, member.Field.GetValue(stored));
+        }
+
         if (HaveEqualContents(shapes, held, stored, sharesParts: true))
         {
             return;

@@ -31,6 +31,29 @@ internal sealed class MemberConversions
         ];
     }
 
+    public bool IsNeeded => conversions.Count > 0;
+
+    /// <summary>The members of a type that the switch to a version computes.</summary>
+    public static IEnumerable<StoredMember> Of(Type type, int version) =>
+        ApplicationTypes.IsOwned(type)
+            ? StoredMember
+                .Of(type)
+                .Where(member => member.Versions is { From: not null } added && added.AddedIn == version)
+            : [];
+
+    /// <summary>Whether an object already has the value that a member's conversion would give it.</summary>
+    public static bool IsConverted(ShapeSet shapes, object instance, StoredMember member)
+    {
+        byte[] BytesOf(object? value) =>
+            value is null ? [] : ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value).Bytes;
+        var own = member.Field!.GetValue(instance);
+        return HeldObjects.ValueOf(() =>
+            MethodOf(member).Invoke(instance, []) is var due
+            && (Equals(own, due) || BytesOf(own).SequenceEqual(BytesOf(due)))
+        )
+            is true;
+    }
+
     /// <summary>Fills the members that are due, while the removed ones still have their values.</summary>
     /// <param name="instance">An object whose fields have just been read.</param>
     /// <param name="isMissing">Whether its document lacked a member that this version has.</param>

@@ -26,6 +26,14 @@ internal static class PartialStatics<T>
         inspector.Obstacles.UnionWith(
             Find(next, shapes).Where(one => IsComparedByContents(next, one.Value)).Select(one => Unequal(one.Name))
         );
+
+        // What is stored by name or with a hint resolves to the static object itself, which the switch must not change.
+        inspector.Obstacles.UnionWith(
+            from member in MemberConversions.Of(typeof(T), inspector.Version)
+            from one in shapes.Statics.ValuesOf(typeof(T))
+            where before.HasName(one.Value) && !MemberConversions.IsConverted(next, one.Value, member)
+            select $"the static object {one.Name} is not converted: declare it with the {member.SourceName} that {member.Versions!.From} computes"
+        );
         foreach (var alike in Find(shapes, next).GroupBy(one => one.Name, one => one.Value))
         {
             if (isKey || alike.Any(value => IsComparedByContents(shapes, value)))
