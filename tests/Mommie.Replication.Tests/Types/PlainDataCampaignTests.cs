@@ -69,7 +69,7 @@ public sealed class PlainDataCampaignTests
     {
         var random = new RandomMachines(seed);
         var hazards = random.Each(Hazards);
-        var admitted = Admitted([.. hazards, .. random.Generate(TestTier.Size(100, 400))]);
+        var admitted = Admitted([.. hazards, .. random.Generate(TestTier.Size(100, 400)).Where(AppliesAlike)]);
         Assert.Empty(admitted.Intersect(hazards));
         Assert.NotEmpty(admitted);
 
@@ -86,6 +86,13 @@ public sealed class PlainDataCampaignTests
             $"seed {seed}: {admitted.Count} machines admitted, {trials.Count(trial => trial.IsRight)} right"
         );
     }
+
+    // Two builds whose Apply stores different constants diverge, whatever their types. The codec's own campaign covers that.
+    private static bool AppliesAlike(GeneratedMachine machine) =>
+        machine.Form.HasFlag(MachineForm.Sent)
+        || !machine.Templates.Any(template =>
+            template.Fix is not null && template.Declarations.Contains("World.Build", StringComparison.Ordinal)
+        );
 
     private static List<GeneratedMachine> Declared(List<GeneratedMachine> machines) =>
         [machines[0] with { AssemblyAttributes = Attribute + machines[0].AssemblyAttributes }, .. machines.Skip(1)];

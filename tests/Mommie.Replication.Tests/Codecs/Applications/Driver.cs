@@ -123,7 +123,16 @@ internal static class Driver
             (IStateMachine<TCommand, TResult>)
                 machine.GetConstructor([])!.Invoke(BindingFlags.DoNotWrapExceptions, null, [], null);
 
-        private CommandExecutor<TCommand, TResult> NewExecutor() => new(NewMachine(), null, null, "r1", log);
+        // A host takes a snapshot of each new machine, to learn its dictionaries.
+        private CommandExecutor<TCommand, TResult> NewExecutor()
+        {
+            var executor = new CommandExecutor<TCommand, TResult>(NewMachine(), null, null, "r1", log);
+#if !RELEASE_0_4 && !RELEASE_0_5 && !RELEASE_0_6
+            using var claim = new State.DictionaryClaim("r1");
+            claim.Take(() => executor.Snapshot());
+#endif
+            return executor;
+        }
 
         private TCommand Make(int n) => caller.GetMethod("Make")!.CreateDelegate<Func<int, TCommand>>()(n);
 
