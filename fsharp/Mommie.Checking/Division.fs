@@ -115,10 +115,9 @@ let rec private reconcile
         | Some orbit -> searching weakest options.MaxDepth orbit
         | None -> sum
 
-/// The first walk and the length of each range. Ranges hold whole rounds, since a round's shortest violation is the one reported.
+/// The first walk and the length of each range. Ranges hold whole epochs, since a walk depends on the earlier ones of its epoch.
 let private rangesOf (shards: int) (walks: int64) : (int64 * int64) list =
-    let round = int64 RandomWalk.round
-    let length = ((walks - 1L) / (round * int64 shards) + 1L) * round
+    let length = ((walks - 1L) / (RandomWalk.epoch * int64 shards) + 1L) * RandomWalk.epoch
 
     [
         for i in 0L .. (walks - 1L) / length -> i * length, min length (walks - i * length)

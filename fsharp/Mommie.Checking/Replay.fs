@@ -128,7 +128,8 @@ let private claim
                         Some $"{v.Property} is undefined in the last state"
         | _ -> None
 
-let private run (isExhaustive: bool) (started: Started) placements (recording: Recording) : Outcome =
+/// `isGuided`: each trigger sees only the statements and lies that the trace names for it. That tries a subset of the runs, without listing lies.
+let private run (isExhaustive: bool) (isGuided: bool) (started: Started) placements (recording: Recording) : Outcome =
     let world = started.World
     let machine = Step.Machine started
     machine.Tracing <- true
@@ -158,6 +159,7 @@ let private run (isExhaustive: bool) (started: Started) placements (recording: R
         else
             let s = steps[at]
             let candidates = moves machine s
+            machine.Context.Offered <- if isGuided then Some(usedBy world s) else None
             let next = Dictionary<uint64, State option * State>()
             let mutable closest: (Trace.Step * string list) option = None
             let mutable failed: Firing.Failure option = None
@@ -183,6 +185,8 @@ let private run (isExhaustive: bool) (started: Started) placements (recording: R
                                     && bindings told = bindings s
                                 then
                                     match differences world state told s with
+                                    // Statements that are not offered might have spared the retired one.
+                                    | [] when isGuided && failure |> Option.exists (_.Cause >> Option.exists _.IsRetiredStatement) -> ()
                                     | [] when failure.IsSome = s.Fails ->
                                         if s.Fails then
                                             failed <- failure
@@ -233,7 +237,7 @@ let private run (isExhaustive: bool) (started: Started) placements (recording: R
                     | None, Some(_, found) -> refused (at + 1) span (String.concat "; " found)
                     | None, None ->
                         match s.Kind, candidates with
-                        | StepKind.Transition, m :: _ ->
+                        | StepKind.Transition, m :: _ when not isGuided ->
                             let reason =
                                 Explainer(started, machine).Transition(m.Instance, m.Transition, state, s)
 
@@ -288,11 +292,13 @@ let private onMachine (isExhaustive: bool) (plan: Plan.Plan) (recording: Recordi
             |> Option.fold (fun _ -> Outcome.Refused) Outcome.Accepted
             |> Ok
         | Ok placements, None ->
-            { recording with
-                Violated = Option.map claimed recording.Violated
-            }
-            |> run isExhaustive started placements
-            |> Ok)
+            let claiming = { recording with Violated = Option.map claimed recording.Violated }
+            let hasLies = recording.Trace.Steps |> List.exists (_.Used >> List.exists _.Lie)
+
+            if hasLies && (run isExhaustive true started placements claiming).IsAccepted then
+                Ok Outcome.Accepted
+            else
+                Ok(run isExhaustive false started placements claiming))
 
 let private replayWith
     (isExhaustive: bool)

@@ -29,6 +29,20 @@ type Walks =
         Seed: int64
         /// the steps of a walk at most
         Depth: int
+        /// when to stop, if fewer than `Count` have been taken by then
+        Time: System.TimeSpan option
+        /// whether all moves are equally likely, without feedback: stored gates rely on those walks
+        IsUniform: bool
+    }
+
+/// So many walks of the usual scheduler.
+let walksOf (count: int64) (seed: int64) (depth: int) : Walks =
+    {
+        Count = count
+        Seed = seed
+        Depth = depth
+        Time = None
+        IsUniform = false
     }
 
 /// In what order states are visited, and which.
@@ -170,6 +184,8 @@ type Walked =
         Left: int64
         /// walks that ended because they were as long as allowed
         CutShort: int64
+        /// walks that began in a state of an earlier one, and ended after a few steps
+        Brief: int64
         /// whether there may be more distinct states than were counted
         Uncounted: bool
         /// the steps of the violating walk as it was found; what is told is made from it by leaving out steps

@@ -345,18 +345,11 @@ internal sealed class GateRun(
     {
         foreach (var expected in (entry?.Models ?? []).Where(m => m.Walks is not null && names.Contains(m.Name)))
         {
-            var options = new VerifyOptions
-            {
-                Models = [expected.Name],
-                Simulate = expected.Walks ?? 1,
-                Advice = false,
-                Shards = Shards,
-                Undivided = [expected.Name],
-            };
-            var report = Verifier.Verify(disk.ReadProgram(program), [], options, progress, cancel);
-            cancel.ThrowIfCancellationRequested();
+            var report = TakeWalks(program, expected, isUniform: false);
+            if (ViolatedIn(report) != expected.Violated)
+                report = TakeWalks(program, expected, isUniform: true);
             Models++;
-            var found = report.Models is [var model, ..] ? model.Violated?.Property : null;
+            var found = ViolatedIn(report);
             Lines.Add(
                 $"  MODEL {expected.Name}: {(found is null ? "no violation" : $"{found} is violated")}, by walks"
             );
@@ -370,6 +363,26 @@ internal sealed class GateRun(
                     "If this is intended, edit the MODEL's entry in the manifest: an update leaves entries with \"walks\" alone."
                 );
         }
+    }
+
+    private static string? ViolatedIn(VerifyReport report) =>
+        report.Models is [var model, ..] ? model.Violated?.Property : null;
+
+    // The entry may have been recorded with either scheduler, and the uniform one never changes.
+    private VerifyReport TakeWalks(string program, ModelEntry expected, bool isUniform)
+    {
+        var options = new VerifyOptions
+        {
+            Models = [expected.Name],
+            Simulate = expected.Walks ?? 1,
+            UniformWalks = isUniform,
+            Advice = false,
+            Shards = Shards,
+            Undivided = [expected.Name],
+        };
+        var report = Verifier.Verify(disk.ReadProgram(program), [], options, progress, cancel);
+        cancel.ThrowIfCancellationRequested();
+        return report;
     }
 
     private void Count(VerifyReport report)

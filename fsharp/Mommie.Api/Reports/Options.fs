@@ -92,6 +92,12 @@ type VerifyOptions() =
     /// Take so many random walks instead of searching; 0 for none. Nothing is said to hold then.
     member val Simulate = 0L with get, set
 
+    /// Take random walks for this long through each MODEL and each temporal property; zero for no limit.
+    member val SimulateFor: System.TimeSpan = System.TimeSpan.Zero with get, set
+
+    /// Make all moves of a walk equally likely. The entries with `walks` in stored manifests were found that way.
+    member val UniformWalks: bool = false with get, set
+
     /// What the walks choose follows from it.
     member val Seed = 0L with get, set
 

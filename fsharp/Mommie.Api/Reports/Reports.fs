@@ -218,6 +218,8 @@ type Simulation =
         OutsideBound: int64
         /// The walks that ended because they were as long as allowed.
         CutShort: int64
+        /// The walks that began in a state of an earlier one, and ended after a few steps.
+        Brief: int64
         /// There may be more distinct states than were counted.
         Uncounted: bool
         /// The steps of the violating walk as it was found, before steps were left out; -1 where there is none.

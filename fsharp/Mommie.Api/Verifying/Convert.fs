@@ -327,13 +327,14 @@ let private simulation (r: Result.ModelResult) : Simulation | null =
     match r.Manner, r.Walked with
     | Result.Manner.Simulation asked, Some walked ->
         {
-            Walks = asked.Count
+            Walks = if asked.Time.IsSome then walked.Made else asked.Count
             Made = walked.Made
             Seed = asked.Seed
             Depth = int64 asked.Depth
             Ended = walked.Ended
             OutsideBound = walked.Left
             CutShort = walked.CutShort
+            Brief = walked.Brief
             Uncounted = walked.Uncounted
             Found = walked.Found |> Option.map int64 |> Option.defaultValue -1L
         }

@@ -17,6 +17,8 @@ let request
     (cancel: CancellationToken)
     (source: SourceText)
     : Result.Options =
+    // Shards divide these walks among them, and each takes the first of its own.
+    let endless = 1L <<< 50
     let switchedOff = Set.ofSeq options.NoReduce
 
     { Result.defaults with
@@ -34,10 +36,12 @@ let request
         Manner =
             let steps (n: int64) = int (min n (int64 Int32.MaxValue))
 
-            if options.Simulate > 0L then
+            if options.Simulate > 0L || options.SimulateFor > TimeSpan.Zero then
                 Result.Manner.Simulation
                     {
-                        Count = options.Simulate
+                        Count = if options.Simulate > 0L then options.Simulate else endless
+                        Time = Some options.SimulateFor |> Option.filter (fun time -> time > TimeSpan.Zero)
+                        IsUniform = options.UniformWalks
                         Seed = options.Seed
                         Depth = steps options.Depth
                     }

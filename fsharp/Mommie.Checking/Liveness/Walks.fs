@@ -14,7 +14,7 @@ open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
 open Mommie.Checking.StateConditions
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 open Mommie.Checking.Liveness.Formula
 
 /// Of more initial states than these for a placement of faults the others are left out.

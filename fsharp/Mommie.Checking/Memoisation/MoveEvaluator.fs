@@ -41,11 +41,21 @@ let private outcome (id: StepId) (next: View) (failure: Failure option) : Outcom
         Failure = failure
     }
 
+/// The matches and lies that a cheap listing may try.
+let private cheapAllowance: int = 100
+
 /// Evaluates moves. One per thread.
 [<Sealed>]
-type MoveEvaluator(store: Store, alike: Alike, started: Started) =
+type MoveEvaluator(store: Store, alike: Alike, started: Started, listing: Listing) =
     let machine = Machine started
-    do machine.Context.Watch()
+
+    do
+        match listing with
+        | Listing.Whole -> machine.Context.Watch()
+        | Listing.Cheap omitsLies ->
+            machine.Context.Extent <- Thinning.Extent.Cheap
+            machine.Context.OmitsLies <- omitsLies
+
     let stepClaims = StepCheck.claimsOf started
     let reads = ReadLog()
     let partReads = ReadLog()
@@ -74,10 +84,10 @@ type MoveEvaluator(store: Store, alike: Alike, started: Started) =
         memo.Add(vector, store.Sequences.Of partReads.Asked, PartResult(value, produced))
         value
 
-    /// The outcomes of a move, and what they depend on. `look` sees each with its position, counted from 1, and may raise an exception.
+    /// The outcomes of a move, unless a cheap listing gives up, and what they depend on. `look` sees each with its position, counted from 1, and may raise an exception.
     member _.Evaluate
         (move: StepId, parts: PartMemos, vector: int[], look: int -> Outcome -> unit)
-        : struct (Outcome[] * Sequence) =
+        : struct (Outcome[] voption * Sequence) =
         let outcomes = List<Outcome>()
 
         let produce (found: Outcome) : unit =
@@ -100,7 +110,10 @@ type MoveEvaluator(store: Store, alike: Alike, started: Started) =
             }
 
         reads.Clear()
-        machine.Context.Memoiser <- ValueSome memoiser
+
+        // Whether a cheap listing gives up must not depend on what the memos of parts happen to have.
+        machine.Context.Memoiser <- if listing.IsWhole then ValueSome memoiser else ValueNone
+        machine.Context.Allowance <- cheapAllowance
 
         let state = Tracked(store, reads, vector)
 
@@ -113,6 +126,11 @@ type MoveEvaluator(store: Store, alike: Alike, started: Started) =
 
             produce (outcome id next failure)
 
-        machine.Move(move, state, ViewVisit visit)
+        let all =
+            try
+                machine.Move(move, state, ViewVisit visit)
+                ValueSome(outcomes.ToArray())
+            with Thinning.TooMany ->
+                ValueNone
 
-        struct (outcomes.ToArray(), store.Sequences.Of reads.Asked)
+        struct (all, store.Sequences.Of reads.Asked)

@@ -90,6 +90,18 @@ type Outcomes(all: Outcome[], group: int) =
 /// Most moves are not possible.
 let impossible = Outcomes([||], -1)
 
+/// Stand for the outcomes and successors of a move that a cheap evaluation has given up on.
+let unlistedOutcomes: Outcomes = Outcomes([||], -1)
+
+let unlisted: Successors = Successors([||], 0, [||], [||])
+
+/// How much of each move is listed.
+[<RequireQualifiedAccess>]
+type Listing =
+    | Whole
+    /// for random walks: `unlisted` if there are many successors, or they are dear to find
+    | Cheap of omitsLies: bool
+
 let private all (same: 'a -> 'a -> bool) (a: 'a[]) (b: 'a[]) =
     a.Length = b.Length && Array.forall2 same a b
 

@@ -72,7 +72,7 @@ type private Distinct() =
 /// What the threads share: the memos. `atOnce`: the successors of one state that are made before any is looked at.
 /// `dead`: the rules by which successors are swept.
 [<Sealed>]
-type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atOnce: int, dead: DeadInstances.Rule list)
+type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atOnce: int, dead: DeadInstances.Rule list, ?listing: Listing)
     =
     let layout = store.Layout
 
@@ -108,6 +108,7 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
     member _.Store = store
     member _.Moves = moves
     member _.AtOnce = atOnce
+    member _.Listing: Listing = defaultArg listing Listing.Whole
     member _.Dead: DeadInstances.Rule list = dead
     member _.ByMove: Memo<Outcomes>[] = byMove
     member _.Parts: PartMemos[] = parts
@@ -152,7 +153,7 @@ type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atO
 type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
     let store = shared.Store
     let layout = store.Layout
-    let evaluator = MoveEvaluator(store, shared.Alike, started)
+    let evaluator = MoveEvaluator(store, shared.Alike, started, shared.Listing)
     let sweeper = Sweeper(started, layout, shared.Dead)
 
     let groupsOf (o: Outcome) =
@@ -179,9 +180,10 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 o.Failure |> Option.iter (fun failure -> sweeper.Vouch(o.Id, failure))
                 look o
 
-            let struct (found, asked) =
+            let struct (listed, asked) =
                 evaluator.Evaluate(shared.Moves[index], shared.Parts[index], vector, check)
 
+            let found = ValueOption.defaultValue [||] listed
             let groups = found |> Seq.collect groupsOf |> Seq.distinct |> List.ofSeq
 
             let group =
@@ -192,7 +194,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             // Noted before anyone finds the outcomes.
             shared.Writes(index, groups |> List.fold (fun bits g -> bits ||| (1UL <<< min g 63)) 0UL)
 
-            let found = shared.Alike.Of(found, group)
+            let found = if listed.IsSome then shared.Alike.Of(found, group) else unlistedOutcomes
             memo.Add(vector, asked, found)
             struct (found, asked)
         | known -> known
@@ -289,7 +291,9 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
         )
 
     let resolved (move: int) (found: Outcomes) (vector: int[]) : Successors =
-        if found.All.Length = 0 then
+        if obj.ReferenceEquals(found, unlistedOutcomes) then
+            unlisted
+        elif found.All.Length = 0 then
             nothing
         elif found.Group < 0 then
             resolve move found.All vector

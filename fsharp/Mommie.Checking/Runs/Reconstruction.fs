@@ -33,19 +33,36 @@ let private follow
     (state: State)
     (wanted: StepId -> State -> Failure option -> bool)
     =
-    let mutable result = None
+    let result = ref None
+
+    let isIt (id: StepId) (successor: State) (failure: Failure option) : bool =
+        if result.Value.IsNone && wanted id successor failure then
+            result.Value <- Some(successor, TraceBuilder.step world number id machine.Details state successor)
+
+        result.Value.IsSome
+
+    let isThis (id: StepId) (next: View) (failure: Failure option) : bool =
+        match next with
+        | :? Plain as plain -> isIt id plain.Values failure
+        | _ -> isIt id [||] failure
 
     // The others, of which there may be many, are not made.
+    let stopIf (isFound: bool) : unit =
+        if isFound then
+            raise Enough
+
     try
-        Visit(fun id successor failure ->
-            if wanted id successor failure then
-                result <- Some(successor, TraceBuilder.step world number id machine.Details state successor)
-                raise Enough)
-        |> successors machine explored state
+        match explored.Leads.TryFind number with
+        | Some { Move = move; Draw = Some draw } -> machine.Draw(move, Plain state, draw, isThis)
+        | Some { Move = move } -> machine.Move(move, Plain state, ViewVisit(fun id next why -> stopIf (isThis id next why)))
+        | None -> ()
+
+        stopIf result.Value.IsSome
+        successors machine explored state (Visit(fun id next why -> stopIf (isIt id next why)))
     with Enough ->
         ()
 
-    result
+    result.Value
 
 /// The step to a state with the fingerprint behind firings that were put off, all of them one principal's: those firings and the step, told, and the state.
 /// Nothing where there are none within BOUND.

@@ -128,6 +128,21 @@ let internal differences (world: World) (state: State) (actual: Trace.Step) (exp
 let internal bindings (s: Trace.Step) =
     s.Bindings |> List.map (fun b -> b.Name, normal b.Value) |> Set.ofList
 
+/// For `Context.Offered`: what the step uses, as far as it can be read.
+let internal usedBy (world: World) (s: Trace.Step) : (Value * Value) list =
+    let opaque (typeName: string) (name: string) : Value =
+        Array.append [| Universe.junk typeName |] (Universe.twoValues typeName)
+        |> Array.tryFind (fun v -> v.Text = name && not (world.Carriers.ContainsKey typeName))
+        |> Option.defaultWith (fun () -> TraceText.opaque world typeName name)
+
+    [
+        for used in s.Used do
+            if world.Records.ContainsKey used.Record then
+                match world.ByName.TryGetValue used.Issuer, TraceText.decodeWith opaque world (Mommie.Core.Model.Types.TRecord used.Record) used.Value with
+                | (true, issuer), Ok said -> issuer, said
+                | _ -> ()
+    ]
+
 /// For `Compiler.Narrowed`: the result that the trace's start gives a PURE call. Other tables cannot match, and may be too many to list.
 let internal recordedResults (world: World) (recording: Recording) : Value -> Value[] -> Value[] =
     let told (v: Value) : Datum = normal (Data.ofValue world.Program v)

@@ -8,7 +8,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Model.Build
 open Mommie.Core.Typing
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 open Mommie.Checking.Literals
 open Mommie.Checking.Parameters
 

@@ -6,7 +6,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Model.Build
 open Mommie.Core.Semantics
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 
 /// The atoms that literals are built from.
 type Atoms =

@@ -8,7 +8,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Model.Build
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Start
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 open Mommie.Checking.Literals
 
 /// By role type name its size; by constant name its value, or for a type other than Int the seed of its value.

@@ -9,7 +9,7 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 open Mommie.Checking.Sample
 open Mommie.Checking.Swarm
 

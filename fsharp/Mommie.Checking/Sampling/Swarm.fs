@@ -1,7 +1,7 @@
 /// Swarm testing on the reference semantics: random walks that differ in which nodes and transitions they favour.
 ///
-/// Unlike `RandomWalk`, a step lists the successors of one move only, and gives up after a fixed effort, so that
-/// instances far too large to search can be walked. Half of the walks restart from a state with a new firing profile.
+/// These walks sample states and firings for the prover and for generated tests. A step lists the successors of one move only, and gives
+/// up after a fixed effort, so that instances far too large to search can be walked. Half of the walks restart from a state with a new firing profile.
 module internal Mommie.Checking.Swarm
 
 open System
@@ -15,8 +15,10 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
 open Mommie.Core.Semantics.Start
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 open Mommie.Checking.Literals
+
+let private bucket: int -> uint64 = Search.Trail.bucket
 
 /// A reachable state with the run that leads to it.
 [<ReferenceEquality>]
@@ -93,13 +95,6 @@ let private maxIntake = 11
 
 /// Of the ways in which PURE EXTERNs can answer, only the first are listed.
 let private maxInitialStates = 64
-
-/// Counts of 0, 1, 2, 3-4, 5-8, ... firings are told apart.
-let private bucket (count: int) : uint64 =
-    if count <= 2 then
-        uint64 count
-    else
-        uint64 (Numerics.BitOperations.Log2(uint32 (count - 1)) + 2)
 
 let private differs (a: State) (b: State) : bool =
     Array.exists2 (fun (x: Value) (y: Value) -> not (Object.Equals(x, y))) a b

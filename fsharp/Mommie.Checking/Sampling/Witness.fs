@@ -58,7 +58,7 @@ let private shorten (started: Started) (ending: Ending) ((first, steps): Path) :
 
         generator.Ways(move, vector)
         |> Seq.filter _.Failure.IsNone
-        |> Seq.map (fun way -> ({ Move = move; Way = way }: Shorten.Taken))
+        |> Seq.map (Shorten.listed move)
         |> Seq.find (fun step -> after vector step = target),
         target
 
@@ -78,15 +78,22 @@ let private shorten (started: Started) (ending: Ending) ((first, steps): Path) :
                 | Ending.Invariant _ -> FaultKind.Inside
                 | Ending.Step(move, failure) -> FaultKind.Step(move, failure)
 
+            let failing =
+                match ending with
+                | Ending.Invariant _ -> None
+                | Ending.Step(id, _) ->
+                    let move = Array.IndexOf(shared.Moves, id)
+                    generator.Ways(move, last) |> Array.tryFind _.Failure.IsSome |> Option.map (Shorten.listed move)
+
             let shorter =
                 Shorten.shorten
-                    generator
+                    (Mover.Mover(Mover.wholeListings shared, started))
                     evaluator
-                    shared
                     origin
                     {
                         Steps = taken
                         Kind = kind
+                        Failing = failing
                         Vector = last
                         Path = []
                     }

@@ -287,6 +287,7 @@ let private result (s: SearchState) (inside: bool) : Found =
             Fired = s.Common.Moves.Moves |> Array.mapi (fun i _ -> total s (fun w -> w.Fired[i]))
             Moves = s.Common.Moves.Moves
             Fault = s.Fault
+            Leads = Map.empty
             Runs =
                 (match s.Fault with
                  | Some f -> runsTo s.Common.Visited f

@@ -135,6 +135,7 @@ let run (most: int option) (request: Request) : Found =
         Fired = worker.Fired
         Moves = common.Moves.Moves
         Fault = fault
+        Leads = Map.empty
         Runs =
             match fault with
             | Some f -> runsTo common.Visited f

@@ -111,6 +111,7 @@ let ofWalks (options: Options) (ranges: Established list) : Established =
                     Ended = List.sumBy _.Ended walks
                     Left = List.sumBy _.Left walks
                     CutShort = List.sumBy _.CutShort walks
+                    Brief = List.sumBy _.Brief walks
                     Uncounted = taken.Length > 1 || walks.Head.Uncounted
                 }
     }

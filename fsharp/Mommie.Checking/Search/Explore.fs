@@ -35,6 +35,8 @@ type Explored =
         Fired: Dictionary<struct (string * int), int64>
         /// the first fault, and the runs that may lead to its state (of a step: the state it starts from), as fingerprints: one nearly always
         Fault: (uint64 list seq * Fault) option
+        /// as `Found.Leads`
+        Leads: Map<int, Request.Lead>
         /// the fingerprint of a state, the same for all that are one by symmetry
         Fingerprint: State -> uint64
         /// takes a successor, in place, to the state that the search kept of it (reduction *dead*)
@@ -128,11 +130,7 @@ let private beside
     let found, _ =
         RandomWalk.run
             0L
-            {
-                Count = walksBeside <<< (2 * turn)
-                Seed = int64 turn
-                Depth = RandomWalk.depthInTurn turn
-            }
+            (walksOf (walksBeside <<< (2 * turn)) (int64 turn) (RandomWalk.depthInTurn turn))
             { request with
                 Placements = all
                 Choice = None
@@ -251,6 +249,7 @@ let run
         Cut = found.Cut
         Fired = fired
         Fault = fault
+        Leads = found.Leads
         Fingerprint = found.Symmetry.Fingerprint
         Sweep = sweeper.Sweep
         Symmetric = found.Symmetry.Any

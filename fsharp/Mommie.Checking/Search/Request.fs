@@ -43,6 +43,13 @@ let rank (f: Fault) =
     | FaultKind.Step(id, failure) ->
         struct (3, f.State, uint64 (1000 * id.Instance + id.Transition + 1), failure.Message)
 
+/// Where to look for a step of a walk, since the successors of its state may be too many to list.
+type Lead =
+    {
+        Move: StepId
+        Draw: Draw option
+    }
+
 /// The next turn of what looks for a violation beside a search.
 type Turn =
     {
@@ -123,6 +130,8 @@ and Found =
         Fault: Fault option
         /// the runs that may lead to the state of the fault (of a step: to the state that it starts from), as fingerprints
         Runs: uint64 list seq
+        /// by the number of the step, if a walk found the fault
+        Leads: Map<int, Lead>
         Store: Store
         Symmetry: Symmetry.Symmetry
         /// whether the placements of faults that were skipped are not covered by those that were searched by those searched: liars could not repeat what honest ones said

@@ -107,12 +107,7 @@ type private Trials
             // Walks get deeper than a search that has run out.
             (run
                 integers
-                (Manner.Simulation
-                    {
-                        Count = 1L + states / 20L
-                        Seed = 0L
-                        Depth = 60
-                    }))
+                (Manner.Simulation(walksOf (1L + states / 20L) 0L 60)))
                 .Violation
         else
             searched.Violation

@@ -68,10 +68,10 @@ let private manners: Options[] =
             Reductions = Plan.allReductions - set [ Plan.Crash; Plan.Placements ]
         }
         { defaults with
-            Manner = Manner.Simulation { Count = 300L; Seed = 7L; Depth = 6 }
+            Manner = Manner.Simulation(walksOf 300L 7L 6)
         }
         { defaults with
-            Manner = Manner.Simulation { Count = 300L; Seed = 7L; Depth = 6 }
+            Manner = Manner.Simulation(walksOf 300L 7L 6)
             ContinueAfterViolation = true
         }
     |]

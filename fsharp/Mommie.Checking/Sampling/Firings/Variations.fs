@@ -9,7 +9,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Checking
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 
 /// The integers of inputs and lies: beyond a byte and 16 bits, around the ends of `int` and of exact doubles, and negative.
 let private scales: int64 list list =

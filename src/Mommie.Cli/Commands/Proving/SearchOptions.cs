@@ -1,5 +1,8 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
+using System.Globalization;
 using Mommie.Api;
+
 
 namespace Mommie.Cli.Commands;
 
@@ -7,13 +10,14 @@ namespace Mommie.Cli.Commands;
 internal sealed class SearchOptions
 {
     /// <summary><c>--simulate</c>.</summary>
-    internal Option<long> Simulate { get; } =
-        Number(
-            "--simulate",
-            "N",
-            "Take N random walks through each MODEL instead of searching exhaustively; can find violations but cannot rule them out",
-            1
-        );
+    internal Option<(long Walks, TimeSpan Time)> Simulate { get; } =
+        new("--simulate")
+        {
+            Description =
+                "Take N random walks through each MODEL, or walk for a time such as 60s, instead of searching exhaustively; can find violations but cannot rule them out",
+            HelpName = "N|TIME",
+            CustomParser = ParseAmount,
+        };
 
     /// <summary><c>--seed</c>.</summary>
     internal Option<long> Seed { get; } = Number("--seed", "S", "Seed for the random walks (default: 0)", 0);
@@ -64,6 +68,22 @@ internal sealed class SearchOptions
                     Together(DepthFirst, option);
             }
         });
+
+    private static (long Walks, TimeSpan Time) ParseAmount(ArgumentResult result)
+    {
+        var text = result.Tokens[0].Value;
+        if (long.TryParse(text, CultureInfo.InvariantCulture, out var walks))
+        {
+            if (walks < 1)
+                result.AddError($"--simulate expects a number of at least 1, found {walks}");
+            return (walks, default);
+        }
+
+        if (text is [.., >= 'a'] && Quantities.Microseconds(text, "s") is > 0 and var time)
+            return (0, TimeSpan.FromMicroseconds(Math.Min(time, TimeSpan.FromDays(365).TotalMicroseconds)));
+        result.AddError($"--simulate expects a number of walks, or a time such as 90s or 5min, found '{text}'");
+        return default;
+    }
 
     private static Option<long> Number(string name, string help, string description, long least, long? otherwise = null)
     {

@@ -119,6 +119,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
             $"{Words.Number(s.Ended)} ended in a final state, "
                 + $"{Words.Number(s.OutsideBound)} went outside BOUND, "
                 + $"{Words.Number(s.CutShort)} cut short at the depth"
+                + (s.Brief > 0 ? $", {Words.Number(s.Brief)} briefly continued an earlier walk" : "")
         );
         if (s.Found > m.Violated?.TraceLength)
             yield return new("shortened", $"from {Words.Count(s.Found, "step")}");

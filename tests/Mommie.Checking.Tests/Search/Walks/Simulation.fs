@@ -13,12 +13,7 @@ open Mommie.Testing
 open Mommie.Seeding
 
 let private walks count seed depth =
-    Manner.Simulation
-        {
-            Count = count
-            Seed = seed
-            Depth = depth
-        }
+    Manner.Simulation(walksOf count seed depth)
 
 let private simulating count seed =
     { defaults with

@@ -200,7 +200,7 @@ MODEL m { R = { w, x, y, z }; }"
             test "are what --simulate takes for temporal properties, too" {
                 let simulating =
                     { defaults with
-                        Manner = Manner.Simulation { Count = 200L; Seed = 0L; Depth = 100 }
+                        Manner = Manner.Simulation(walksOf 200L 0L 100)
                     }
 
                 let text = stopping 6

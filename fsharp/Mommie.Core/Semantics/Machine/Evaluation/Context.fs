@@ -47,6 +47,24 @@ type Context(world: World, liar: Universe.Liar) =
     /// Set by the model checker alone, which lets matches take `Shortcuts`. The reference semantics takes none.
     member val Memoiser: IMemoiser voption = ValueNone with get, set
 
+    /// Set by random walks alone: how much of each trigger is matched, and whether lies are left out of it.
+    member val Extent: Thinning.Extent = Thinning.Extent.Whole with get, set
+
+    member val OmitsLies: bool = false with get, set
+
+    /// The issuers and records of the statements and lies that a step uses. If given, a trigger matches no others.
+    member val Offered: (Value * Value) list option = None with get, set
+
+    /// How many more matches and lies a thinned trigger may try. Unlike `World.Left`, it leaves out what a cache may answer.
+    member val Allowance: int = 0 with get, set
+
+    member this.Spend(extent: Thinning.Extent) : unit =
+        if not extent.IsWhole then
+            this.Allowance <- this.Allowance - 1
+
+            if this.Allowance < 0 then
+                raise Thinning.TooMany
+
     /// Present once `Watch` has been called.
     member val Detector: Detector.Detector voption = ValueNone with get, set
 
@@ -131,15 +149,21 @@ type Context(world: World, liar: Universe.Liar) =
     member val Operands: struct (Value * Value) = struct (absent, absent) with get, set
 
     /// A choice among `count` alternatives: the scripted one, or the first.
-    member _.Choose(count: int) : int =
+    member this.Choose(count: int) : int =
         if position < script.Count then
             let struct (chosen, _) = script[position]
             position <- position + 1
             chosen
         else
-            script.Add(struct (0, count))
+            // A drawn choice has no alternative left.
+            let chosen, alternatives =
+                match this.Extent with
+                | Thinning.Extent.Drawn dice -> dice.Below count, 0
+                | _ -> 0, count
+
+            script.Add(struct (chosen, alternatives))
             position <- position + 1
-            0
+            chosen
 
     /// How many choices were made in this run.
     member _.Position = position

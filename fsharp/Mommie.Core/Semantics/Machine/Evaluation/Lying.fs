@@ -13,6 +13,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Thinning
 open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Evaluate
 
@@ -223,7 +224,7 @@ let private hole = atom -3L "?"
 /// One backtracking search over the fields of a record.
 [<Sealed>]
 type private Search
-    (ctx: Context, name: string, conditions: Conditions, issuer: Value, shown: int64, next: Value -> bool) =
+    (ctx: Context, extent: Extent, name: string, conditions: Conditions, issuer: Value, shown: int64, next: Value -> bool) =
     let liar = ctx.Liar
     let state = ctx.State
     let fields = ctx.World.Records[name].Fields.Length
@@ -252,6 +253,14 @@ type private Search
             | Some admits -> admits v
             | None -> true
         | None -> true
+
+    // The values to try for a field.
+    let valuesOf (i: int) : Value[] =
+        match extent with
+        | Extent.Cheap when Universe.isRich ctx.World ctx.World.Records[name].Fields[i].Type -> raise TooMany
+        | Extent.Drawn dice when Universe.isRich ctx.World ctx.World.Records[name].Fields[i].Type ->
+            liar.Sample(state, name, i, dice) |> Array.filter (admitsAlone i)
+        | _ -> extent.Order(liar.Field(state, name, i))
 
     let partly () =
         if isAbsent current then
@@ -367,13 +376,15 @@ type private Search
             |> Option.defaultValue elements.Length
 
         let sets =
-            match restriction |> Option.bind (fun r -> Map.tryFind i r.Fixed) with
-            | Some v ->
+            match restriction |> Option.bind (fun r -> Map.tryFind i r.Fixed), extent with
+            | Some v, _ ->
                 if subset v (sortedSet elements) && liar.IsField(state, name, i, v) then
                     [| v |]
                 else
                     [||]
-            | None -> Universe.subsets ("what Byzantine nodes can say about " + name) elements most
+            | None, Extent.Cheap when elements.Length > mostMembers -> raise TooMany
+            | None, Extent.Drawn dice -> Array.init samples (fun _ -> Value.set (dice.Some(elements, most))) |> Array.distinct
+            | None, _ -> Universe.subsets ("what Byzantine nodes can say about " + name) elements most
 
         sets |> Array.filter (admitsAlone i)
 
@@ -401,7 +412,11 @@ type private Search
         | Some set ->
             set.Items
             |> Array.filter (fun x -> liar.IsField(state, name, m.Field, sortedSet [| x |]))
-        | None -> liar.Elements(state, name, m.Field)
+        | None ->
+            match extent, ctx.World.Records[name].Fields[m.Field].Type with
+            | Extent.Cheap, TSet t when Universe.isRich ctx.World t -> raise TooMany
+            | Extent.Drawn _, TSet t when Universe.isRich ctx.World t -> (Value.set (valuesOf m.Field |> Array.collect _.Items)).Items
+            | _ -> liar.Elements(state, name, m.Field)
 
     let tryEach i (values: Value[]) (action: unit -> bool) : bool =
         let mutable stop = false
@@ -409,6 +424,7 @@ type private Search
 
         while not stop && k < values.Length do
             goOn ctx.World
+            ctx.Spend extent
             set i values[k]
             stop <- action ()
             k <- k + 1
@@ -435,7 +451,7 @@ type private Search
                  |> Array.map (fun x -> sortedSet [| x |])
                  |> Array.filter (admitsAlone i))
                 action
-            || tryEach i (liar.Field(state, name, i)) action
+            || tryEach i (valuesOf i) action
 
     let admitted () =
         match restriction with
@@ -457,7 +473,7 @@ type private Search
             let rest () = complete found
 
             tryEach i (Option.toArray (liar.SomeField(state, name, i))) rest
-            || tryEach i (liar.Field(state, name, i)) rest
+            || tryEach i (valuesOf i) rest
 
     // Some value for each field that is left: `next` is called once, if the record can be a lie at all.
     let finish () : bool =
@@ -469,7 +485,7 @@ type private Search
         | 0L -> finish ()
         | missing ->
             let i = lowest missing
-            tryEach i (liar.Field(state, name, i)) fill
+            tryEach i (valuesOf i) fill
 
     // An undefined condition is an error only if LIES admits some record with the fields that are set.
     let decide (condition: Condition) : int =
@@ -490,7 +506,7 @@ type private Search
             | _ ->
                 match members with
                 | Some m -> trySets m (fun () -> go k)
-                | None -> tryEach need (liar.Field(state, name, need)) (fun () -> go k)
+                | None -> tryEach need (valuesOf need) (fun () -> go k)
 
     member _.Run(fixedFields: struct (int * Value) seq) : bool =
         let mutable possible = true
@@ -512,6 +528,7 @@ type private Search
 /// fields outside `shown` that no condition decided, with one value. `next` says whether to stop, and so does the result.
 let search
     (ctx: Context)
+    (extent: Extent)
     (name: string)
     (conditions: Conditions)
     (issuer: Value)
@@ -519,4 +536,4 @@ let search
     (shown: int64)
     (next: Value -> bool)
     : bool =
-    Search(ctx, name, conditions, issuer, shown, next).Run fixedFields
+    Search(ctx, extent, name, conditions, issuer, shown, next).Run fixedFields

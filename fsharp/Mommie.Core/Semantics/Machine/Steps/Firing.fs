@@ -273,6 +273,7 @@ type Firing(started: Started) =
 
         t.Match ctx (fun () ->
             goOn world
+            ctx.Spend ctx.Extent
             let key = if fired >= 0 then instanceOf t else absent
 
             let isDuplicate = fired >= 0 && contains state[fired] key
@@ -317,7 +318,7 @@ type Firing(started: Started) =
             if state[place].Number < limits[index][t.Input] then
                 let made = ofInt (state[place].Number + 1L)
 
-                for arguments in t.Calls do
+                for arguments in ctx.Extent.Order t.Calls do
                     take arguments
                     fire (fun next -> next[place] <- made)
 

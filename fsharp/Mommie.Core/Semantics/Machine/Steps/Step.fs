@@ -17,6 +17,13 @@ type Visit = delegate of StepId * State * Failure option -> unit
 /// Receives the successors of a view: the changed copy, or null and why there is none.
 type ViewVisit = delegate of StepId * View * Failure option -> unit
 
+/// A way to take a move without listing its successors. It gives the same step whenever the state is the same.
+[<Struct>]
+type Draw = { Seed: int64; OmitsLies: bool }
+
+/// The matches and lies that one draw may try.
+let private drawAllowance: int = 2_000
+
 /// Whether the move lets a deadline pass. Time goes on at a node that has crashed or has yet to start, and others may wait for it.
 let isPassing (world: World) (move: StepId) : bool =
     move.Kind.IsTransition
@@ -57,7 +64,7 @@ type Machine(started: Started) =
                 result.Add(Pool.asHeld n s)
         | _ -> ()
 
-        if liesAvailable then
+        if liesAvailable && not ctx.OmitsLies then
             let liars = state[Place.byz].Items
 
             if liars.Length > 0 then
@@ -79,7 +86,12 @@ type Machine(started: Started) =
                 |> Array.map (fun k ->
                     let more = arriving instance state k
 
-                    if more.Length > 16 then
+                    match ctx.Extent with
+                    // A replay lists the intakes, so a draw has the same limit.
+                    | Thinning.Extent.Drawn dice when more.Length <= 16 ->
+                        Array.init Thinning.samples (fun _ -> set (dice.Some(more, more.Length))) |> Array.distinct
+                    | Thinning.Extent.Cheap when more.Length > Thinning.mostMembers -> raise Thinning.TooMany
+                    | _ when more.Length > 16 ->
                         raise (
                             TooLarge(
                                 sprintf
@@ -89,8 +101,7 @@ type Machine(started: Started) =
                                     instance.Plan.Tracked[k]
                             )
                         )
-
-                    Universe.subsets "the intake" more more.Length)
+                    | _ -> Universe.subsets "the intake" more more.Length)
 
             let rec go j =
                 if j = indices.Length then
@@ -123,7 +134,7 @@ type Machine(started: Started) =
         else
             before
 
-    let transition (index: int) (instance: Instance) (state: View) (t: Trigger) (visit: ViewVisit) =
+    let rec transition (index: int) (instance: Instance) (state: View) (t: Trigger) (visit: ViewVisit) =
         let id =
             {
                 Kind = Trace.StepKind.Transition
@@ -155,10 +166,43 @@ type Machine(started: Started) =
                     instance,
                     state,
                     t,
-                    fun takeCall -> everyIntake instance state t.Intake (fun () -> fire takeCall)
+                    fun takeCall ->
+                        everyIntake instance state t.Intake (fun () ->
+                            if not (enough && ctx.Extent.IsDrawn) then
+                                fire takeCall)
                 )
-        with NoValue(span, message, kind) ->
-            tell null (Some(noSuccessor kind span message))
+        with
+        | NoValue(span, message, kind) when ctx.Extent.IsWhole -> tell null (Some(noSuccessor kind span message))
+        | NoValue _ when ctx.Extent.IsCheap -> raise Thinning.TooMany
+        | NoValue(_, _, kind) -> confirm index instance state t kind tell
+
+    // A trace must show the error that its replay meets first: among the statements that the draw had matched, or else among all. Only
+    // all of them show whether a quorum needs a retired statement.
+    and confirm (index: int) (instance: Instance) (state: View) (t: Trigger) (kind: Mommie.Core.Model.ErrorKind) (tell: View -> Failure option -> unit) : unit =
+        let extent, omitsLies = ctx.Extent, ctx.OmitsLies
+        let matched = [ for u in ctx.Used -> u.Issuer, u.Value ]
+
+        let failsWith (offered: (Value * Value) list option) : bool =
+            let hasFailed = ref false
+            ctx.Offered <- offered
+
+            let visit (_: StepId) (_: View) (failure: Failure option) : unit =
+                if failure.IsSome && not hasFailed.Value then
+                    hasFailed.Value <- true
+                    tell null failure
+
+            transition index instance state t (ViewVisit visit)
+            hasFailed.Value
+
+        ctx.Extent <- Thinning.Extent.Whole
+        ctx.OmitsLies <- false
+
+        try
+            (not kind.IsRetiredStatement && failsWith (Some matched) || failsWith None) |> ignore
+        finally
+            ctx.Extent <- extent
+            ctx.OmitsLies <- omitsLies
+            ctx.Offered <- None
 
     let plain kind index =
         {
@@ -175,7 +219,7 @@ type Machine(started: Started) =
             let mayArrive =
                 isStarted || instance.Plan.EarlyArrivals.Contains instance.Plan.Tracked[k]
 
-            for h in (if mayArrive then arriving instance state k else [||]) do
+            for h in (if mayArrive then ctx.Extent.Order(arriving instance state k) else [||]) do
                 let next = state.Copy()
                 next[instance.Known[k]] <- add state[instance.Known[k]] h
                 ctx.Used.Clear()
@@ -343,6 +387,21 @@ type Machine(started: Started) =
             this.Unguided(move, state, visit)
         elif guide.Admits(move, state) then
             this.Unguided(move, state, ViewVisit guided)
+
+    /// Visits successors in a random order, until `isWanted` accepts one or the draw has tried enough.
+    member this.Draw(move: StepId, state: View, draw: Draw, isWanted: StepId -> View -> Failure option -> bool) : unit =
+        ctx.Extent <- Thinning.Extent.Drawn(Thinning.Dice(draw.Seed, 0L))
+        ctx.OmitsLies <- draw.OmitsLies
+        ctx.Allowance <- drawAllowance
+
+        try
+            try
+                this.Move(move, state, ViewVisit(fun id next failure -> enough <- enough || isWanted id next failure))
+            with Thinning.TooMany ->
+                ()
+        finally
+            ctx.Extent <- Thinning.Extent.Whole
+            ctx.OmitsLies <- false
 
     member private _.Unguided(move: StepId, state: View, visit: ViewVisit) =
         enough <- false

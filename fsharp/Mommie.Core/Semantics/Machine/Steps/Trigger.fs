@@ -197,6 +197,7 @@ let private matcher
 
                 fun ctx next ->
                     valueOr [||] ctx (fun () -> (source ctx).Items)
+                    |> ctx.Extent.Order
                     |> Array.exists (fun v ->
                         ctx.Frame[slot] <- v
                         next ())

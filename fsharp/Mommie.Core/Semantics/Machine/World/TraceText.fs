@@ -242,8 +242,8 @@ let read (world: World) (t: Type) (text: string) : Result<Value, string> =
     with Unreadable message ->
         Error message
 
-/// The value of a type that a trace gives. Fields are matched by name. Only leaves are read as text, since text has no field names.
-let decode (world: World) (t: Type) (d: Datum) : Result<Value, string> =
+/// As `decode`, with the caller's opaque values, by type and name.
+let decodeWith (opaque: string -> string -> Value) (world: World) (t: Type) (d: Datum) : Result<Value, string> =
     // A name may be any text, but nodes write the result of an EXTERN as one too.
     let isCall (name: string) : bool =
         world.Program.Externs
@@ -263,7 +263,7 @@ let decode (world: World) (t: Type) (d: Datum) : Result<Value, string> =
         | TTuple types, Datum.Tuple items when types.Length = items.Length -> tuple (each types items)
         | TDigest named, Datum.Answer("DIGEST", None, [ x ]) when not x.IsText ->
             world.Hashes.Digest(named, value named x)
-        | TOpaque o, Datum.Name(NameKind.Opaque, name) when not (isCall name) -> opaque world o name
+        | TOpaque o, Datum.Name(NameKind.Opaque, name) when not (isCall name) -> opaque o name
         | TOpaque _, Datum.Answer(name, after, arguments) ->
             let e, given = call name arguments
 
@@ -306,3 +306,6 @@ let decode (world: World) (t: Type) (d: Datum) : Result<Value, string> =
         Ok(value t d)
     with Unreadable message ->
         Error message
+
+/// The value of a type that a trace gives. Fields are matched by name. Only leaves are read as text, since text has no field names.
+let decode (world: World) (t: Type) (d: Datum) : Result<Value, string> = decodeWith (opaque world) world t d

@@ -393,6 +393,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         json.WriteNumber("ended", s.Ended);
         json.WriteNumber("outsideBound", s.OutsideBound);
         json.WriteNumber("cutShort", s.CutShort);
+        json.WriteNumber("brief", s.Brief);
         json.WriteBoolean("uncounted", s.Uncounted);
         if (s.Found >= 0)
             json.WriteNumber("found", s.Found);

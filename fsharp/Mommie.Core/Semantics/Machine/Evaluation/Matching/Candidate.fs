@@ -89,6 +89,10 @@ type internal Request =
     /// Whether it is a pattern of a trigger or an UNTIL.
     member this.IsTrigger: bool = this.Index >= 0 && this.Index <> retireIndex
 
+    /// How much of the pattern is matched.
+    member this.ExtentIn(ctx: Context) : Thinning.Extent =
+        if this.IsTrigger then ctx.Extent else Thinning.Extent.Whole
+
     /// Whether the equality on the field waits for a name that is bound later.
     member this.IsLater(field: int) =
         this.Later |> List.exists (fun d -> d.Field = Some field)

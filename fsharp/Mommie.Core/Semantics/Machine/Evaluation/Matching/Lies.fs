@@ -133,7 +133,7 @@ type Lies(request: Request, conditions: Conditions) =
             let anything = Lying.compile request.Compiler request.Scope None [] [] [] []
 
             ctx.Liar.Published(ctx.State, record, withFields sought).Length > 0
-            || Lying.search ctx record anything liar sought 0L (fun _ -> true)
+            || Lying.search ctx Thinning.Extent.Whole record anything liar sought 0L (fun _ -> true)
 
         try
             code ctx
@@ -161,9 +161,10 @@ type Lies(request: Request, conditions: Conditions) =
 
     /// The liars among the issuers asked for (absent: all), where their lies are not published by steps of their own.
     member _.Liars(ctx: Context, issuers: Value) : Value[] =
-        if isListed then
+        if isListed && not (ctx.OmitsLies && request.IsTrigger) then
             ctx.State[Place.byz].Items
             |> Array.filter (fun l -> isAbsent issuers || contains issuers l)
+            |> request.ExtentIn(ctx).Order
         else
             [||]
 
@@ -182,7 +183,8 @@ type Lies(request: Request, conditions: Conditions) =
 
     /// The liar's candidate with this record.
     member _.Told(ctx: Context, liar: Value, said: Value, auditors: Value, next: Candidate -> bool) =
-        told ctx liar said auditors next
+        (not request.IsTrigger || ctx.Offered |> Option.forall (List.contains (liar, said)))
+        && told ctx liar said auditors next
 
     /// One liar's candidates, with the fields fixed beside those that equalities fix. An issuer binder has its value.
     member _.Each
@@ -233,20 +235,33 @@ type Lies(request: Request, conditions: Conditions) =
             | Some w, v :: _ when not (isAbsent v) -> w.Ask(ctx, (exactly v).Fields)
             | _ -> ()
 
-            match whole with
-            | v :: _ when isAbsent v -> false
-            | v :: _ ->
+            let tells (v: Value) : bool =
                 sought.Fits v
                 && (ctx.Liar.Invents(state, record, v)
                     || ctx.Liar.Published(state, record, exactly v).Length > 0)
                 && repeats v
+
+            match whole with
+            | v :: _ when isAbsent v -> false
+            | v :: _ -> tells v
+            | [] when ctx.Offered.IsSome && request.IsTrigger ->
+                ctx.Offered.Value
+                |> List.exists (fun (issuer, v) -> Value.Same(issuer, liar) && v.Text = record && tells v)
             | [] ->
-                // What nobody could have made up is repeated as it was said.
-                (ctx.Liar.Published(state, record, sought)
-                 |> Array.exists (fun r -> not (ctx.Liar.Invents(state, record, r)) && repeats r))
-                || Shortcuts.lies
+                let extent = request.ExtentIn ctx
+
+                // What nobody could have made up is repeated as it was said. A draw begins with any honest record, or with none.
+                let repeatsOne () : bool =
+                    ctx.Liar.Published(state, record, sought)
+                    |> extent.Order
+                    |> Array.exists (fun r -> (extent.IsDrawn || not (ctx.Liar.Invents(state, record, r))) && repeats r)
+
+                let inventsOne () : bool =
+                  Shortcuts.lies
                     request
                     ctx
                     (liar, sought.Fields)
-                    (Lying.search ctx record searched.Value liar sought.Fields shown)
+                    (Lying.search ctx extent record searched.Value liar sought.Fields shown)
                     (fun r -> told ctx liar r auditors (fun c -> next { c with Passed = true }))
+
+                extent.Either(repeatsOne, inventsOne)

@@ -166,6 +166,8 @@ let private choose
     let chosen = List<int>()
 
     let each () =
+        ctx.Spend(request.ExtentIn ctx)
+
         if slots.Issuers >= 0 then
             ctx.Frame[slots.Issuers] <- sortedSet (chosen |> Seq.map (fun i -> distinct[i]) |> Array.ofSeq)
 
@@ -183,15 +185,32 @@ let private choose
 
                 stop
             else
-                options[chosen[k]]
+                request.ExtentIn(ctx).Order options[chosen[k]]
                 |> Array.exists (fun c ->
                     picked[k] <- c
                     pick (k + 1))
 
         pick 0
 
+    let isEnough (size: int64) (lightest: int64) : bool =
+        size >= needed && (not isMinimal || size - lightest < needed)
+
+    // The issuers are in a random order, and a set that may have members to spare stops at a random one.
+    let drawOne (dice: Thinning.Dice) : bool =
+        let mutable size, lightest = 0L, Int64.MaxValue
+        chosen.Clear()
+
+        for i in dice.Shuffled [| 0 .. distinct.Length - 1 |] do
+            if size < needed || not isMinimal && dice.Below 2 = 0 then
+                chosen.Add i
+                size <- size + weightOf asked distinct[i]
+                lightest <- min lightest (weightOf asked distinct[i])
+
+        chosen.Sort()
+        isEnough size lightest && each ()
+
     let rec subsets (start: int) (size: int64) (lightest: int64) : bool =
-        (size >= needed && (not isMinimal || size - lightest < needed) && each ())
+        (isEnough size lightest && each ())
         || ((size < needed || not isMinimal)
             && (let mutable stop = false
                 let mutable i = start
@@ -205,7 +224,10 @@ let private choose
 
                 stop))
 
-    subsets 0 0L Int64.MaxValue
+    match request.ExtentIn ctx with
+    | Thinning.Extent.Drawn dice ->
+        Seq.exists (fun _ -> drawOne dice) (seq { 1 .. Thinning.samples })
+    | _ -> subsets 0 0L Int64.MaxValue
 
 /// Compiles it. `isExact`: the set that is bound has exactly as many members as asked for.
 let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : Matcher =
@@ -300,15 +322,31 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         else
             each take
 
+        let isDrawn = request.ExtentIn(ctx).IsDrawn
+        let mayInvent = slotsPerCandidate || sizeOf asked liars >= asked.Needed
+
+        // A draw takes one lie of each liar for each record that the quorum could agree on.
+        let takeLie (c: Candidate) : bool =
+            let passes = conditions.Passes(ctx, asked.Wanted, c)
+
+            if passes then
+                groups.Add c
+
+            passes && isDrawn
+
+        if mayInvent then
+            for l in liars do
+                lies.Each(ctx, l, asked.Auditors, asked.Wanted, [||], takeLie) |> ignore
+
         // Where the liars alone are too few, only what an honest issuer said can be vouched for by enough: and
         // what an honest issuer said, every liar can repeat. So of the lies only those that agree with an honest issuer are built.
-        if not slotsPerCandidate && sizeOf asked liars < asked.Needed then
+        if isDrawn || not mayInvent then
             let said = groups.Keys.ToArray()
 
             for l in liars do
                 for key in said do
                     if agreesOnAll then
-                        lies.Told(ctx, l, key, asked.Auditors, take) |> ignore
+                        lies.Told(ctx, l, key, asked.Auditors, takeLie) |> ignore
                     else
                         let honest = groups.Members(key).[0].Value
 
@@ -319,10 +357,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
                                         struct (i, honest.Items[i])
                             |]
 
-                        lies.Each(ctx, l, asked.Auditors, asked.Wanted, agreed, take) |> ignore
-        else
-            for l in liars do
-                lies.Each(ctx, l, asked.Auditors, asked.Wanted, [||], take) |> ignore
+                        lies.Each(ctx, l, asked.Auditors, asked.Wanted, agreed, takeLie) |> ignore
 
         groups
 
@@ -440,5 +475,8 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             )
 
             let groups = collect ctx asked statements (lies.Liars(ctx, asked.Issuers))
-            groups.Keys.Exists(fun key -> matches ctx asked groups next key)
+            
+            match request.ExtentIn ctx with
+            | Thinning.Extent.Drawn dice -> dice.Shuffled(groups.Keys.ToArray()) |> Array.exists (matches ctx asked groups next)
+            | _ -> groups.Keys.Exists(fun key -> matches ctx asked groups next key)
         | ValueNone -> false

@@ -11,8 +11,8 @@ let private firingsTag: Value = ofInt 1L
 
 /// Whether the trigger's WHERE is false for every match of the pattern, so that no statement need be read.
 let isFutile (request: Request) (ctx: Context) : bool =
-    match request.Demand.Shortcut, ctx.Memoiser with
-    | Shortcut.OnlyIf conjuncts, ValueSome _ ->
+    match request.Demand.Shortcut with
+    | Shortcut.OnlyIf conjuncts when ctx.Memoiser.IsSome || not ctx.Extent.IsWhole ->
         try
             conjuncts |> Array.exists (fun conjunct -> not (isTrue (conjunct ctx)))
         with World.NoValue _ ->

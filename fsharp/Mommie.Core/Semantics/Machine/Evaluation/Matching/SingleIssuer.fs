@@ -150,13 +150,16 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
                 |> Array.exists (fun liar -> isAbsent asked.Issuers || contains asked.Issuers liar)
         )
 
-        statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, take)
-        || lies.Liars(ctx, asked.Issuers)
-           |> Array.exists (fun l ->
-               if issuerSlot >= 0 then
-                   ctx.Frame[issuerSlot] <- l
+        let ofLiar (liar: Value) : bool =
+            if issuerSlot >= 0 then
+                ctx.Frame[issuerSlot] <- liar
 
-               lies.Each(ctx, l, asked.Auditors, asked.Wanted, [||], take))
+            lies.Each(ctx, liar, asked.Auditors, asked.Wanted, [||], take)
+
+        request.ExtentIn(ctx).Either(
+            (fun () -> statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, take)),
+            (fun () -> Array.exists ofLiar (lies.Liars(ctx, asked.Issuers)))
+        )
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with

@@ -52,7 +52,7 @@ type Statements(request: Request, conditions: Conditions) =
 
     let published (ctx: Context) issuers (items: Value) isUsable next =
         firstOf
-            items.Items
+            (request.ExtentIn(ctx).Order items.Items)
             (fun s -> wants issuers s && isUsable s)
             (fun s ->
                 {
@@ -71,13 +71,18 @@ type Statements(request: Request, conditions: Conditions) =
     member _.Each
         (ctx: Context, issuers: Value, auditors: Value, fields: struct (int * Value)[], next: Candidate -> bool)
         =
+        let next: Candidate -> bool =
+            match ctx.Offered with
+            | Some offered when request.IsTrigger -> fun c -> List.contains (c.Issuer, c.Stated) offered && next c
+            | _ -> next
+
         let state = ctx.State
         let verifier = if addressee.IsEmpty then absent else addressee.Head ctx
 
         match request.Source, ctx.World.PublishedAt.TryGetValue record with
         | Source.Held, _ ->
             firstOf
-                ctx.Held[tracked].Items
+                (request.ExtentIn(ctx).Order ctx.Held[tracked].Items)
                 (fun h ->
                     wants issuers h
                     && Pool.holds wantsMine auditors h

@@ -121,7 +121,7 @@ type private Lens(whole: Request, conditions: Conditions, original: Original, pa
         && having fields (fun own ->
             ctx.Liar.Published(ctx.State, original.Viewed, withFields own)
             |> Array.exists (fun said -> not (ctx.Liar.Invents(ctx.State, original.Viewed, said)) && repeats said)
-            || Lying.search ctx original.Viewed anything.Value liar own shown tell)
+            || Lying.search ctx (whole.ExtentIn ctx) original.Viewed anything.Value liar own shown tell)
 
 let private lensesOf (request: Request) (conditions: Conditions) : Lens[] =
     Seq.zip request.Pattern.Originals (parts request)

@@ -3,26 +3,63 @@ module internal Mommie.Checking.Search.Shorten
 
 open System.Collections.Generic
 open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.Step
 open Mommie.Checking
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Memoisation.Outcome
-open Mommie.Checking.Memoisation.Successors
 open Mommie.Checking.Search.Invariants
 open Mommie.Checking.Search.Request
 open Mommie.Checking.Search.Looking
+open Mommie.Checking.Search.Mover
 
 /// At most so many steps are taken in trying.
 let private patience = 100_000
 
+/// A step that was drawn is drawn again this many times, in search of one like it.
+let private redraws: int = 4
+
 /// One step of a run: a move, by index, and the way of taking it.
 [<Struct>]
-type Taken = { Move: int; Way: Outcome }
+type Taken =
+    {
+        Move: int
+        Way: Outcome
+        /// what gave that way, if the move was not listed; in any case, whether lies were omitted
+        Draw: Draw
+        IsDrawn: bool
+    }
+
+/// A step of a whole listing.
+let listed (move: int) (way: Outcome) : Taken =
+    {
+        Move = move
+        Way = way
+        Draw = { Seed = 0L; OmitsLies = true }
+        IsDrawn = false
+    }
+
+/// The ways in which a step's move can be taken in another state.
+let private again (mover: Mover) (vector: int[]) (step: Taken) : Taken seq =
+    let generator = mover.Listing step.Draw.OmitsLies
+
+    if obj.ReferenceEquals(generator.Move(step.Move, vector), unlisted) then
+        Seq.init redraws (fun i -> { step.Draw with Seed = step.Draw.Seed + int64 i })
+        |> Seq.map (fun draw ->
+            mover.Draw(step.Move, vector, draw)
+            |> Option.map (fun way -> { step with Way = way; Draw = draw; IsDrawn = true }))
+        |> Seq.takeWhile Option.isSome
+        |> Seq.choose id
+        |> Seq.cache
+    else
+        generator.Ways(step.Move, vector) |> Seq.map (fun way -> { step with Way = way; IsDrawn = false })
 
 /// A run to a fault.
 type Run =
     {
         Steps: Taken list
         Kind: FaultKind
+        /// the step that fails, if one does
+        Failing: Taken option
         /// the state in which it ends
         Vector: int[]
         /// the fingerprints of its states
@@ -50,42 +87,28 @@ let private saysTheSame (a: Outcome) (b: Outcome) =
     && Array.forall2 (fun (struct (p, v)) (struct (q, w)) -> p = q && Value.Same(v, w)) a.Statements b.Statements
 
 /// The run through those of the steps that can be taken and stay within BOUND, up to the first fault; none where there is no fault.
-let private follow
-    (generator: SuccessorGenerator)
-    (evaluator: InvariantEvaluator)
-    (shared: SharedSuccessors)
-    (start: int[])
-    (kind: FaultKind)
-    (steps: Taken list)
-    =
-    let store = shared.Store
+let private follow (mover: Mover) (evaluator: InvariantEvaluator) (start: int[]) (failing: Taken option) (steps: Taken list) : Run option =
+    let store = mover.Listings.Honest.Store
+    let generator = mover.Listing true
     let vector = Array.copy start
     let mutable sum = store.Sum vector
     let path = List<uint64>([ fingerprintOf sum ])
     let taken = List<Taken>()
 
-    // The move whose failing is looked for.
-    let failing =
-        match kind with
-        | FaultKind.Step(id, _) -> System.Array.IndexOf(shared.Moves, id)
-        | FaultKind.Inside
-        | FaultKind.Outside
-        | FaultKind.Bound _ -> -1
-
-    let fails () =
-        if failing < 0 then
-            None
-        else
-            generator.Move(failing, vector).Failures
-            |> Array.tryHead
-            |> Option.map (fun (struct (id, failure)) -> FaultKind.Step(id, failure))
+    let fails () : (FaultKind * Taken option) option =
+        failing
+        |> Option.bind (
+            again mover vector
+            >> Seq.tryFind _.Way.Failure.IsSome
+        )
+        |> Option.map (fun step -> FaultKind.Step(step.Way.Id, step.Way.Failure.Value), Some step)
 
     let mutable rest = steps
     let mutable found = None
 
     let conclude looked =
         match looked with
-        | Looked.Wrong kind -> found <- Some kind
+        | Looked.Wrong kind -> found <- Some(kind, None)
         | Looked.Fine -> found <- fails ()
         // A walk does not go on from there.
         | Looked.Beyond -> rest <- []
@@ -95,15 +118,15 @@ let private follow
     while found.IsNone && not rest.IsEmpty do
         let step = rest.Head
         rest <- rest.Tail
-        let ways = generator.Ways(step.Move, vector) |> Array.filter _.Failure.IsNone
+        let ways = again mover vector step |> Seq.filter _.Way.Failure.IsNone
 
         match
             ways
-            |> Array.tryFind (same step.Way)
-            |> Option.orElseWith (fun () -> ways |> Array.tryFind (saysTheSame step.Way))
+            |> Seq.tryFind (_.Way >> same step.Way)
+            |> Option.orElseWith (fun () -> ways |> Seq.tryFind (_.Way >> saysTheSame step.Way))
         with
-        | Some way ->
-            let change = generator.Change(vector, way)
+        | Some next ->
+            let change = generator.Change(vector, next.Way)
 
             if change.Groups.Length + change.Answers.Length > 0 then
                 let before = Array.copy vector
@@ -113,28 +136,23 @@ let private follow
                 | Looked.Beyond -> System.Array.Copy(before, vector, vector.Length)
                 | looked ->
                     sum <- sum + delta
-                    taken.Add { Move = step.Move; Way = way }
+                    taken.Add next
                     path.Add(fingerprintOf sum)
                     conclude looked
         | None -> ()
 
     found
-    |> Option.map (fun kind ->
+    |> Option.map (fun (kind, last) ->
         {
             Steps = List.ofSeq taken
             Kind = kind
+            Failing = last
             Vector = vector
             Path = List.ofSeq path
         })
 
 /// A run to a fault that starts in `start`, of no more steps than `run`. What comes of it follows from the run alone.
-let shorten
-    (generator: SuccessorGenerator)
-    (evaluator: InvariantEvaluator)
-    (shared: SharedSuccessors)
-    (start: int[])
-    (run: Run)
-    : Run =
+let shorten (mover: Mover) (evaluator: InvariantEvaluator) (start: int[]) (run: Run) : Run =
     let mutable best = run
     let mutable tried = 0
 
@@ -148,9 +166,9 @@ let shorten
                 List.truncate at best.Steps
                 @ (best.Steps |> List.skip (min best.Steps.Length (at + size)))
 
-            tried <- tried + without.Length + 1
+            tried <- tried + 1 + List.sumBy (fun step -> if step.IsDrawn then 20 else 1) without
 
-            match follow generator evaluator shared start run.Kind without with
+            match follow mover evaluator start best.Failing without with
             | Some shorter when shorter.Steps.Length < best.Steps.Length ->
                 best <- shorter
                 any <- true

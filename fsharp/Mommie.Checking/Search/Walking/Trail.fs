@@ -1,0 +1,189 @@
+/// The states of a random walk, and the features by which the archive knows them.
+module internal Mommie.Checking.Search.Trail
+
+open System
+open System.Collections.Generic
+open Mommie.Core.Model
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Step
+open Mommie.Checking.Encoding.Layout
+open Mommie.Checking.Memoisation.Outcome
+open Mommie.Checking.Memoisation.TrackedView
+
+/// A step of a walk.
+[<Struct>]
+type Stride =
+    {
+        Move: int
+        Change: Change
+        Draw: Draw
+        IsDrawn: bool
+    }
+
+/// A state with the run that leads to it. Runs that start from one archived state share its trail.
+[<ReferenceEquality>]
+type Trail =
+    {
+        Vector: int[]
+        Sum: uint64
+        /// the last step, and the trail before it
+        Last: struct (Stride * Trail) voption
+        Length: int
+        /// by kind of move, how often the run has taken it
+        Counts: int[]
+        /// under which the last step was taken
+        Bias: Scheduler.Bias
+    }
+
+/// The run's first state, and each step with the trail before it.
+let unwind (trail: Trail) : Trail * (Trail * Stride) list =
+    let rec collect (trail: Trail) (steps: (Trail * Stride) list) =
+        match trail.Last with
+        | ValueSome(struct (stride, before)) -> collect before ((before, stride) :: steps)
+        | ValueNone -> trail, steps
+
+    collect trail []
+
+/// The trail so many steps earlier, or its first state.
+let rec back (steps: int) (trail: Trail) : Trail =
+    match trail.Last with
+    | ValueSome(struct (_, before)) when steps > 0 -> back (steps - 1) before
+    | _ -> trail
+
+/// Counts of 0, 1, 2, 3-4, 5-8, ... are told apart.
+let bucket (count: int) : uint64 =
+    if count <= 2 then uint64 count else uint64 (System.Numerics.BitOperations.Log2(uint32 (count - 1)) + 2)
+
+/// How much of a value a feature shows.
+[<RequireQualifiedAccess>]
+type private Detail =
+    | Exact
+    /// integers count by their order, so a later term or view is nothing new
+    | Order
+    /// only structure, Bools and enums count, and the values of Int variables
+    | Shape
+
+/// Some variables of a role. Its feature is made of their different values across the honest nodes, so it shows how those disagree.
+type private Aspect =
+    {
+        /// by node: its group, and the slots of the variables
+        Nodes: struct (int * int[])[]
+        Detail: Detail
+        Weight: int64
+    }
+
+/// For each role: the variables that invariants read, alone and with each other variable.
+let private aspectsOf (layout: Layout) : Aspect[] =
+    let claimed =
+        layout.World.Plan.Invariants
+        |> List.collect (fun p -> Walk.visited (fun visitor -> Walk.expr visitor p.Formula))
+        |> List.choose (fun e ->
+            match e.Node with
+            | Tree.NodeVariable(_, role, name) -> Some(role, name)
+            | _ -> None)
+        |> Set.ofList
+
+    [|
+        for role, nodes in layout.World.Instances |> Array.groupBy _.Plan.Node.Role do
+            let variables = List.indexed nodes[0].Plan.Node.Variables
+
+            let aspects (weight: int) (indices: int list) : Aspect list =
+                [
+                    for detail, factor in [ Detail.Exact, 1; Detail.Order, 2; Detail.Shape, 2 ] do
+                        {
+                            Nodes =
+                                nodes
+                                |> Array.map (fun node ->
+                                    struct (layout.GroupOf node.Base, [| for k in indices -> layout.SlotOf(node.Base + k) |]))
+                            Detail = detail
+                            Weight = int64 (weight * factor)
+                        }
+                ]
+
+            let read = [ for k, v in variables do if claimed.Contains(role, v.Name) then k ]
+
+            if not read.IsEmpty then
+                yield! aspects 4 read
+
+            for k, _ in variables do
+                if not (List.contains k read) then
+                    yield! aspects 2 (k :: read)
+    |]
+
+/// Computes features. One per thread.
+[<Sealed>]
+type Features(store: Store) =
+    let aspects = aspectsOf store.Layout
+    let met = HashSet<uint64>()
+    let integers = List<int64>()
+
+    let rec collect (v: Value) : unit =
+        if v.Kind = Kind.Int then
+            if not (integers.Contains v.Number) then
+                integers.Add v.Number
+        else
+            Array.iter collect v.Items
+
+    let rec hashOf (detail: Detail) (v: Value) : uint64 =
+        match detail, v.Kind with
+        | Detail.Exact, _
+        | _, (Kind.Bool | Kind.Enum) -> v.Hash
+        | Detail.Order, Kind.Int -> uint64 (integers.IndexOf v.Number)
+        | _ ->
+            let mutable hash = uint64 v.Kind
+
+            for item in v.Items do
+                hash <- scramble (hash + hashOf detail item)
+
+            hash
+
+    let valueAt (trail: Trail) (group: int) (slot: int) : Value =
+        (store.Interner(group).Value trail.Vector[group])[slot]
+
+    let hasChanged (before: Trail) (after: Trail) (aspect: Aspect) : bool =
+        aspect.Nodes
+        |> Array.exists (fun (struct (group, slots)) ->
+            before.Vector[group] <> after.Vector[group]
+            && slots |> Array.exists (fun slot -> not (Object.Equals(valueAt before group slot, valueAt after group slot))))
+
+    // Each different value of a variable counts once, and so does each different member of a set.
+    let featureOf (trail: Trail) (aspect: Aspect) : uint64 =
+        met.Clear()
+        integers.Clear()
+        let mutable sum = 0UL
+
+        let each (visit: int -> Value -> unit) : unit =
+            for struct (group, slots) in aspect.Nodes do
+                for k in 0 .. slots.Length - 1 do
+                    match valueAt trail group slots[k] with
+                    | v when isAbsent v -> ()
+                    | v when v.Kind = Kind.Set -> Array.iter (visit k) v.Items
+                    | v -> visit k v
+
+        if aspect.Detail.IsOrder then
+            each (fun _ v -> collect v)
+            integers.Sort()
+
+        each (fun k v ->
+            if met.Add(v.Hash + uint64 k) then
+                let own = if aspect.Detail.IsShape && v.Kind = Kind.Int then v.Hash else hashOf aspect.Detail v
+                sum <- sum + scramble (own + scramble (uint64 k + 1UL)))
+
+        sum
+
+    let profileOf (trail: Trail) : uint64 =
+        trail.Counts |> Array.fold (fun hash count -> hash * 1000003UL + bucket count) 0UL
+
+    /// By aspect. The last is the run's profile: about how often it has taken each kind of move.
+    member _.Weights: int64[] = Array.append (aspects |> Array.map _.Weight) [| 4L |]
+
+    /// Gives the aspects that a step has changed, with their new features.
+    member _.Each(before: Trail, after: Trail, note: int -> uint64 -> unit) : unit =
+        for i in 0 .. aspects.Length - 1 do
+            if hasChanged before after aspects[i] then
+                note i (featureOf after aspects[i])
+
+        if profileOf after <> profileOf before then
+            note aspects.Length (profileOf after)
