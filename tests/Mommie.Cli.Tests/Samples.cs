@@ -98,6 +98,8 @@ internal static class Samples
         new(
             "small",
             At("p.mommie", 3, 1, 5),
+            "",
+            "",
             ModelVerdict.Violated,
             ["Agreement"],
             "breadth-first",
@@ -130,6 +132,8 @@ internal static class Samples
         new(
             "two",
             At("p.mommie", 3, 1, 5),
+            "",
+            "",
             ModelVerdict.Holds,
             ["Agreement"],
             "breadth-first",
@@ -162,6 +166,8 @@ internal static class Samples
         new(
             "large",
             At("p.mommie", 3, 1, 5),
+            "",
+            "",
             ModelVerdict.Undecided,
             ["Agreement"],
             "breadth-first",

@@ -64,6 +64,9 @@ type VerifyOptions() =
     /// The MODELs to check, by name; empty for all.
     member val Models: IReadOnlyList<string> = [||] with get, set
 
+    /// MODEL items, each of which replaces the like item of every MODEL in `Models`, or of the only MODEL. See `SourceText.OfSet`.
+    member val Set: IReadOnlyList<SourceText> = [||] with get, set
+
     /// A proof file whose lemmas and loop invariants the MODELs check, with the INVARIANTs and instead of what they name.
     member val Lemmas: SourceText | null = null with get, set
 

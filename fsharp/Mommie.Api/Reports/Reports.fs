@@ -196,6 +196,8 @@ type TraceReport =
         /// The SHA-256 of the program's text, in hexadecimal.
         ProgramHash: string
         Model: string
+        /// The items that `--set` has put into the MODEL; empty if it is as written.
+        ModelChanges: string
         /// In the order of the MODEL.
         Lanes: IReadOnlyList<Lane>
         /// What the run violates; of a run that is said to violate nothing, `Property` is empty.
@@ -310,6 +312,10 @@ type ModelReport =
     {
         Name: string
         Span: SourceSpan
+        /// The items that `--set` has put into the MODEL, on one line; empty if it is as written.
+        ModelChanges: string
+        /// The MODEL's declaration after these changes; empty if there are none.
+        ChangedText: string
         Verdict: ModelVerdict
         /// The invariants and properties that were checked.
         Checked: IReadOnlyList<string>

@@ -38,13 +38,30 @@ type internal ImportLink =
         Target: Result<string, string>
     }
 
+/// A MODEL as `--set` has changed it.
+[<RequireQualifiedAccess>]
+type internal ChangedModel =
+    {
+        Name: string
+        /// all that it has now
+        Items: Tree.ModelItem list
+        /// the names of the options in messages
+        Options: string list
+        /// the items that were set, on one line, with names in place of a number of members
+        Changes: string
+        /// its whole declaration
+        Text: string
+    }
+
 /// A text and the name that messages give it; `-` for standard input.
 ///
 /// A program also holds the texts that it imports, and this library never reads a file to find them. So whatever is computed from a
 /// program is computed from this one value, and `WholeText` changes whenever any of it does. If its imports were not read, a program
 /// is refused.
 [<Sealed>]
-type SourceText private (path: string, text: string, imported: (string * string) list, links: ImportLink list) =
+type SourceText
+    private
+    (path: string, text: string, imported: (string * string) list, links: ImportLink list, models: ChangedModel list) =
 
     // From tokens, so that a syntax error does not hide the imports of a file.
     static let spellings (name: string) (content: string) : string list =
@@ -61,10 +78,14 @@ type SourceText private (path: string, text: string, imported: (string * string)
             []
 
     let others: Lazy<SourceText list> =
-        lazy [ for name, content in imported -> SourceText(name, content, [], []) ]
+        lazy [ for name, content in imported -> SourceText(name, content, [], [], []) ]
 
     /// A text by itself.
-    new(path: string, text: string) = SourceText(path, text, [], [])
+    new(path: string, text: string) = SourceText(path, text, [], [], [])
+
+    /// The argument of `--set`, under the name that messages give it.
+    static member OfSet(items: string) : SourceText =
+        SourceText($"--set '{Mommie.Core.Text.OneLine.oneLine items}'", items)
 
     member _.Path: string = path
 
@@ -98,7 +119,7 @@ type SourceText private (path: string, text: string, imported: (string * string)
 
     /// The same with another text in this file. An IMPORT that the new text adds needs `WithImports` again.
     member _.WithText(changed: string) : SourceText =
-        SourceText(path, changed, imported, links)
+        SourceText(path, changed, imported, links, models)
 
     /// The same with another text in one of its `Files`.
     member this.WithFile(name: string, changed: string) : SourceText =
@@ -111,7 +132,8 @@ type SourceText private (path: string, text: string, imported: (string * string)
                 [
                     for other, content in imported -> other, (if other = name then changed else content)
                 ],
-                links
+                links,
+                models
             )
 
     /// The same with everything that it imports, read anew. `read` takes the name of an importing file and the path in its IMPORT.
@@ -146,7 +168,7 @@ type SourceText private (path: string, text: string, imported: (string * string)
         if found.Count = 0 && links.IsEmpty then
             this
         else
-            SourceText(path, text, List.tail (List.ofSeq files), List.ofSeq found)
+            SourceText(path, text, List.tail (List.ofSeq files), List.ofSeq found, models)
 
     /// Whether the text begins with MODULE, whatever errors follow.
     member _.IsModule: bool =
@@ -154,6 +176,18 @@ type SourceText private (path: string, text: string, imported: (string * string)
         && (Drafts.program path text).Words
            |> Array.tryHead
            |> Option.exists (fun word -> text[word.Start .. word.End - 1] = "MODULE")
+
+    /// The same with these in place of the MODELs of their names. `WholeText` remains that of the files.
+    member internal _.WithChanged(changed: ChangedModel list) : SourceText =
+        SourceText(path, text, imported, links, changed)
+
+    /// The MODEL of this name, if it was changed.
+    member internal _.Changed(model: string) : ChangedModel option =
+        models |> List.tryFind (fun changed -> changed.Name = model)
+
+    /// The items that were set in the MODEL of this name; empty if it is as written.
+    member internal this.ChangesOf(model: string) : string =
+        this.Changed model |> Option.fold (fun _ changed -> changed.Changes) ""
 
     /// The file that an IMPORT of one of `Files` leads to, or why there is none.
     member internal this.Follow(importer: string, spelling: string) : Result<SourceText, string> =

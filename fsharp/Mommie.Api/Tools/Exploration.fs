@@ -22,7 +22,15 @@ type ExplorationReply =
 /// A run of a MODEL that is extended one step at a time.
 [<Sealed>]
 type Exploration
-    private (written: Syntax.Tree.Program, program: Program, model: Model, crashes: bool, stepper: Stepper.Stepper) =
+    private
+    (
+        written: Syntax.Tree.Program,
+        program: Program,
+        model: Model,
+        changes: string,
+        crashes: bool,
+        stepper: Stepper.Stepper
+    ) =
     static let reply
         (lines: string list)
         (steps: StoryStep seq)
@@ -115,13 +123,11 @@ type Exploration
             named ""
             |> Result.bind (fun m -> m.Opening |> Option.fold (fun _ o -> matched m o.Scenario) (Ok(m, None)))
 
-    /// Loads a program, and gives it to a function that makes the exploration.
+    /// Gives a program without errors to a function that makes the exploration.
     static let load
-        (source: SourceText)
+        (loaded: Load.Loaded)
         (make: Syntax.Tree.Program -> Program -> Result<Exploration, Mommie.Core.Text.Diagnostic list>)
         : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
-        let loaded = Load.program source
-
         match loaded.Written, loaded.Program with
         | Some written, Some program ->
             match guarded (fun () -> make written program) with
@@ -174,13 +180,23 @@ type Exploration
     static member Open
         (source: SourceText, model: string, scenario: string, trace: SourceText | null, cancel: CancellationToken)
         : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
+        let header (name: string) : string =
+            Option.ofObj trace
+            |> Option.fold (fun _ text -> TraceFile.headerText name text.Text) ""
+
+        let changes =
+            if model = "" || model = header "model" then
+                header "set"
+            else
+                ""
+
         let opened (written: Syntax.Tree.Program) (program: Program) (chosen: Model, run: Trace.Trace option) =
             let crashes = run |> Option.exists (_.Steps >> List.exists _.Kind.IsCrash)
 
             Stepper.Stepper.Of(Semantics.Lowering.observingAll program, chosen, crashes)
             |> Result.bind (fun stepper ->
                 if Option.forall stepper.Follow run then
-                    Ok(Exploration(written, program, chosen, crashes, stepper))
+                    Ok(Exploration(written, program, chosen, changes, crashes, stepper))
                 else
                     Error
                         [
@@ -189,7 +205,7 @@ type Exploration
                                 "`mommie replay` names the first invalid step."
                         ])
 
-        load source (fun written program ->
+        load (ModelChanges.loadRecorded source (header "model", changes)) (fun written program ->
             origin program (model, scenario, Option.ofObj trace) cancel
             |> Result.bind (opened written program))
 
@@ -218,13 +234,13 @@ type Exploration
 
     /// A new exploration of this MODEL in an edited program, with as much of this run as still fits. This one does not change.
     member _.Reopen(source: SourceText) : struct ((Exploration | null) * IReadOnlyList<Mommie.Api.Diagnostic>) =
-        load source (fun rewritten edited ->
+        load (ModelChanges.loadRecorded source (model.Name, changes)) (fun rewritten edited ->
             choose "MODEL" (fun (m: Model) -> m.Name) edited.Models model.Name
             |> Result.bind (fun chosen ->
                 Stepper.Stepper.Of(Semantics.Lowering.observingAll edited, chosen, crashes)
                 |> Result.map (fun fresh ->
                     fresh.Refit stepper.Trace
-                    Exploration(rewritten, edited, chosen, crashes, fresh))))
+                    Exploration(rewritten, edited, chosen, changes, crashes, fresh))))
 
     /// The name of the MODEL.
     member _.Model: string = model.Name
@@ -243,6 +259,7 @@ type Exploration
                 File = file
                 Hash = ""
                 Model = model.Name
+                ModelChanges = changes
                 Open = false
                 Nodes = []
                 Reductions = []

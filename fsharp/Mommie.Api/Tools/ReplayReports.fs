@@ -44,6 +44,8 @@ type ReplayReport =
         /// After an accepted trace of real nodes: what could fire next without another call, once its delay is over.
         Enabled: IReadOnlyList<string>
         Model: string
+        /// The items that `--set` had put into the MODEL of a trace; empty if it is as written.
+        ModelChanges: string
         /// The nodes that were checked, if the statements of some others were trusted.
         Nodes: IReadOnlyList<string>
         /// The nodes whose steps were checked.
@@ -84,6 +86,7 @@ module internal ReplayReports =
             Steps = 0
             Enabled = [||]
             Model = ""
+            ModelChanges = ""
             Nodes = [||]
             Covered = [||]
             Trusted = [||]
@@ -309,6 +312,7 @@ module internal ReplayReports =
             { judged (warnings @ findings) (if options.StepsShown > 0 then Some shown.Value else None) with
                 Steps = steps
                 Model = recording.Model
+                ModelChanges = recording.ModelChanges
                 Nodes =
                     if set (List.collect snd recording.Principals) = set recording.Nodes then
                         [||]
@@ -388,8 +392,13 @@ module internal ReplayReports =
             }
 
     let ofTraces (program: SourceText) (traces: SourceText list) (options: ReplayOptions) : ReplayReport =
+        let header (name: string) : string =
+            TraceFile.headerText name traces.Head.Text
+
         let loaded =
-            Load.asReleased (withSetting program (TraceFile.headerText "setting" traces.Head.Text))
+            match header "set" with
+            | "" -> Load.asReleased (withSetting program (header "setting"))
+            | changes -> ModelChanges.loadRecorded program (header "model", changes)
 
         let fieldsOf (record: string) : string list =
             loaded.Program |> Option.fold (fun _ typed -> Data.fields typed record) []

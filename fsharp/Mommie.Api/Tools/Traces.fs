@@ -25,6 +25,7 @@ type Traces =
                       File = ""
                       Hash = ""
                       Model = ""
+                      ModelChanges = ""
                       Open = false
                       Nodes = []
                       Reductions = []
@@ -40,7 +41,8 @@ type Traces =
         match TraceFile.read trace.File trace.Violation.Recorded with
         | Ok run ->
             let typed =
-                Option.ofObj program |> Option.bind (fun text -> (Load.program text).Program)
+                Option.ofObj program
+                |> Option.bind (fun text -> (ModelChanges.loadRecorded text (run.Model, run.ModelChanges)).Program)
 
             Convert.recording (typed, namesFields) trace.File run
         | Error _ -> trace

@@ -305,6 +305,7 @@ let recording
         ProgramFile = r.File
         ProgramHash = r.Hash
         Model = r.Model
+        ModelChanges = r.ModelChanges
         Lanes =
             lanes
             |> list (fun (role, name) ->
@@ -321,6 +322,12 @@ let recording
                 (defaultArg r.Violated nothingViolated)
                 r.Trace
                 (TraceFile.write r)
+    }
+
+/// The recording with the changes of its MODEL, which a replay needs.
+let withChanges (source: SourceText) (r: Trace.Recording) : Trace.Recording =
+    { r with
+        ModelChanges = source.ChangesOf r.Model
     }
 
 let private simulation (r: Result.ModelResult) : Simulation | null =
@@ -362,6 +369,11 @@ let model
     {
         Name = r.Name
         Span = span declared
+        ModelChanges = source.ChangesOf r.Name
+        ChangedText =
+            match source.Changed r.Name with
+            | Some changed -> changed.Text
+            | None -> ""
         Verdict =
             match r.Verdict with
             | Result.Verdict.Holds -> ModelVerdict.Holds
@@ -431,7 +443,9 @@ let model
                     v.Cause
                     (Recording.violated v)
                     v.Trace
-                    (recording |> Option.map TraceFile.write |> Option.defaultValue "")
+                    (recording
+                     |> Option.map (withChanges source >> TraceFile.write)
+                     |> Option.defaultValue "")
             | None -> null
     }
 

@@ -34,6 +34,19 @@ let resolver (source: SourceText) : Syntax.Importing.Imports.Resolver =
                 Problems = problems
             })
 
+let private withChanges (source: SourceText) (tree: Syntax.Tree.Program) : Syntax.Tree.Program =
+    let changed (d: Syntax.Tree.Declaration) : Syntax.Tree.Declaration =
+        match d with
+        | Syntax.Tree.Model(name, _, doc, span) ->
+            match source.Changed name.Text with
+            | Some model -> Syntax.Tree.Model(name, model.Items, doc, span)
+            | None -> d
+        | _ -> d
+
+    { tree with
+        Declarations = List.map changed tree.Declarations
+    }
+
 /// The program's files as one tree, unless they have errors.
 let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic list =
     match parse source with
@@ -47,7 +60,7 @@ let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic lis
         let whole, imports =
             Syntax.Importing.Imports.flatten (resolver source) source.Path tree
 
-        whole, syntax @ imports
+        Option.map (withChanges source) whole, syntax @ imports
     | failed -> failed
 
 /// One of the program's files with what it imports itself.

@@ -114,7 +114,9 @@ type ModelChecker
                     CrossCheck = crossCheck
                     Reachable = List.toArray (scenarios @ reachable)
                 }
-            Diagnostics = Conclusion.withoutVerdicts result.Diagnostics
+            Diagnostics =
+                Conclusion.withoutVerdicts result.Diagnostics
+                |> List.map (ModelChanges.blame (Option.toList (source.Changed model.Name)))
             Result = result
         }
 

@@ -23,7 +23,8 @@ let private report
 
     match answer with
     | Reachability.Answer.Reached run ->
-        let witness = (Convert.recording (None, false) source.Path run).Violation
+        let witness =
+            (Convert.recording (None, false) source.Path (Convert.withChanges source run)).Violation
 
         Some
             {
@@ -72,7 +73,8 @@ let private ofScenario
     : ReachReport =
     let run =
         found.Run
-        |> Option.map (fun r -> (Convert.recording (Some program, false) source.Path r).Violation)
+        |> Option.map (fun r ->
+            (Convert.recording (Some program, false) source.Path (Convert.withChanges source r)).Violation)
 
     {
         Name = scenario.Title

@@ -100,7 +100,8 @@ type Verifier =
             progress: IProgress<Progress>,
             cancel: CancellationToken
         ) : VerifyReport =
-        let loaded = Load.program source
+        let source, loaded =
+            ModelChanges.load source (List.ofSeq options.Models) (List.ofSeq options.Set)
 
         match Option.map2 (fun written program -> written, program) loaded.Written loaded.Program with
         | None -> Conclusion.refused source loaded loaded.Diagnostics

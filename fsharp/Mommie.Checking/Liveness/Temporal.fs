@@ -452,6 +452,7 @@ let private replays (plan: Plan) (v: Violation) : bool =
                     File = ""
                     Hash = ""
                     Model = plan.Model.Name
+                    ModelChanges = ""
                     Open = false
                     Nodes = []
                     Reductions = []

@@ -175,6 +175,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                 File = program.Heading.File
                 Hash = ""
                 Model = world.Model.Name
+                ModelChanges = ""
                 Open = true
                 Nodes = logged
                 Reductions = []

@@ -37,6 +37,7 @@ let internal ofViolation
         File = file
         Hash = Mommie.Core.Semantics.TraceFile.hash text
         Model = model.Name
+        ModelChanges = ""
         Open = false
         Nodes = []
         Reductions = result.Reductions

@@ -130,6 +130,7 @@ let private recording
         File = scenario.DeclaredAt.File
         Hash = TraceFile.hash options.Program
         Model = world.Model.Name
+        ModelChanges = ""
         Open = false
         Nodes = []
         Reductions =

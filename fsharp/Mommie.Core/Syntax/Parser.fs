@@ -51,3 +51,7 @@ let parseExpression (file: string) (text: string) : Expr option * Diagnostic lis
 /// One pattern.
 let parsePattern (file: string) (text: string) : Pattern option * Diagnostic list =
     Run.run Lexer.Language.Program (Run.whole Expressions.pattern) file text
+
+/// One or more items of a MODEL.
+let parseModelItems (file: string) (text: string) : ModelItem list option * Diagnostic list =
+    Run.run Lexer.Language.Program (Run.whole Declarations.modelItems) file text

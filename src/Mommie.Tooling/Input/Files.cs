@@ -28,6 +28,9 @@ internal sealed class Files(Stream standardInput)
     /// <summary>The texts read so far, by the name that messages give them.</summary>
     internal SourceText? Remembered(string path) => read.GetValueOrDefault(path);
 
+    /// <summary>Lets messages show the lines of a text that comes from no file.</summary>
+    internal void Remember(SourceText text) => read[text.Path] = text;
+
     /// <summary>Reads a text; <c>-</c> is standard input.</summary>
     /// <param name="path">As the user wrote it; messages repeat it.</param>
     internal SourceText Read(string path) =>

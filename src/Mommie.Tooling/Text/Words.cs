@@ -111,6 +111,10 @@ internal static class Words
         : span.StartLine < 1 ? Printable(span.File)
         : $"{Printable(span.File)}({span.StartLine},{span.StartColumn},{span.EndLine},{span.EndColumn})";
 
+    /// <summary><c>MODEL m</c>, or <c>changed MODEL m</c> if <c>--set</c> has put items into it.</summary>
+    internal static string Model(string name, string changes) =>
+        $"{(changes.Length > 0 ? "changed " : "")}MODEL {name}";
+
     /// <summary><c>r1: Execute(m = ..., c = c1)</c>; of the start, what was chosen before the first step.</summary>
     internal static string Title(TraceStep step)
     {

@@ -85,6 +85,7 @@ let private lassos seed reductions (program: Program) (property: Property) : Rec
                             File = "test.mommie"
                             Hash = ""
                             Model = model.Name
+                            ModelChanges = ""
                             Open = false
                             Nodes = []
                             Reductions =

@@ -50,6 +50,18 @@ public sealed class ResumeTests
     }
 
     [Fact]
+    public void A_checkpoint_belongs_to_the_changed_model()
+    {
+        using var scratch = new Scratch();
+        string[] verify = ["verify", scratch.Write("Walk.mommie", Walk), "--model", "m"];
+        string[] changed = [.. verify, "--set", "INPUT up AT MOST 101"];
+        var checkpoint = Interrupted(scratch, changed);
+
+        Assert.Contains("MOM4030", Tool.Run([.. verify, "--resume", checkpoint]).Output);
+        Assert.Contains("holds in changed MODEL m", Tool.Run([.. changed, "--resume", checkpoint]).Output);
+    }
+
+    [Fact]
     public void An_edit_of_the_proof_file_invalidates_the_checkpoint()
     {
         using var scratch = new Scratch();

@@ -233,6 +233,7 @@ let private recording =
                 File = "p.mommie"
                 Hash = TraceFile.hash program
                 Model = model
+                ModelChanges = ""
                 Open = true
                 Nodes = [ "r1" ]
                 Reductions = [ "deliver"; "lies" ]

@@ -188,6 +188,8 @@ type Recording =
         /// the SHA-256 of the program's text in UTF-8, in hexadecimal
         Hash: string
         Model: string
+        /// the items that `--set` has put into the MODEL; empty if it is as written
+        ModelChanges: string
         /// of a run of real nodes: what the MODEL bounds does not limit it
         Open: bool
         /// of a run of real nodes: those that it tells of; none where it tells of all

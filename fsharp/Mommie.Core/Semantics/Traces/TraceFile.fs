@@ -230,6 +230,9 @@ let private header (json: Utf8JsonWriter) (r: Recording) =
         json.WriteString("sha256", r.Hash)
         json.WriteString("model", r.Model)
 
+        if r.ModelChanges <> "" then
+            json.WriteString("set", r.ModelChanges)
+
         if r.Open then
             json.WriteBoolean("open", true)
 
@@ -569,6 +572,7 @@ let private readHeader (e: JsonElement) : Recording =
         File = text e where "file"
         Hash = text e where "sha256"
         Model = text e where "model"
+        ModelChanges = if (field e "set").IsSome then text e where "set" else ""
         Open = truth e "open"
         Nodes = strings e "nodes"
         Reductions = strings e "reductions"
@@ -614,7 +618,7 @@ let private readHeader (e: JsonElement) : Recording =
             }
     }
 
-/// A text in the first line that only runs of real nodes have, such as `setting`; "" where there is none.
+/// An optional text in the first line, such as `setting`; "" where there is none.
 let headerText (name: string) (content: string) : string =
     use reader = new IO.StringReader(content.TrimStart())
     let first = string (reader.ReadLine())

@@ -282,7 +282,8 @@ let private node (n: NodeDeclaration) : Doc =
 
 // ---- declarations ----
 
-let private modelItem (item: ModelItem) : Doc =
+/// One item of a MODEL.
+let modelItem (item: ModelItem) : Doc =
     match item with
     | Bind(n, e) -> Concat [ Text(n.Text + " = "); nest (expr e); Text ";" ]
     | DefineExtern(f, ns, e) -> Concat [ Text(f.Text + "(" + names ns + ") = "); nest (expr e); Text ";" ]

@@ -96,7 +96,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM4013"
             "unchecked property"
-            "Every MODEL has a CHECK list that omits this property. Neither the summary nor the exit code covers it."
+            "Every MODEL has a CHECK list that omits this property. Neither the summary nor the exit code covers it. In \
+             SARIF and MSBuild output, this code also marks a MODEL that `--set` has changed."
             "PROPERTY Answered : c.stamp == 1 LEADSTO c.accepted != {}\nMODEL small { ... CHECK Agreement; }"
             "language.md, Models"
         entry

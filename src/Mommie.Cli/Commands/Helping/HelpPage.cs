@@ -15,7 +15,7 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
         {
             "verify" => new(
                 "verify Counter.mommie --model small --html reports",
-                new("What to check", "--model --deployment --no-models --lemmas --strict --prove --time-limit"),
+                new("What to check", "--model --set --deployment --no-models --lemmas --strict --prove --time-limit"),
                 new("Search", "--continue --simulate --seed --depth --depth-first --max-depth --no-reduce"),
                 new("Cross-checking the reductions", "--cross-check --cross-check-states"),
                 new("Resources", "--workers --memory --max-states --checkpoint --resume --solver"),

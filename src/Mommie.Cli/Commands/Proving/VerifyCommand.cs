@@ -14,6 +14,13 @@ internal static class VerifyCommand
     {
         var program = Arguments.Program();
         var models = Arguments.Models("Check only this MODEL (repeatable)");
+        var set = new Option<string[]>("--set")
+        {
+            Description =
+                "Replace or add an item of the MODEL, such as 'f = 2', or 'R = 7' for 7 principals (repeatable)",
+            HelpName = "ITEM",
+            DefaultValueFactory = _ => [],
+        };
         var deployments = new Option<string[]>("--deployment")
         {
             Description =
@@ -110,6 +117,7 @@ internal static class VerifyCommand
         {
             program,
             models,
+            set,
             deployments,
             proofs,
             traces,
@@ -151,6 +159,8 @@ internal static class VerifyCommand
                 && result.GetResult(prove) is not { Implicit: false }
             )
                 result.AddError($"{timeLimit.Name} requires {prove.Name}");
+            if (result.GetResult(set) is { Implicit: false } && result.GetResult(noModels) is { Implicit: false })
+                result.AddError($"{set.Name} cannot be combined with {noModels.Name}");
         });
         command.SetAction(parse =>
             session.Run(
@@ -170,6 +180,7 @@ internal static class VerifyCommand
                         new VerifyOptions
                         {
                             Models = parse.GetRequiredValue(models),
+                            Set = [.. parse.GetRequiredValue(set).Select(SourceText.OfSet)],
                             NoReduce = parse.GetRequiredValue(noReduce),
                             ContinueAfterViolation = parse.GetValue(goOn),
                             MaxStates = parse.GetValue(maxStates),
@@ -230,6 +241,8 @@ internal static class VerifyCommand
                 "Name the MODEL with --model."
             );
         var source = session.Files.ReadProgram(path);
+        foreach (var item in options.Set)
+            session.Files.Remember(item);
         if (options.Prove is { } prove)
             WrittenProof.Attach(session.Files, source, prove);
         if (checksLemmas)

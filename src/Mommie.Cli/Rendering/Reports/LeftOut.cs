@@ -37,6 +37,7 @@ internal static class LeftOut
     internal static List<Finding> WithFindings(VerifyReport report, bool verbose) =>
         [
             .. Findings.Of(report),
+            .. report.Models.Where(m => m.ModelChanges.Length > 0).Select(Changed).Select(Findings.Plain),
             .. Remarks(
                     report.Models.SelectMany(m =>
                         Of(m, verbose)
@@ -56,5 +57,14 @@ internal static class LeftOut
                 $"left out: {s.What}",
                 s.Option.Length == 0 ? null : $"Try {s.Option}."
             )
+        );
+
+    private static Diagnostic Changed(ModelReport model) =>
+        Diagnostic.Create(
+            "MOM4013",
+            Severity.Info,
+            model.Span,
+            $"the verdict does not cover MODEL {model.Name} as written, since --set has changed it: {model.ModelChanges}",
+            null
         );
 }

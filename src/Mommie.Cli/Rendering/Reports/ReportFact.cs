@@ -58,6 +58,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
 
     private static IEnumerable<ReportFact> All(ModelReport m, bool verbose)
     {
+        yield return new("set", m.ModelChanges);
         yield return new("checks", string.Join(", ", m.Checked));
         if (m.Search == "depth-first")
             yield return new(

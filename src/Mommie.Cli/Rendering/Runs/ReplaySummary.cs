@@ -28,6 +28,7 @@ internal sealed record ReplaySummary(
         JsonRenderer.Strings(json, "files", Paths);
         json.WriteBoolean("plain", IsPlain);
         json.WriteString("model", Report.Model);
+        JsonRenderer.Changes(json, Report.ModelChanges);
         json.WriteBoolean("valid", Report.Accepted);
         json.WriteNumber("steps", Report.Steps);
         JsonRenderer.Strings(json, "covered", Report.Covered);
@@ -42,13 +43,15 @@ internal sealed record ReplaySummary(
     {
         var steps = Words.Count(Report.Steps, IsPlain ? "event" : "step");
         var what = Paths is [var one]
-            ? $"{one}: {steps} of MODEL {Report.Model}"
+            ? $"{one}: {steps} of {Words.Model(Report.Model, Report.ModelChanges)}"
             : $"{Paths.Count} {(IsPlain ? "logs" : "traces")} merged: {steps}";
         var trusted =
             Report.Nodes.Count > 0
                 ? $"; covers {Words.List(Report.Nodes)}, and trusts the statements of other nodes"
                 : "";
         yield return $"{what}, all valid{trusted}";
+        if (Report.ModelChanges.Length > 0)
+            yield return $"set: {Words.Printable(Report.ModelChanges)}";
         if (Report.Holding.Count > 0)
             yield return $"holds in the runs that were tried: {string.Join(", ", Report.Holding)}";
         if (ChecksInvariants && Report is { Verdict: Verdict.Ok, Holding.Count: 0 })

@@ -17,10 +17,11 @@ internal static class TracePage
     {
         var v = trace.Violation;
         var callees = source is null ? null : Traces.Callees(source);
+        var model = Words.Model(trace.Model, trace.ModelChanges);
         var title =
             v.Property.Length == 0
-                ? $"{trace.ProgramName}: a run of MODEL {trace.Model}"
-                : $"{trace.ProgramName}: {v.Property} is {Words.Shown(v)} in MODEL {trace.Model}";
+                ? $"{trace.ProgramName}: a run of {model}"
+                : $"{trace.ProgramName}: {v.Property} is {Words.Shown(v)} in {model}";
         return DiagramPage.Of(title, Body(trace, source, callees, int.MaxValue));
     }
 
@@ -125,6 +126,7 @@ internal static class TracePage
             v.Property.Length > 0 && v.Span.StartLine > 0
                 ? $", line {Page.Escape(ProgramLines.Of(v.Span, v.ProgramFile))}"
                 : "";
-        return $"{who}; {(v.Property.Length == 0 ? $"MODEL {Page.Escape(trace.Model)} of " : "")}{Page.Escape(trace.ProgramName)}, {Page.Escape(trace.ProgramFile)}{line}";
+        var set = trace.ModelChanges.Length > 0 ? $"; --set {Page.Escape(trace.ModelChanges)}" : "";
+        return $"{who}; {(v.Property.Length == 0 ? $"MODEL {Page.Escape(trace.Model)} of " : "")}{Page.Escape(trace.ProgramName)}, {Page.Escape(trace.ProgramFile)}{line}{set}";
     }
 }

@@ -543,6 +543,9 @@ let private property: P<Declaration> =
          .>> opt (token ';'))
         (fun (n, fair, timely, e) doc span -> Property(n, fair, timely, e, doc, span))
 
+/// The items of a MODEL, without its braces.
+let modelItems: P<ModelItem list> = many1 modelItem
+
 let private model: P<Declaration> =
     documented (keyword "MODEL" >>. name .>>. block '{' '}' never modelItem) (fun (n, items) doc span ->
         Model(n, items, doc, span))

@@ -207,6 +207,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
             json.WriteString("program", trace.ProgramFile);
             json.WriteString("name", trace.ProgramName);
             json.WriteString("model", trace.Model);
+            Changes(json, trace.ModelChanges);
             json.WriteStartObject("violated");
             WriteViolation(json, trace.Violation);
             json.WriteEndObject();
@@ -271,9 +272,19 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
                 InductionJson.Write(json, induction);
         });
 
+    /// <summary>The items that <c>--set</c> has put into a MODEL, if there are any.</summary>
+    internal static void Changes(Utf8JsonWriter json, string changes)
+    {
+        if (changes.Length > 0)
+            json.WriteString("set", changes);
+    }
+
     private static void WriteModel(Utf8JsonWriter json, ModelReport m, string program)
     {
         json.WriteString("name", m.Name);
+        Changes(json, m.ModelChanges);
+        if (m.ChangedText.Length > 0)
+            json.WriteString("modelText", m.ChangedText);
         json.WriteString("verdict", Words.Of(m.Verdict));
         Strings(json, "checked", m.Checked);
         json.WriteString("search", m.Search);

@@ -58,7 +58,9 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     /// <inheritdoc/>
     public void Trace(TraceReport trace)
     {
-        output.WriteLine(style.Strong($"MODEL {trace.Model}") + $" of {trace.ProgramName}");
+        output.WriteLine(style.Strong(Words.Model(trace.Model, trace.ModelChanges)) + $" of {trace.ProgramName}");
+        if (trace.ModelChanges.Length > 0)
+            output.WriteLine($"set: {Words.Printable(trace.ModelChanges)}");
         output.WriteLine();
         if (trace.Violation.Property.Length > 0)
             VerificationText.WriteViolation(trace.Violation);

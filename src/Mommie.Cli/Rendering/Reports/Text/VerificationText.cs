@@ -140,7 +140,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         {
             var (word, colour) = m.Verdict switch
             {
-                ModelVerdict.Holds => ($"holds in MODEL {m.Name}{NeverFired(m)}", style.Good),
+                ModelVerdict.Holds => ($"holds in {Words.Model(m.Name, m.ModelChanges)}{NeverFired(m)}", style.Good),
                 ModelVerdict.Violated when m.Violated is { Code: "MOM4009" } v => (
                     $"evaluation error in {v.Property}",
                     style.Bad
