@@ -17,7 +17,11 @@ let private programsPerPair: int = 2_500
 
 /// The first seed of the programs that are of this seed's kind.
 let internal kindOf (seed: int) : int =
-    [ Random.Programs.firstTimed; Random.Programs.firstFeatured ]
+    [
+        Random.Programs.firstBounded
+        Random.Programs.firstTimed
+        Random.Programs.firstFeatured
+    ]
     |> List.tryFind (fun first -> seed >= first)
     |> Option.defaultValue 1
 
@@ -34,7 +38,10 @@ let private manyPrograms: int = 1_000
 
 /// Whether programs from this seed on must reach the oracle. The tests' samples with features or time are too small for some.
 let private mustReach (first: int) (areMany: bool) (oracle: Subject.Oracle) : bool =
-    if first >= Random.Programs.firstTimed then
+    if first >= Random.Programs.firstBounded then
+        oracle.Name = "TLC"
+        || BoundedLies.own |> List.exists (fun own -> own.Name = oracle.Name)
+    elif first >= Random.Programs.firstTimed then
         areMany && Time.oracles |> List.exists (fun own -> own.Name = oracle.Name)
     // One program in twenty reaches it, and the quick sample has twelve.
     elif oracle.Name = "TLC: default limits" && not areMany then
@@ -74,7 +81,7 @@ let private agree (oracles: Subject.Oracle list) (workers: int) (first: int, siz
         for oracle in List.filter (mustReach first areMany) oracles do
             Expect.isGreaterThan report.Comparisons[oracle.Name, "agree"] 0 $"{oracle.Name} compared something"
 
-        if first >= Random.Programs.firstTimed && areMany then
+        if first = Random.Programs.firstTimed && areMany then
             Expect.isGreaterThan report.Programs[Time.orderMatters] (count / 6) Time.orderMatters
             Expect.isGreaterThan report.Programs[Time.lossesMatter] (count / 100) Time.lossesMatter
 
@@ -143,6 +150,21 @@ let timeTests: Test =
             }
             oracleTest Campaigns.Invariants Tier.integration "prove agrees" {
                 withProver (fun oracles -> agree oracles 1 (first, 4))
+            }
+        ]
+
+[<Tests>]
+let boundedLieTests: Test =
+    let first = Random.Programs.firstBounded
+
+    testList
+        "generated programs with LIES AT MOST"
+        [
+            oracleTest Campaigns.Soundness Tier.quick "the checker agrees with itself" {
+                agree BoundedLies.oracles Environment.ProcessorCount (first, 30)
+            }
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees" {
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, 8))
             }
         ]
 

@@ -66,6 +66,11 @@ type Layout(world: World) =
             (liesPublished && published.Length > 0)
             || world.Instances |> Array.exists (fun i -> Value.Same(i.Principal, p)))
 
+    let lies: Counter = world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.UsedLies
+
+    let counters: int list =
+        world.Counters.Named |> List.map snd |> List.except [ lies.At ]
+
     let shared =
         [|
             yield [| Place.byz; Place.adversarial; Place.mayCrash |]
@@ -77,8 +82,11 @@ type Layout(world: World) =
                 yield [| world.StageAt |]
             if not world.SharedAt.IsEmpty then
                 yield Array.ofSeq world.SharedAt.Values
-            if not world.Counters.Named.IsEmpty then
-                yield world.Counters.Named |> List.map snd |> Array.ofList
+            if not counters.IsEmpty then
+                yield Array.ofList counters
+            // A move reads this counter before it writes it. Since it is a whole group, the move's memo then covers all that it changes.
+            if lies.IsPresent then
+                yield [| lies.At |]
         |]
 
     let groups =

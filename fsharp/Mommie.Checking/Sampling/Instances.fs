@@ -394,7 +394,7 @@ type Synthesiser(program: Program) =
         |> List.filter (fun m -> conflicts m = Some 0)
         |> List.map (Budgets.without RunBudget.Duplicates)
 
-    /// `Written`, with every placement of faults, several calls of each input, and no BOUND.
+    /// `Written`, with every placement of faults, several calls of each input, any number of lies, and no BOUND.
     member this.Widened: Model list =
         this.Written
         |> List.map (fun written ->
@@ -403,7 +403,7 @@ type Synthesiser(program: Program) =
                 Opening = None
                 Faulty = None
                 // A loss is only an endless delay.
-                Budgets = written.Budgets.Remove RunBudget.Losses
+                Budgets = written.Budgets.Remove(RunBudget.Losses).Remove(RunBudget.UsedLies)
                 Inputs = calls program 3
                 InputsOf = []
                 Bounds = []

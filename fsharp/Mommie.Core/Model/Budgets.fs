@@ -20,6 +20,9 @@ let applies (program: Program) (model: Model) (budget: RunBudget) : bool =
     | RunBudget.Restarts -> not program.Restarts.IsEmpty
     | RunBudget.Duplicates
     | RunBudget.Losses -> not (isZero model budget)
+    | RunBudget.UsedLies ->
+        model.Budgets.ContainsKey budget
+        && program.Faults |> List.exists _.Kind.IsByzantine
 
 /// The MODEL without its item for the budget.
 let without (budget: RunBudget) (model: Model) : Model =

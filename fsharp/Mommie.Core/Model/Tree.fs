@@ -329,6 +329,10 @@ let instanceBinders (t: Transition) : Binder list =
     @ List.collect fromPattern t.When
     @ (t.Picks |> List.map _.Binder)
 
+/// All names that the trigger binds: those of the instance, and the issuer sets, maps and hidden issuers.
+let triggerBinders (t: Transition) : Binder list =
+    instanceBinders t @ List.collect patternBinders t.When |> List.distinctBy _.Name
+
 /// A variable of a node.
 type Variable =
     {

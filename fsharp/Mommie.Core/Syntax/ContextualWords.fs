@@ -39,7 +39,8 @@ let private table: (Place * string) list =
         Place.Expression, "CLOSURE SORT PASSED OLD RESTARTING LINEARIZABLE"
         Place.Infix, "EXTENDS FROM BY TO KEY"
         Place.ModelItem, "DEPTH"
-        for budget in RunBudgets.all do
+        // LIES is reserved.
+        for budget in RunBudgets.all |> List.filter (fun budget -> not budget.IsUsedLies) do
             Place.ModelItem, (RunBudgets.row budget).Keyword
         Place.ModelItem, "START"
         Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS"

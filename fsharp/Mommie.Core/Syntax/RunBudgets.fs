@@ -8,7 +8,7 @@ open Mommie.Core.Syntax.Tree
 /// What distinguishes one budget from the others.
 type Row =
     {
-        /// a keyword only at the start of a MODEL's item
+        /// but for LIES, a keyword only at the start of a MODEL's item
         Keyword: string
         /// the limit if the MODEL states none
         Default: int64
@@ -52,6 +52,15 @@ let row (budget: RunBudget) : Row =
             Noun = "lost statement"
             Counter = "losses"
             Comment = "how many statements have been lost"
+        }
+    | RunBudget.UsedLies ->
+        {
+            Keyword = "LIES"
+            Default = System.Int64.MaxValue
+            IsForProperties = false
+            Noun = "lie"
+            Counter = "lies"
+            Comment = "how many lies honest nodes have used"
         }
 
 /// Every budget, in the order of the counters in a state. It is derived from the type, so a new case cannot be left out.

@@ -489,6 +489,8 @@ type RunBudget =
     | Duplicates
     /// a promise is lost
     | Losses
+    /// an honest node uses a lie
+    | UsedLies
 
 /// One item of a MODEL.
 type ModelItem =

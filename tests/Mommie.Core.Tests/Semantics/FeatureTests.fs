@@ -123,6 +123,12 @@ let private deciding: Test list =
                 "", "P RESTART;", "RESTARTS AT MOST 0;", [], []
                 "", "P RESTART;", "", [ Feature.PerRun Tree.RunBudget.Restarts ], [ "placements"; "lazy" ]
                 "", "", "DUPLICATES AT MOST 1;", [ Feature.PerRun Tree.RunBudget.Duplicates ], [ "placements"; "lazy" ]
+                "", "", "LIES AT MOST 1;", [], []
+                "",
+                "P BYZANTINE AT MOST 1;",
+                "LIES AT MOST 1;",
+                [ Feature.Byzantine; Feature.PerRun Tree.RunBudget.UsedLies ],
+                [ "sinks"; "placements"; "lazy" ]
                 "WHERE !KNOWN [_, ME, _] Ping(2)", "", "", [ Feature.NegativeReads ], [ "placements"; "lazy" ]
             ] do
             test $"decide the reductions with `{node}{faults}{model}`" {

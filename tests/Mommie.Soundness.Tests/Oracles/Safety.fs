@@ -140,7 +140,7 @@ let failsInLies (subject: Subject) (space: Space) : bool =
     | _ -> false
 
 /// Whether the space ends with an error in the trigger of a transition that a `bound` line about evaluation errors names.
-let private isAnnounced (program: Program) (space: Space) : bool =
+let isAnnounced (program: Program) (space: Space) : bool =
     let named =
         Mommie.Testing.Plans.bounds program program.Models.Head
         |> List.filter _.StartsWith("evaluation errors ")

@@ -1,4 +1,4 @@
-/// Adds restarts, duplicates and a START to the text of a generated program. Its choices leave the rest of a seed's program as it is.
+/// Adds restarts, duplicates, a START and a bound on lies to the text of a generated program. Its choices leave the rest of a seed's program as it is.
 module internal Mommie.Testing.Random.Disruptions
 
 open System.Text.RegularExpressions
@@ -25,6 +25,13 @@ let withAccomplices (choices: Choices) (schema: Schema) (text: string) : string 
         text.Replace(clause, "A BYZANTINE AT MOST 2;")
     else
         text.Replace(clause, clause + " B BYZANTINE;")
+
+/// Bounds the lies of a run. The MODEL then cannot check a PROPERTY.
+let withFewLies (choices: Choices) (text: string) : string =
+    let most = choices.Weighted [ 1, "0"; 4, "1"; 3, "2"; 1, "3"; 1, "LIMIT" ]
+
+    Regex.Replace(text, @"^PROPERTY Live.*\n?", "", RegexOptions.Multiline)
+    |> withItem $"LIES AT MOST {most};"
 
 let private withRestarts (choices: Choices) (schema: Schema) (text: string) : string =
     let clause (kind: string) : string =

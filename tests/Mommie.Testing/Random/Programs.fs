@@ -16,8 +16,11 @@ let private goalsPerProgram: int = 4
 /// The programs from this seed up to `firstTimed` have features. Those of smaller seeds have none.
 let firstFeatured: int = 100_000_000
 
-/// The programs of this seed and of all greater ones have deadlines, losses or both. Those of smaller seeds have neither.
+/// The programs from this seed up to `firstBounded` have deadlines, losses or both. Those of smaller seeds have neither.
 let firstTimed: int = 200_000_000
+
+/// The programs of this seed and of all greater ones are programs of the three kinds above, with LIES AT MOST and no PROPERTY to check.
+let firstBounded: int = 1_000_000_000
 
 /// About a quarter of the programs with deadlines or losses have features too.
 let private hasFeatures (seed: int) : bool =
@@ -456,9 +459,7 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
     |> String.concat "\n",
     scope
 
-/// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
-/// A few seeds give a text that does not type-check.
-let generate (seed: int) : string =
+let private unbounded (seed: int) : string =
     let choices = Choices seed
 
     // A separate stream, so that a seed without a theme does not depend on these choices.
@@ -500,6 +501,23 @@ let generate (seed: int) : string =
     |> Disruptions.add seed schema
     |> Scenarios.extend scope
     |> Lapses.add seed
+
+/// The first program with Byzantine nodes in a stretch of seeds that is this one's own.
+let private bounded (seed: int) : string =
+    let choices = Choices seed
+    let kind = choices.Weighted [ 5, 1; 3, firstFeatured; 1, firstTimed ]
+
+    Seq.initInfinite (fun k -> unbounded (kind + (seed - firstBounded) % 4_000_000 * 20 + k))
+    |> Seq.find _.Contains("BYZANTINE")
+    |> Disruptions.withFewLies choices
+
+/// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
+/// A few seeds give a text that does not type-check.
+let generate (seed: int) : string =
+    if seed >= firstBounded then
+        bounded seed
+    else
+        unbounded seed
 
 /// The typed program of a text, or its first error.
 let typed (text: string) : Result<Tree.Program, string> =

@@ -294,6 +294,10 @@ let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
 let hasLosses (plan: Plan) : bool =
     List.contains RunBudget.Losses (countedBudgets plan)
 
+/// Whether firings pay for the lies that they use.
+let countsLies (plan: Plan) : bool =
+    plan.Features.Contains(Features.Feature.PerRun RunBudget.UsedLies)
+
 /// Whether the reduction supports every feature of the check, and those that it builds on are switched on.
 let permits (plan: Plan) (reduction: Reduction) : bool =
     List.forall plan.Reductions.Contains (prerequisites reduction)

@@ -31,6 +31,8 @@ let checker: Respondent =
         | Feature.Temporal -> Supported "each PROPERTY has a machine with promises and fairness"
         | Feature.StepClaims -> Supported "every step is judged, also one that leads to a known state"
         | Feature.Monitors -> Supported "the monitor is ghost code, and its ghosts are part of the state"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "a firing pays for the lies that it needs; a PROPERTY is refused"
 
     { Name = "the model checker"; On = on }
 
@@ -61,6 +63,8 @@ let tla: Respondent =
         | Feature.GhostCode -> Refused "a module has no variables for the ghosts of a proof file"
         | Feature.StepClaims -> Supported "it is an action property, `[][A]_v`"
         | Feature.Monitors -> Supported "the monitor's ghosts are variables"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "an action chooses the Byzantine nodes that it hears; a PROPERTY is refused"
 
     { Name = "TLA+"; On = on }
 
@@ -90,6 +94,7 @@ let prover: Respondent =
         | Feature.Temporal -> Refused "it proves only invariants"
         | Feature.StepClaims -> Supported "each step has an obligation, which may assume the invariants"
         | Feature.Monitors -> Supported "the claim is undecided, and changes no run"
+        | Feature.PerRun RunBudget.UsedLies -> Supported "a proof covers all runs, and so those that a MODEL selects"
 
     { Name = "`prove`"; On = on }
 
@@ -121,6 +126,7 @@ let deployments: Respondent =
         | Feature.GhostCode -> Refused "a proof file is no part of what nodes run"
         | Feature.StepClaims -> Off "a deployment preserves claims, and checks none"
         | Feature.Monitors -> Off "a deployment preserves claims, and checks none"
+        | Feature.PerRun RunBudget.UsedLies -> Off "only a MODEL has it"
 
     { Name = "deployments"; On = on }
 
@@ -151,6 +157,7 @@ let nodes: Respondent =
         | Feature.GhostCode -> Refused "a proof file is no part of what nodes run"
         | Feature.StepClaims -> Supported "a simulation compares the variables before and after each step"
         | Feature.Monitors -> Supported "a simulation monitors the calls and answers"
+        | Feature.PerRun RunBudget.UsedLies -> Off "only a MODEL has it"
 
     { Name = "generated nodes"; On = on }
 
@@ -180,6 +187,7 @@ let assertions: Respondent =
         | Feature.GhostCode -> Refused "a proof file is no part of what nodes run"
         | Feature.StepClaims -> Off "one node cannot judge a claim"
         | Feature.Monitors -> Off "one node cannot judge a claim"
+        | Feature.PerRun RunBudget.UsedLies -> Off "only a MODEL has it"
 
     { Name = "assertions"; On = on }
 

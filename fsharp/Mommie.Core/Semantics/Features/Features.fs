@@ -48,6 +48,7 @@ let describe (feature: Feature) : string * string =
     | Feature.Byzantine -> "Byzantine nodes", "FAULTS has a BYZANTINE clause"
     | Feature.RecordedLies -> "recorded lies", "nodes record values that Byzantine nodes may then use"
     | Feature.Crashes -> "crashes", "FAULTS has a CRASH clause; in a search, crashes are steps"
+    | Feature.PerRun RunBudget.UsedLies -> "bounded lies", "the MODEL has LIES AT MOST, and FAULTS a BYZANTINE clause"
     | Feature.PerRun budget ->
         (RunBudgets.row budget).Counter, $"a run has steps that {(RunBudgets.row budget).Keyword} limits"
     | Feature.NegativeReads -> "negative reads", "a NODE reads statements in a non-positive position, such as UNLESS"

@@ -37,6 +37,8 @@ let placements: Respondent =
             Off "ghost code may read and write what it takes to be private to a node, unread or unchanged"
         | Feature.StepClaims -> Off "a step of a node that turns Byzantine is no longer judged"
         | Feature.Monitors -> Off "its argument covers claims about honest nodes, not shared ghosts"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Off "the statements of a node that turns Byzantine would be counted as lies"
 
     {
         Name = "the reduction placements"
@@ -71,6 +73,8 @@ let symmetry: Respondent =
             Off "ghost code may read and write what it takes to be private to a node, unread or unchanged"
         | Feature.StepClaims -> Supported "a step is judged before its successor is permuted"
         | Feature.Monitors -> Supported "the monitor only compares principals, and is permuted with the state"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "the cost of a firing is a minimum over all Byzantine nodes, and names none"
 
     {
         Name = "the reduction symmetry"
@@ -105,6 +109,8 @@ let deferral: Respondent =
             Off "ghost code may read and write what it takes to be private to a node, unread or unchanged"
         | Feature.StepClaims -> Supported "a transition that can change what such a claim reads is not deferred"
         | Feature.Monitors -> Off "the order of calls and answers at different nodes matters"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Off "several nodes change one counter, so their steps are not independent"
 
     { Name = "the reduction lazy"; On = on }
 
@@ -138,6 +144,8 @@ let dead: Respondent =
             Off "ghost code may read and write what it takes to be private to a node, unread or unchanged"
         | Feature.StepClaims -> Supported "no claim reads `fired`"
         | Feature.Monitors -> Supported "a rule reads no ghost"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "an instance that can never be enabled is not enabled with fewer lies either"
 
     { Name = "the reduction dead"; On = on }
 
@@ -170,5 +178,6 @@ let coarse: Respondent =
         | Feature.GhostCode -> Off "it needs *lazy*, which is off"
         | Feature.StepClaims -> Supported "the machine of a PROPERTY checks no INVARIANT"
         | Feature.Monitors -> Supported "the machine of a PROPERTY has no monitor"
+        | Feature.PerRun RunBudget.UsedLies -> Off "a PROPERTY is refused"
 
     { Name = "the coarse machine"; On = on }

@@ -34,6 +34,8 @@ let deliver: Respondent =
             Supported "a statement that is read outside triggers keeps its arrival step"
         | Feature.StepClaims -> Supported "an arrival changes nothing that a claim can read"
         | Feature.Monitors -> Supported "a call counts from its firing, not from its arrival"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "a firing pays for the lies that arrive in it; the count is defined only with this reduction"
 
     {
         Name = "the reduction deliver"
@@ -69,6 +71,8 @@ let lies: Respondent =
         | Feature.Temporal -> Supported "a lie is never promised, so it makes nothing due"
         | Feature.StepClaims -> Supported "PUBLISHED ignores lies, so publishing one changes nothing that a claim reads"
         | Feature.Monitors -> Supported "callers are honest, and only their firings concern the monitor"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "a lie is paid for when it is used; the count is defined only with this reduction"
 
     { Name = "the reduction lies"; On = on }
 
@@ -102,6 +106,8 @@ let refraction: Respondent =
             Off "ghost code may read and write what it takes to be private to a node, unread or unchanged"
         | Feature.StepClaims -> Supported "a second firing is impossible, or changes nothing"
         | Feature.Monitors -> Supported "a body that calls or answers has ghost code, and so is not idempotent"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Supported "an idempotent transition keeps `fired`, or it would pay for its lies again"
 
     {
         Name = "the reduction refraction"
@@ -135,6 +141,7 @@ let crash: Respondent =
         | Feature.Temporal -> Off "a slow node must act eventually, and a crashed one need not"
         | Feature.StepClaims -> Supported "a crash changes nothing that a claim reads"
         | Feature.Monitors -> Supported "the open call of a crashed node stays open, like that of a slow one"
+        | Feature.PerRun RunBudget.UsedLies -> Supported "a crash uses no lie"
 
     {
         Name = "the reduction crash"
@@ -171,6 +178,8 @@ let sinks: Respondent =
             Off "ghost code may read and write what it takes to be private to a node, unread or unchanged"
         | Feature.StepClaims -> Supported "an omitted step changes nothing that a checked claim reads"
         | Feature.Monitors -> Supported "a transition that calls or answers is always kept"
+        | Feature.PerRun RunBudget.UsedLies ->
+            Off "an omitted transition may decide which lies a node holds, and so what later firings cost"
 
     {
         Name = "the reduction sinks"

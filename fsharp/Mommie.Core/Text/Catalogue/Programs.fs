@@ -202,7 +202,8 @@ let private models =
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nRECORD X { Int n; }\nMODEL m { N = {a, b}; f = 1; LIES X x {{ n == *; }} }"
             "MOM2611",
             "duplicate MODEL item",
-            "FAULTY, INT, SEQ, DEPTH, RESTARTS, DUPLICATES, LOSSES, START, TIMELY and EXTERN FREE may each appear once in a MODEL. \
+            "FAULTY, INT, SEQ, DEPTH, RESTARTS, DUPLICATES, LOSSES, LIES AT MOST, START, TIMELY and EXTERN FREE may each \
+             appear once in a MODEL. \
              `INPUT i AT MOST` may appear once for each input, and with FOR once for each of its principals. `LIES X` may \
              appear once for each record, and CHECK may list each property once.",
             "PROGRAM P\nROLE Node N;\nCONST Int f;\nMODEL m { N = {a, b}; f = 1; INT 0 .. 1; INT 0 .. 2; }"

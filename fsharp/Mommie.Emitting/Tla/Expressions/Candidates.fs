@@ -356,4 +356,8 @@ let candidates
             listed
         else
             let lies = built expr s p given exposed issuer
-            operator e p (If(Infix("\\notin", issuer, byz e), listed, lies))
+
+            let inventsNothing =
+                disj (Infix("\\notin", issuer, byz e) :: Option.toList (isUnheard s p.Record issuer))
+
+            operator e p (If(inventsNothing, listed, lies))

@@ -212,8 +212,12 @@ and private callNodeFunction (s: Scope) role name (args: Expr list) : Expr =
     let reads = Reads.atNode (Plan.nodeOf em.Plan role).Node [ f.Body ]
     let dirty = Reads.variables reads |> Set.exists (fun v -> s.Assigned.ContainsKey v)
 
+    // The FUNCTION's operator hears every Byzantine node.
+    let hears: bool =
+        s.Heard.IsSome && Reads.known reads |> Set.exists (s.Held.ContainsKey >> not)
+
     if
-        not dirty
+        not (dirty || hears)
         && not (Set.exists (fun (read: Reads.Source) -> read.IsHistory) reads && s.Called)
     then
         let held = trackedIn em role reads |> List.choose (fun r -> Map.tryFind r s.Held)

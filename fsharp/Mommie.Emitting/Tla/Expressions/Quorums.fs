@@ -107,14 +107,22 @@ type Quorum
 
         name, Bind(name, Filter(bound subset (Prefix("SUBSET", issuers)), asked))
 
+    /// the members that the trigger hears
+    let heard () : Expr =
+        if s.Heard.IsSome && p.Originals.IsEmpty then
+            let name = em.Names.Fresh "by"
+            Filter(bound name members, negate (isUnheard s p.Record (Name name)).Value)
+        else
+            members
+
     // Where the liars are too few to make the quorum alone, some honest issuer is in it: only what the honest ones say needs listing.
     let everyone =
         match m.Source with
         | Available when em.Plan.Byzantine ->
             match weights with
             | _ when reader.RecordFirst -> principals em
-            | Some w -> Apply(em.Demand("decisive by weight", "DecisiveByWeight"), [ members; size; w ])
-            | None -> Apply(em.Demand("decisive", "Decisive"), [ members; size ])
+            | Some w -> Apply(em.Demand("decisive by weight", "DecisiveByWeight"), [ heard (); size; w ])
+            | None -> Apply(em.Demand("decisive", "Decisive"), [ heard (); size ])
         | _ -> if reader.RecordFirst then principals em else members
 
     let i = em.Names.Fresh "by"

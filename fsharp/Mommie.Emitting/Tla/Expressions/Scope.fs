@@ -67,6 +67,8 @@ type Scope =
         Held: Map<string, Expr>
         /// record types whose trigger patterns match what is held
         Intake: Set<string>
+        /// in a trigger under `LIES AT MOST`: the pairs of a Byzantine node and a record type whose lies are available
+        Heard: Expr option
         /// the node's history of stateful calls at this place
         History: Expr
         /// some stateful EXTERN was called before this place
@@ -151,9 +153,20 @@ let outside (e: Emission) : Scope =
         Issuer = None
         Held = Map.empty
         Intake = Set.empty
+        Heard = None
         History = Tuple []
         Called = false
     }
+
+/// Whether the issuer is a Byzantine node whose statements of the record type are not heard here. None if all are heard.
+let isUnheard (s: Scope) (record: string) (issuer: Expr) : Expr option =
+    s.Heard
+    |> Option.map (fun heard ->
+        conj
+            [
+                isIn issuer (byz s.Emission)
+                negate (isIn (Tuple [ issuer; String record ]) heard)
+            ])
 
 /// The TLA+ of a local name.
 let local (s: Scope) (name: string) =

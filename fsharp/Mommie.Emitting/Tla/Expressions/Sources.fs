@@ -128,10 +128,14 @@ let shown
             | Addressee _
             | AnyVerifier -> "seen " + record, "Seen" + record
 
-        let by i =
-            match auditors with
-            | None -> Apply(e.Demand(key, preferred), [ s.Self; i ])
-            | Some a -> Apply(e.Demand(key + " audited", preferred + "Audited"), [ s.Self; i; a ])
+        let by (i: Expr) : Expr =
+            let all =
+                match auditors with
+                | None -> Apply(e.Demand(key, preferred), [ s.Self; i ])
+                | Some a -> Apply(e.Demand(key + " audited", preferred + "Audited"), [ s.Self; i; a ])
+
+            isUnheard s record i
+            |> Option.fold (fun _ unheard -> If(unheard, Set [], all)) all
 
         match issuer with
         | Some i -> by i

@@ -40,6 +40,15 @@ let private heldWith (e: Emission) (node: Plan.NodePlan) (self: Expr) intake rec
     |> List.tryPick (fun (r, _, held) -> if r = record then Some held else None)
     |> Option.defaultValue (at (stateName e (knownName node.Node.Role record)) self)
 
+/// What the node holds before and after each intake.
+let private aroundIntakes
+    (e: Emission)
+    (node: Plan.NodePlan)
+    (self: Expr)
+    (intake: (string * Clause list * Expr) list)
+    : (Expr * Expr) list =
+    [ for record, _, held in intake -> heldWith e node self [] record, held ]
+
 /// Which definition of a transition is wanted.
 [<RequireQualifiedAccess>]
 type private Form =
@@ -117,8 +126,15 @@ let private action
             [ update name self (Infix("+", Name "@", Int 1L)) ],
             [ name ]
 
+    let voices = LieCosts.voices e node plan
+
+    let hearing (scope: Scope) : Scope =
+        { scope with
+            Heard = voices |> Option.map (_.Heard >> Name)
+        }
+
     let clauses, uses =
-        matched place plan (fun p ->
+        matched (hearing place) plan (fun p ->
             if intakeTypes.Contains p.Record || node.Explicit.Contains p.Record then
                 Holding(Sure.unshelved e node p.Record self place.Held[p.Record]), false
             else
@@ -176,7 +192,7 @@ let private action
         else
             []
 
-    let refraction, counted =
+    let refraction, duplicates =
         match notFired e role self plan with
         | [ Guard isFirst ] when Plan.mayDuplicate e.Plan plan ->
             let budget = Mommie.Core.Syntax.Tree.RunBudget.Duplicates
@@ -188,14 +204,24 @@ let private action
             ]
         | clauses -> clauses, []
 
-    let all =
-        call
-        @ (intake |> List.collect (fun (_, clauses, _) -> clauses))
-        @ clauses
+    let trigger =
+        clauses
         @ refraction
         @ (given |> List.map (fun name -> Guard(equal (instance e t) (Name name))))
         @ (heldAfter |> List.map (fun (_, name, value) -> Define(name, value)))
-        @ guards after t late
+        @ guards (hearing after) t late
+        |> LieCosts.charge
+            e
+            (aroundIntakes e node self intake)
+            (voices
+             |> Option.map (fun v -> v, LieCosts.result e t [ for _, name, _ in heldAfter -> name ]))
+
+    let counted = duplicates @ trigger.Counted
+
+    let all =
+        call
+        @ (intake |> List.collect (fun (_, clauses, _) -> clauses))
+        @ trigger.Clauses
         @ (if form = Form.Timely then guards inTime t late else [])
         @ (if form = Form.Idle then
                []
@@ -252,6 +278,7 @@ let initial (e: Emission) (allVariables: string list) (node: Plan.NodePlan) (bod
     let intake = intakes e node self node.InitIntake
     let place = place e node self (heldWith e node self intake)
     let started = stateName e ("started " + role)
+    let charged = LieCosts.charge e (aroundIntakes e node self intake) None []
 
     let inner =
         finish
@@ -259,13 +286,15 @@ let initial (e: Emission) (allVariables: string list) (node: Plan.NodePlan) (bod
             node
             self
             (intake |> List.map (fun (r, _, held) -> r, held))
-            [ update started self (Bool true) ]
-            [ started ]
+            (update started self (Bool true) :: List.map snd charged.Counted)
+            (started :: List.map fst charged.Counted)
             allVariables
             (run body (Retires.withHeld (start body place)))
 
     let name = e.Names.Global("init " + role, "Start" + legal role)
-    let clauses = intake |> List.collect (fun (_, clauses, _) -> clauses)
+
+    let clauses =
+        (intake |> List.collect (fun (_, clauses, _) -> clauses)) @ charged.Clauses
 
     { define name [ selfName ] (conj [ conj (alive e node self false); compose clauses (free inner) inner ]) with
         Source = Some(where e node.Node.Span)

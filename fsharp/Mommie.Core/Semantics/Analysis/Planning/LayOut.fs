@@ -210,6 +210,10 @@ let plan (given: Given) (requested: Set<Reduction>) (check: Lowering.LoweredChec
                    PlanProblems.choosingUntils program externs.Chosen
                else
                    [])
+            @ (if features.Contains(Feature.PerRun RunBudget.UsedLies) then
+                   PlanProblems.uncountedLies model isLive reductions
+               else
+                   [])
             @ check.Lowered.Refusals
             @ [
                 for r in requested do

@@ -57,8 +57,12 @@ let private lieForms (looks: Polarity.Look list) (record: string) : LieForm list
 let private memory (inputs: Inputs) (node: Node) (t: Transition) : Refraction.Memory =
     if inputs.Reductions.Contains Refraction || t.On.IsSome || isPeriodic t then
         match Refraction.memory (ExternPlans.isDefined inputs.Model) inputs.Program node t with
-        // Firing again changes nothing, but it would be enabled for ever, or match a step of a scenario.
-        | Refraction.Memory.Idempotent when inputs.Live.IsSome || Openings.mayFire inputs.Model node.Role t.Name ->
+        // Firing again changes nothing, but it would be enabled for ever, match a step of a scenario, or pay for its lies again.
+        | Refraction.Memory.Idempotent when
+            inputs.Live.IsSome
+            || Openings.mayFire inputs.Model node.Role t.Name
+            || Budgets.applies inputs.Program inputs.Model RunBudget.UsedLies
+            ->
             Refraction.Memory.Kept
         | found -> found
     else

@@ -53,3 +53,23 @@ let choosingUntils (program: Program) (chosen: Extern list) : Diagnostic list =
                         $"this UNTIL calls {e.Name}, whose result the MODEL leaves open"
                     |> Diagnostic.withMend $"Read {e.Name} into a local before the PUBLISH, or define it in the MODEL."
     ]
+
+/// `LIES AT MOST` is defined only for the reduced machine, in which a lie arrives in the firing that uses it.
+let uncountedLies (model: Model) (isLive: bool) (reductions: Set<Plan.Reduction>) : Diagnostic list =
+    let refuse (what: string) (fix: string) : Diagnostic =
+        Diagnostic.error
+            Stances.RefusalCode
+            (Budgets.most model Mommie.Core.Syntax.Tree.RunBudget.UsedLies).Span
+            $"LIES AT MOST cannot be used {what}"
+        |> Diagnostic.withMend fix
+
+    [
+        if isLive then
+            refuse
+                "with a PROPERTY: a node that has run out of lies could not take a step that is due"
+                "List only INVARIANTs after CHECK, and check the PROPERTY in a MODEL without LIES AT MOST."
+        elif not (reductions.Contains Plan.Deliver && reductions.Contains Plan.Lies) then
+            refuse
+                "without the reductions deliver and lies: it counts a lie in the firing that uses it"
+                "Leave these two reductions on, or remove LIES AT MOST."
+    ]

@@ -71,6 +71,9 @@ type Context(world: World, liar: Universe.Liar) =
     /// Whether the evaluation asks what is due, rather than what can fire. In a coarse machine, KNOWN reads `Held` only then.
     member val AsksDue: bool = false with get, set
 
+    /// Present while a trigger is evaluated under `LIES AT MOST`: only the lies that it hears are available.
+    member val Hearing: Hearing.Hearing voption = ValueNone with get, set
+
     /// The statements used by the trigger so far.
     member val Used = List<Used>() with get
 

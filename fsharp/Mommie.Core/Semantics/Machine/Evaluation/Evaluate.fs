@@ -239,7 +239,8 @@ type Compiler(world: World) =
                |> Set.forall (isInView n)
 
         match scope.Node with
-        | Some n when isMemoisable n ->
+        // Where lies are counted, the answer also depends on `Context.Hearing`.
+        | Some n when isMemoisable n && not (countsLies world.Plan) ->
             let inquiry = Inquiry(n.Node.Role, p)
 
             let names =

@@ -30,6 +30,7 @@ type Machine(started: Started) =
     let firing = Firing started
     let ctx = firing.Context
     let guide = Guiding.Guide(started, firing)
+    let budget = LieBudget.LieBudget firing
     let restarter = Restarting.Restarter started
     let deliver = plan.Reductions.Contains Deliver
     let liesAvailable = plan.Reductions.Contains Lies
@@ -134,7 +135,7 @@ type Machine(started: Started) =
         let tell next failure = visit.Invoke(id, next, failure)
 
         let fire (takeCall: View -> unit) =
-            firing.Matches(
+            budget.Matches(
                 instance,
                 state,
                 t,
@@ -253,7 +254,7 @@ type Machine(started: Started) =
             |> Array.ofList
 
         everyIntake instance state intake (fun () ->
-            firing.Initialise(
+            budget.Initialise(
                 instance,
                 state,
                 keepsAll,

@@ -66,6 +66,7 @@ let private isComplete (t: TransitionPlan) : bool =
     t.Steps.Length = t.Transition.When.Length + t.Transition.Picks.Length
 
 /// The shortcut for the pattern of a trigger with index `i`. There is none if the node holds statements, since matching changes what it holds.
+/// Nor is there one if lies are counted, since a memo does not know `Context.Hearing`.
 let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: int) : Shortcut =
     let plan = compiler.World.Plan
     let p = t.Transition.When[i]
@@ -86,7 +87,10 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
 
     let last = List.last t.Steps
 
-    if not (scope.Node.Value.Tracked.IsEmpty && plan.Reductions.Contains Reduction.Lies) then
+    if
+        countsLies plan
+        || not (scope.Node.Value.Tracked.IsEmpty && plan.Reductions.Contains Reduction.Lies)
+    then
         Shortcut.None
     elif isThis t.Steps.Head then
         if t.Transition.On.IsNone && (p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany) then
@@ -145,7 +149,8 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
         Conjuncts = if isLast then conjuncts else []
         Shortcut = shortcut compiler scope t i
         Unread =
-            if not compiler.OneLieForAll then
+            // The value of a name can decide what a match costs.
+            if not compiler.OneLieForAll || countsLies compiler.World.Plan then
                 Set.empty
             else
                 // Fairness is per instance, so each instance that is due needs a step of its own.

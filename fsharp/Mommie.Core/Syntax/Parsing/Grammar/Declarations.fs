@@ -423,9 +423,17 @@ let private modelItem: P<ModelItem> =
                 | Some which -> budget which s
                 | None -> bind s
 
-    let lies =
-        spanned (keyword "LIES" >>. tuple3 name name constraints .>> opt (token ';'))
-        |>> fun struct ((record, binder, cs), span) -> Lies(record, binder, cs, span)
+    let restriction: P<Span -> ModelItem> =
+        tuple3 name name constraints .>> opt (token ';')
+        |>> fun (record, binder, cs) span -> Lies(record, binder, cs, span)
+
+    let fewLies: P<Span -> ModelItem> =
+        atMost .>> semicolon
+        |>> fun most span -> BudgetAtMost(RunBudget.UsedLies, most, span)
+
+    let lies: P<ModelItem> =
+        spanned (keyword "LIES" >>. (fewLies <|> restriction))
+        |>> fun struct (item, span) -> item span
 
     let known =
         choice

@@ -159,11 +159,17 @@ type Lies(request: Request, conditions: Conditions) =
         else
             next (candidate conditions.WantsMine wanted)
 
+    // A pattern over several types asks for each of them apart.
+    let isHeard (ctx: Context) (liar: Value) : bool =
+        match ctx.Hearing with
+        | ValueSome hearing when request.Pattern.Originals.IsEmpty -> hearing.Hears(liar, record)
+        | _ -> true
+
     /// The liars among the issuers asked for (absent: all), where their lies are not published by steps of their own.
     member _.Liars(ctx: Context, issuers: Value) : Value[] =
         if isListed then
             ctx.State[Place.byz].Items
-            |> Array.filter (fun l -> isAbsent issuers || contains issuers l)
+            |> Array.filter (fun l -> (isAbsent issuers || contains issuers l) && isHeard ctx l)
         else
             [||]
 
