@@ -415,10 +415,21 @@ let internal searchBy (searches: Searches) (options: Options) (resolved: Resolve
         else
             Refusals.guarded resolved plan (fun started _ -> PureTables.size started.Compiler)
             |> Result.toOption
-            |> Option.bind (Search.TableSamples.tryRefute searchSample options resolved)
+            |> Option.bind (Search.FirstTries.withFewTables searchSample options resolved)
+
+    let refutedWithoutNesting () : ModelResult option =
+        if check.IsInvariants then
+            Search.FirstTries.withoutNesting
+                searchSample
+                (confirmed resolved >> _.Verdict.IsViolated)
+                options
+                (resolved, plan)
+        else
+            None
 
     let result =
         refuted
+        |> Option.orElseWith refutedWithoutNesting
         |> Option.defaultWith (fun () -> searchPlan searches options resolved plan)
         |> if check.IsInvariants then
                Search.WiderIntegers.examine searchWider options (resolved, plan)

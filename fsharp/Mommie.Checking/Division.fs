@@ -53,7 +53,7 @@ let private orbitsOf (options: Options) (started: Started) (all: Placement list)
 
     let isSampled =
         not started.World.Plan.PureChoices.IsEmpty
-        && TableSamples.applies options (PureTables.size started.Compiler)
+        && FirstTries.samplesTables options (PureTables.size started.Compiler)
 
     if
         isSampled

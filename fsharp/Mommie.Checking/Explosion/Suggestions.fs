@@ -183,6 +183,13 @@ let private fewerLies (search: Search) : Suggestion option =
         let most = world.Ints[(world.Ints.Length - 1) / 2].Number
         adding ("LIES " + r + " aLie {{ " + $"WHERE aLie.{(integers r).Head} <= {most};" + " }}"))
 
+/// Whether Byzantine nodes nest records in themselves only because the MODEL states no DEPTH.
+let nestsByDefault (plan: Plan.Plan) : bool =
+    plan.Byzantine
+    && plan.Model.Deepest.IsNone
+    && (plan.Sizes.Deepest.Most > 1
+        || plan.Sizes.Deepest.Most = 1 && plan.Sizes.Deepest.Crowded.IsSome)
+
 /// The invariant that lets *sinks* omit the most transitions and variables, if that is more than now.
 let private oneInvariant (search: Search) : Suggestion option =
     let plan = search.Started.World.Plan
@@ -231,6 +238,8 @@ let find (search: Search) : Suggestion list =
             fewerPrincipals search
             onePlacement search
             fewerLies search
+            if nestsByDefault search.Started.World.Plan then
+                Some(adding "DEPTH 0;")
             if search.Started.World.Plan.Externs then
                 Some(adding "EXTERN FREE;")
             oneInvariant search
