@@ -32,6 +32,7 @@ public sealed class WritingTests
     [Theory]
     [InlineData("", "NODE INVARIANT", "PUBLISH")]
     [InlineData("INVARIANT I : FORALL c IN C : c.", "accepted stamp", "submit")]
+    [InlineData("MODEL m { LIES ", "AT", "CHECK")]
     [InlineData("MODEL m { CHECK ", "Agreement Validity", "C")]
     public async Task What_fits_in_a_program_is_proposed(string line, string wanted, string unwanted) =>
         await ProposesAsync("INVARIANT Agreement", line, wanted, unwanted);
