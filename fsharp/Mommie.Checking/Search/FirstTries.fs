@@ -8,6 +8,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.ResolvedModel
 open Mommie.Checking
 open Mommie.Checking.Result
@@ -104,7 +105,7 @@ let withFewTables
         None
 
 /// Whether a few short runs with Byzantine nodes meet a dear state. Each run takes the last successor that differs from its state.
-let private hasDearState (options: Options) (started: Start.Started) (placements: (Value * Value) list) : bool =
+let private hasDearState (options: Options) (started: Started) (placements: (Value * Value) list) : bool =
     let machine = Step.Machine started
     started.World.Interrupt <- options.Cancel
 
@@ -124,12 +125,13 @@ let private hasDearState (options: Options) (started: Start.Started) (placements
         if steps > 1 then
             last.Value |> Option.iter (follow (steps - 1))
 
+    let followOnly (first: State) : unit =
+        follow probedSteps (Array.copy first)
+        raise Enough
+
     let probe (placement: Value * Value) : unit =
         started.World.Left <- System.Int64.MaxValue
-
-        Start.initial started [ placement ] (fun state ->
-            follow probedSteps (Array.copy state)
-            raise Start.Enough)
+        initial started [ placement ] followOnly
 
     try
         placements
