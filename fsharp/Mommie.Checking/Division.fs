@@ -117,7 +117,8 @@ let rec private reconcile
 
 /// The first walk and the length of each range. Ranges hold whole epochs, since a walk depends on the earlier ones of its epoch.
 let private rangesOf (shards: int) (walks: int64) : (int64 * int64) list =
-    let length = ((walks - 1L) / (RandomWalk.epoch * int64 shards) + 1L) * RandomWalk.epoch
+    let length =
+        ((walks - 1L) / (RandomWalk.epoch * int64 shards) + 1L) * RandomWalk.epoch
 
     [
         for i in 0L .. (walks - 1L) / length -> i * length, min length (walks - i * length)

@@ -186,7 +186,11 @@ let private run (isExhaustive: bool) (isGuided: bool) (started: Started) placeme
                                 then
                                     match differences world state told s with
                                     // Statements that are not offered might have spared the retired one.
-                                    | [] when isGuided && failure |> Option.exists (_.Cause >> Option.exists _.IsRetiredStatement) -> ()
+                                    | [] when
+                                        isGuided
+                                        && failure |> Option.exists (_.Cause >> Option.exists _.IsRetiredStatement)
+                                        ->
+                                        ()
                                     | [] when failure.IsSome = s.Fails ->
                                         if s.Fails then
                                             failed <- failure
@@ -292,10 +296,18 @@ let private onMachine (isExhaustive: bool) (plan: Plan.Plan) (recording: Recordi
             |> Option.fold (fun _ -> Outcome.Refused) Outcome.Accepted
             |> Ok
         | Ok placements, None ->
-            let claiming = { recording with Violated = Option.map claimed recording.Violated }
+            let claiming =
+                { recording with
+                    Violated = Option.map claimed recording.Violated
+                }
+
             let hasLies = recording.Trace.Steps |> List.exists (_.Used >> List.exists _.Lie)
 
-            if hasLies && (run isExhaustive true started placements claiming).IsAccepted then
+            if
+                hasLies
+                && not (Plan.countsLies plan)
+                && (run isExhaustive true started placements claiming).IsAccepted
+            then
                 Ok Outcome.Accepted
             else
                 Ok(run isExhaustive false started placements claiming))

@@ -72,8 +72,15 @@ type private Distinct() =
 /// What the threads share: the memos. `atOnce`: the successors of one state that are made before any is looked at.
 /// `dead`: the rules by which successors are swept.
 [<Sealed>]
-type SharedSuccessors(store: Store, moves: StepId[], isLate: StepId -> bool, atOnce: int, dead: DeadInstances.Rule list, ?listing: Listing)
-    =
+type SharedSuccessors
+    (
+        store: Store,
+        moves: StepId[],
+        isLate: StepId -> bool,
+        atOnce: int,
+        dead: DeadInstances.Rule list,
+        ?listing: Listing
+    ) =
     let layout = store.Layout
 
     let byMove =
@@ -194,7 +201,12 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             // Noted before anyone finds the outcomes.
             shared.Writes(index, groups |> List.fold (fun bits g -> bits ||| (1UL <<< min g 63)) 0UL)
 
-            let found = if listed.IsSome then shared.Alike.Of(found, group) else unlistedOutcomes
+            let found =
+                if listed.IsSome then
+                    shared.Alike.Of(found, group)
+                else
+                    unlistedOutcomes
+
             memo.Add(vector, asked, found)
             struct (found, asked)
         | known -> known

@@ -54,7 +54,8 @@ let private follow
     try
         match explored.Leads.TryFind number with
         | Some { Move = move; Draw = Some draw } -> machine.Draw(move, Plain state, draw, isThis)
-        | Some { Move = move } -> machine.Move(move, Plain state, ViewVisit(fun id next why -> stopIf (isThis id next why)))
+        | Some { Move = move } ->
+            machine.Move(move, Plain state, ViewVisit(fun id next why -> stopIf (isThis id next why)))
         | None -> ()
 
         stopIf result.Value.IsSome

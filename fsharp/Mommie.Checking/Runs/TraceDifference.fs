@@ -138,7 +138,10 @@ let internal usedBy (world: World) (s: Trace.Step) : (Value * Value) list =
     [
         for used in s.Used do
             if world.Records.ContainsKey used.Record then
-                match world.ByName.TryGetValue used.Issuer, TraceText.decodeWith opaque world (Mommie.Core.Model.Types.TRecord used.Record) used.Value with
+                match
+                    world.ByName.TryGetValue used.Issuer,
+                    TraceText.decodeWith opaque world (Mommie.Core.Model.Types.TRecord used.Record) used.Value
+                with
                 | (true, issuer), Ok said -> issuer, said
                 | _ -> ()
     ]

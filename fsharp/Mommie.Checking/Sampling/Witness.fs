@@ -83,7 +83,10 @@ let private shorten (started: Started) (ending: Ending) ((first, steps): Path) :
                 | Ending.Invariant _ -> None
                 | Ending.Step(id, _) ->
                     let move = Array.IndexOf(shared.Moves, id)
-                    generator.Ways(move, last) |> Array.tryFind _.Failure.IsSome |> Option.map (Shorten.listed move)
+
+                    generator.Ways(move, last)
+                    |> Array.tryFind _.Failure.IsSome
+                    |> Option.map (Shorten.listed move)
 
             let shorter =
                 Shorten.shorten

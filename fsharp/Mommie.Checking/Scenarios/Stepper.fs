@@ -147,12 +147,18 @@ type Stepper private (started: Start.Started, starts: State[]) =
                 machine.Context.Offered <- offered
 
                 try
-                    alike told (state, sofar.Length + 1) |> List.filter (_.Step >> isLike shared told)
+                    alike told (state, sofar.Length + 1)
+                    |> List.filter (_.Step >> isLike shared told)
                 finally
                     machine.Context.Offered <- None
 
             // The other lies may be too many to list.
-            match (if List.exists (fun (s: Trace.Statement) -> s.Lie) told.Used then like (Some(TraceDifference.usedBy world told)) else []) with
+            match
+                (if List.exists (fun (s: Trace.Statement) -> s.Lie) told.Used then
+                     like (Some(TraceDifference.usedBy world told))
+                 else
+                     [])
+            with
             | [] -> like None
             | guided -> guided
             |> List.sortBy (_.Step >> distance world state told)

@@ -105,10 +105,7 @@ type private Trials
         if searched.Verdict.IsUndecided then
             this.IsCut <- true
             // Walks get deeper than a search that has run out.
-            (run
-                integers
-                (Manner.Simulation(walksOf (1L + states / 20L) 0L 60)))
-                .Violation
+            (run integers (Manner.Simulation(walksOf (1L + states / 20L) 0L 60))).Violation
         else
             searched.Violation
 

@@ -75,11 +75,11 @@ internal static class Findings
         if (model.Verdict != ModelVerdict.Undecided || model.Simulation is not null || model.DistinctStates < 1000)
             return null;
         var smaller = model.HasByzantine
-            ? "restrict what Byzantine nodes say (LIES X x {{ ... }}), use a smaller INT or fewer members"
-            : "use a smaller INT, fewer calls or fewer members";
+            ? "restrict what Byzantine nodes say (LIES AT MOST n; or LIES X x {{ ... }}), use a smaller INT or fewer members (--set tries an item)"
+            : "use a smaller INT, fewer calls or fewer members (--set tries an item)";
         return model.Suggestions.Count > 0
-            ? "--simulate 10000 looks for violations by random walks."
-            : $"--simulate 10000 looks for violations by random walks; to exhaust the MODEL, {smaller}.";
+            ? "--simulate 60s looks for violations by random walks."
+            : $"--simulate 60s looks for violations by random walks; to exhaust the MODEL, {smaller}.";
     }
 
     /// <summary>Transitions that never fired: a trigger that is never true checks nothing.</summary>

@@ -64,4 +64,10 @@ type Archive<'run>(weights: int64[]) =
                 List.init (1 <<< dice.Below 8) (fun _ -> dice.Below own.Count)
                 |> List.minBy (fun i -> own[i].Visits)
 
-            Some({ Aspect = aspect; Index = index }, if dice.Below 4 = 0 then own[index].Latest else own[index].Run)
+            Some(
+                { Aspect = aspect; Index = index },
+                if dice.Below 4 = 0 then
+                    own[index].Latest
+                else
+                    own[index].Run
+            )

@@ -28,15 +28,14 @@ let cheapListings (whole: SharedSuccessors) : Listings =
         Lying = cheap false
     }
 
-let wholeListings (whole: SharedSuccessors) : Listings =
-    {
-        Honest = whole
-        Lying = whole
-    }
+let wholeListings (whole: SharedSuccessors) : Listings = { Honest = whole; Lying = whole }
 
 let private outcomeOf (layout: Layout) (id: StepId) (before: State) (after: State) : Outcome =
     let differs (place: int) : bool =
-        not (obj.ReferenceEquals(before[place], after[place]) || Value.Same(before[place], after[place]))
+        not (
+            obj.ReferenceEquals(before[place], after[place])
+            || Value.Same(before[place], after[place])
+        )
 
     let published, others =
         [| 0 .. before.Length - 1 |]
@@ -86,7 +85,8 @@ type Mover(listings: Listings, started: Started) =
 
     member _.Listings: Listings = listings
 
-    member _.Listing(omitsLies: bool) : SuccessorGenerator = if omitsLies then honest else lying.Value
+    member _.Listing(omitsLies: bool) : SuccessorGenerator =
+        if omitsLies then honest else lying.Value
 
     /// The first way in which the draw fails or changes the state.
     member _.Draw(move: int, vector: int[], draw: Draw) : Outcome option =
@@ -96,14 +96,21 @@ type Mover(listings: Listings, started: Started) =
 
         let accept (id: StepId) (next: View) (failure: Failure option) : bool =
             let broken =
-                if failure.IsNone && not stepClaims.IsEmpty then StepCheck.judge stepClaims (id, view, next) else failure
+                if failure.IsNone && not stepClaims.IsEmpty then
+                    StepCheck.judge stepClaims (id, view, next)
+                else
+                    failure
 
             found.Value <-
                 match broken, next with
                 | None, (:? Plain as plain) ->
                     Some(outcomeOf store.Layout id before plain.Values)
                     |> Option.filter (fun way -> way.Places.Length + way.Statements.Length + way.Answers.Length > 0)
-                | _ -> Some { outcomeOf store.Layout id before before with Failure = broken }
+                | _ ->
+                    Some
+                        { outcomeOf store.Layout id before before with
+                            Failure = broken
+                        }
 
             found.Value.IsSome
 

@@ -84,12 +84,19 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
                 starts.Add v)
 
     let clock = Diagnostics.Stopwatch.StartNew()
-    let isOver () : bool = walks.Time |> Option.exists (fun time -> clock.Elapsed >= time)
+
+    let isOver () : bool =
+        walks.Time |> Option.exists (fun time -> clock.Elapsed >= time)
+
+    // Only a whole trigger shows the fewest lies that a firing needs.
+    let isWhole =
+        walks.IsUniform
+        || Mommie.Core.Semantics.Plan.countsLies request.Started.World.Plan
 
     let course: Course =
         {
             Common = common
-            Listings = (if walks.IsUniform then Mover.wholeListings else Mover.cheapListings) common.Moves
+            Listings = (if isWhole then Mover.wholeListings else Mover.cheapListings) common.Moves
             Scheduler = Scheduler.Scheduler(request.Started.World, common.Moves.Moves)
             Starts = starts.ToArray()
             IsUniform = walks.IsUniform
@@ -161,7 +168,9 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
             let mutable next = Interlocked.Increment taken
 
             while next < results.Length do
-                results[next] <- walkers[thread].Walk(Dice(walks.Seed, first + made + int64 next), walks.Depth, archive)
+                results[next] <-
+                    walkers[thread].Walk(Dice(walks.Seed, first + made + int64 next), walks.Depth, archive)
+
                 next <- Interlocked.Increment taken)
 
         // In the order of their numbers.

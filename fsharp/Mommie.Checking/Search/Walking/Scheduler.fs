@@ -38,14 +38,23 @@ let pickWeighted (dice: Dice) (weights: int64[]) (total: int64) : int =
 [<Sealed>]
 type Scheduler(world: World, moves: StepId[]) =
     let kindOf (move: StepId) : Trace.StepKind * string * int =
-        move.Kind, (if move.Kind.IsLie then "" else world.Instances[move.Instance].Plan.Node.Role), move.Transition
+        move.Kind,
+        (if move.Kind.IsLie then
+             ""
+         else
+             world.Instances[move.Instance].Plan.Node.Role),
+        move.Transition
 
     let principalOf (move: StepId) : int =
-        if move.Kind.IsLie then move.Instance else int world.Instances[move.Instance].Principal.Number
+        if move.Kind.IsLie then
+            move.Instance
+        else
+            int world.Instances[move.Instance].Principal.Number
 
     let isDisruptive (move: StepId) : bool =
         match move.Kind with
-        | Trace.StepKind.Transition -> world.Instances[move.Instance].Plan.Transitions[move.Transition].Transition.Delay.IsSome
+        | Trace.StepKind.Transition ->
+            world.Instances[move.Instance].Plan.Transitions[move.Transition].Transition.Delay.IsSome
         | Trace.StepKind.Init
         | Trace.StepKind.Deliver -> false
         | _ -> true
@@ -54,7 +63,8 @@ type Scheduler(world: World, moves: StepId[]) =
     let kinds: StepId[] = Array.distinctBy kindOf moves
 
     let kindIndex: int[] =
-        moves |> Array.map (fun move -> kinds |> Array.findIndex (fun kind -> kindOf kind = kindOf move))
+        moves
+        |> Array.map (fun move -> kinds |> Array.findIndex (fun kind -> kindOf kind = kindOf move))
 
     /// How many kinds of move there are. The same transition at different nodes is one kind.
     member _.Kinds: int = kinds.Length
@@ -75,12 +85,23 @@ type Scheduler(world: World, moves: StepId[]) =
         let upTo (bits: int) : int64 = 1L <<< dice.Below(bits + 1)
         let spread = if dice.Below 8 = 0 then 0 else 8
         let calm = if dice.Below 4 = 0 then 1L else 8L
-        let ofKind = kinds |> Array.map (fun kind -> upTo spread * (if isDisruptive kind then 1L else calm))
+
+        let ofKind =
+            kinds
+            |> Array.map (fun kind -> upTo spread * (if isDisruptive kind then 1L else calm))
+
         let starvedPercent = dice.Pick [| 0; 0; 20; 40 |]
-        let ofNode = world.Principals |> Array.map (fun _ -> if dice.Below 100 < starvedPercent then 1L else 256L)
+
+        let ofNode =
+            world.Principals
+            |> Array.map (fun _ -> if dice.Below 100 < starvedPercent then 1L else 256L)
+
         let ofLiars = upTo 4
         let withLies = kinds |> Array.map (fun _ -> ofLiars * upTo 6)
-        let weights = moves |> Array.mapi (fun m move -> ofKind[kindIndex[m]] * ofNode[principalOf move])
+
+        let weights =
+            moves
+            |> Array.mapi (fun m move -> ofKind[kindIndex[m]] * ofNode[principalOf move])
 
         {
             Honest = weights |> Array.map ((*) 64L)
@@ -95,7 +116,8 @@ type Scheduler(world: World, moves: StepId[]) =
         let isKept = kinds |> Array.map (fun _ -> dice.Below 4 > 0)
 
         let mix (own: int64[]) (others: int64[]) : int64[] =
-            own |> Array.mapi (fun m weight -> if isKept[kindIndex[m]] then weight else others[m])
+            own
+            |> Array.mapi (fun m weight -> if isKept[kindIndex[m]] then weight else others[m])
 
         { other with
             Honest = mix bias.Honest other.Honest

@@ -43,15 +43,24 @@ let private again (mover: Mover) (vector: int[]) (step: Taken) : Taken seq =
     let generator = mover.Listing step.Draw.OmitsLies
 
     if obj.ReferenceEquals(generator.Move(step.Move, vector), unlisted) then
-        Seq.init redraws (fun i -> { step.Draw with Seed = step.Draw.Seed + int64 i })
+        Seq.init redraws (fun i ->
+            { step.Draw with
+                Seed = step.Draw.Seed + int64 i
+            })
         |> Seq.map (fun draw ->
             mover.Draw(step.Move, vector, draw)
-            |> Option.map (fun way -> { step with Way = way; Draw = draw; IsDrawn = true }))
+            |> Option.map (fun way ->
+                { step with
+                    Way = way
+                    Draw = draw
+                    IsDrawn = true
+                }))
         |> Seq.takeWhile Option.isSome
         |> Seq.choose id
         |> Seq.cache
     else
-        generator.Ways(step.Move, vector) |> Seq.map (fun way -> { step with Way = way; IsDrawn = false })
+        generator.Ways(step.Move, vector)
+        |> Seq.map (fun way -> { step with Way = way; IsDrawn = false })
 
 /// A run to a fault.
 type Run =
@@ -87,7 +96,13 @@ let private saysTheSame (a: Outcome) (b: Outcome) =
     && Array.forall2 (fun (struct (p, v)) (struct (q, w)) -> p = q && Value.Same(v, w)) a.Statements b.Statements
 
 /// The run through those of the steps that can be taken and stay within BOUND, up to the first fault; none where there is no fault.
-let private follow (mover: Mover) (evaluator: InvariantEvaluator) (start: int[]) (failing: Taken option) (steps: Taken list) : Run option =
+let private follow
+    (mover: Mover)
+    (evaluator: InvariantEvaluator)
+    (start: int[])
+    (failing: Taken option)
+    (steps: Taken list)
+    : Run option =
     let store = mover.Listings.Honest.Store
     let generator = mover.Listing true
     let vector = Array.copy start
@@ -97,10 +112,7 @@ let private follow (mover: Mover) (evaluator: InvariantEvaluator) (start: int[])
 
     let fails () : (FaultKind * Taken option) option =
         failing
-        |> Option.bind (
-            again mover vector
-            >> Seq.tryFind _.Way.Failure.IsSome
-        )
+        |> Option.bind (again mover vector >> Seq.tryFind _.Way.Failure.IsSome)
         |> Option.map (fun step -> FaultKind.Step(step.Way.Id, step.Way.Failure.Value), Some step)
 
     let mutable rest = steps

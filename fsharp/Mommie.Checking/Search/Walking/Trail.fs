@@ -54,7 +54,10 @@ let rec back (steps: int) (trail: Trail) : Trail =
 
 /// Counts of 0, 1, 2, 3-4, 5-8, ... are told apart.
 let bucket (count: int) : uint64 =
-    if count <= 2 then uint64 count else uint64 (System.Numerics.BitOperations.Log2(uint32 (count - 1)) + 2)
+    if count <= 2 then
+        uint64 count
+    else
+        uint64 (System.Numerics.BitOperations.Log2(uint32 (count - 1)) + 2)
 
 /// How much of a value a feature shows.
 [<RequireQualifiedAccess>]
@@ -96,13 +99,19 @@ let private aspectsOf (layout: Layout) : Aspect[] =
                             Nodes =
                                 nodes
                                 |> Array.map (fun node ->
-                                    struct (layout.GroupOf node.Base, [| for k in indices -> layout.SlotOf(node.Base + k) |]))
+                                    struct (layout.GroupOf node.Base,
+                                            [| for k in indices -> layout.SlotOf(node.Base + k) |]))
                             Detail = detail
                             Weight = int64 (weight * factor)
                         }
                 ]
 
-            let read = [ for k, v in variables do if claimed.Contains(role, v.Name) then k ]
+            let read =
+                [
+                    for k, v in variables do
+                        if claimed.Contains(role, v.Name) then
+                            k
+                ]
 
             if not read.IsEmpty then
                 yield! aspects 4 read
@@ -146,7 +155,8 @@ type Features(store: Store) =
         aspect.Nodes
         |> Array.exists (fun (struct (group, slots)) ->
             before.Vector[group] <> after.Vector[group]
-            && slots |> Array.exists (fun slot -> not (Object.Equals(valueAt before group slot, valueAt after group slot))))
+            && slots
+               |> Array.exists (fun slot -> not (Object.Equals(valueAt before group slot, valueAt after group slot))))
 
     // Each different value of a variable counts once, and so does each different member of a set.
     let featureOf (trail: Trail) (aspect: Aspect) : uint64 =
@@ -168,13 +178,19 @@ type Features(store: Store) =
 
         each (fun k v ->
             if met.Add(v.Hash + uint64 k) then
-                let own = if aspect.Detail.IsShape && v.Kind = Kind.Int then v.Hash else hashOf aspect.Detail v
+                let own =
+                    if aspect.Detail.IsShape && v.Kind = Kind.Int then
+                        v.Hash
+                    else
+                        hashOf aspect.Detail v
+
                 sum <- sum + scramble (own + scramble (uint64 k + 1UL)))
 
         sum
 
     let profileOf (trail: Trail) : uint64 =
-        trail.Counts |> Array.fold (fun hash count -> hash * 1000003UL + bucket count) 0UL
+        trail.Counts
+        |> Array.fold (fun hash count -> hash * 1000003UL + bucket count) 0UL
 
     /// By aspect. The last is the run's profile: about how often it has taken each kind of move.
     member _.Weights: int64[] = Array.append (aspects |> Array.map _.Weight) [| 4L |]

@@ -85,10 +85,14 @@ type Walker(course: Course, started: Started) =
     let mutable lies = 0
 
     let mayLie (vector: int[]) : bool =
-        not course.IsUniform
+        not course.Listings.Lying.Listing.IsWhole
         && (store.Interner(0).Value vector[0]).[World.Place.byz].Items.Length > 0
 
-    let drawOf (option: int) (seed: int64) : Draw = { Seed = seed; OmitsLies = option < moves }
+    let drawOf (option: int) (seed: int64) : Draw =
+        {
+            Seed = seed
+            OmitsLies = option < moves
+        }
 
     let list (option: int) (vector: int[]) : End option =
         let move, generator = option % moves, mover.Listing(option < moves)
@@ -100,7 +104,13 @@ type Walker(course: Course, started: Started) =
             generator.Ways(move, vector)
             |> Array.tryFind _.Failure.IsSome
             |> Option.map (fun way ->
-                End.Fault(FaultKind.Step(way.Id, way.Failure.Value), Some { Shorten.listed move way with Draw = drawOf option 0L }))
+                End.Fault(
+                    FaultKind.Step(way.Id, way.Failure.Value),
+                    Some
+                        { Shorten.listed move way with
+                            Draw = drawOf option 0L
+                        }
+                ))
 
     // Forgets the listings that depend on the groups that have changed. Uniform walks make them again at once.
     let refresh (vector: int[]) (changed: uint64) : End option =
@@ -124,8 +134,18 @@ type Walker(course: Course, started: Started) =
         total <- 0L
 
         for m in 0 .. moves - 1 do
-            weights[m] <- if course.IsUniform && listed[m].Changes.Length = 0 then 0L else max 1L (bias.Honest[m] >>> misses[m])
-            weights[moves + m] <- if withLies then max 1L (bias.Lying[m] >>> misses[moves + m]) else 0L
+            weights[m] <-
+                if course.IsUniform && listed[m].Changes.Length = 0 then
+                    0L
+                else
+                    max 1L (bias.Honest[m] >>> misses[m])
+
+            weights[moves + m] <-
+                if withLies then
+                    max 1L (bias.Lying[m] >>> misses[moves + m])
+                else
+                    0L
+
             total <- total + weights[m] + weights[moves + m]
 
     let close (option: int) : unit =
@@ -187,12 +207,24 @@ type Walker(course: Course, started: Started) =
             misses[option] <- min 20 (misses[option] + 1)
             None
         | Some({ Failure = Some why } as way) ->
-            let failing: Shorten.Taken = { Move = option % moves; Way = way; Draw = draw; IsDrawn = true }
+            let failing: Shorten.Taken =
+                {
+                    Move = option % moves
+                    Way = way
+                    Draw = draw
+                    IsDrawn = true
+                }
+
             Some(trail, Some(End.Fault(FaultKind.Step(way.Id, why), Some failing)))
         | Some way -> attempt trail (strideOf option (mover.Listing(true).Change(trail.Vector, way)) draw true)
 
     let tryOption (dice: Dice) (trail: Trail) (option: int) : (Trail * End option) option =
-        match (if isNull listed[option] then list option trail.Vector else None) with
+        match
+            (if isNull listed[option] then
+                 list option trail.Vector
+             else
+                 None)
+        with
         | Some failure -> Some(trail, Some failure)
         | None when obj.ReferenceEquals(listed[option], unlisted) -> tryDrawn dice trail option
         | None when listed[option].Changes.Length = 0 ->
@@ -220,7 +252,10 @@ type Walker(course: Course, started: Started) =
         let mutable result = None
 
         // Once the budget of lies is spent, a walk still lies if nothing else is left to do.
-        for withLies in (if not (mayLie trail.Vector) then [ false ] elif lies > 0 then [ true ] else [ false; true ]) do
+        for withLies in
+            (if not (mayLie trail.Vector) then [ false ]
+             elif lies > 0 then [ true ]
+             else [ false; true ]) do
             if result.IsNone then
                 weigh withLies
 
@@ -234,7 +269,8 @@ type Walker(course: Course, started: Started) =
                     | Some(next, _) when next.Length > depth -> Some(trail, Some ending)
                     | taken -> taken
 
-        result |> Option.defaultValue (trail, Some(if hasLeftBound then End.Bound else End.Stuck))
+        result
+        |> Option.defaultValue (trail, Some(if hasLeftBound then End.Bound else End.Stuck))
 
     let count (trail: Trail) : unit =
         passed <- passed + 1L
@@ -262,7 +298,12 @@ type Walker(course: Course, started: Started) =
 
     /// Everything follows from the dice and the archive.
     member _.Walk(dice: Dice, depth: int, archive: Archive<Trail>) : Walk =
-        let restart = if course.IsUniform || dice.Below 4 = 0 then None else archive.Pick dice
+        let restart =
+            if course.IsUniform || dice.Below 4 = 0 then
+                None
+            else
+                archive.Pick dice
+
         let seen = List<struct (int * uint64 * Trail)>()
 
         let mutable trail =
@@ -277,9 +318,12 @@ type Walker(course: Course, started: Started) =
             | _ -> depth, End.Depth
 
         bias <-
-            if course.IsUniform then course.Scheduler.Uniform
-            elif restart.IsSome && trail.Length > 0 && dice.Below 2 = 0 then course.Scheduler.Vary(dice, trail.Bias)
-            else course.Scheduler.Draw dice
+            if course.IsUniform then
+                course.Scheduler.Uniform
+            elif restart.IsSome && trail.Length > 0 && dice.Below 2 = 0 then
+                course.Scheduler.Vary(dice, trail.Bias)
+            else
+                course.Scheduler.Draw dice
 
         lies <- bias.Lies
         let mutable bits = UInt64.MaxValue
@@ -313,7 +357,10 @@ type Walker(course: Course, started: Started) =
                     features.Each(before, next, fun aspect feature -> seen.Add(struct (aspect, feature, next)))
 
                 if bias.Phase > 0 && dice.Below bias.Phase = 0 then
-                    bias <- { course.Scheduler.Draw dice with Phase = bias.Phase }
+                    bias <-
+                        { course.Scheduler.Draw dice with
+                            Phase = bias.Phase
+                        }
             | _ -> ()
 
             trail <- next
@@ -344,7 +391,8 @@ type Walker(course: Course, started: Started) =
                         mover.Draw(stride.Move, before.Vector, stride.Draw).Value
                     else
                         generator.Ways(stride.Move, before.Vector)
-                        |> Array.find (fun w -> w.Failure.IsNone && generator.Change(before.Vector, w).Same stride.Change)
+                        |> Array.find (fun w ->
+                            w.Failure.IsNone && generator.Change(before.Vector, w).Same stride.Change)
                 Draw = stride.Draw
                 IsDrawn = stride.IsDrawn
             }

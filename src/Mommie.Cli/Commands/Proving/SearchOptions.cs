@@ -3,7 +3,6 @@ using System.CommandLine.Parsing;
 using System.Globalization;
 using Mommie.Api;
 
-
 namespace Mommie.Cli.Commands;
 
 /// <summary>The options of <c>verify</c> that say how states are visited, other than all of them level by level.</summary>

@@ -88,6 +88,62 @@ let tests =
                         "not longer than as it was found"
                 }
 
+            test "a timeout does not end every walk early, unless all moves are equally likely" {
+                let text =
+                    (counter "FORALL r IN R : r.n < 30" "R = {a};")
+                        .Replace("0 .. 9 WHERE", "0 .. 40 WHERE !quit &&")
+                        .Replace(
+                            "  TRANSITION Up",
+                            "  VAR Bool quit <- FALSE;\n  TRANSITION Quit WHERE !quit @@{ quit <- TRUE; @@}\n  TRANSITION Up"
+                        )
+
+                Expect.equal (word (simulated (simulating 500L 0L) text)) "violated" "by weights"
+
+                let uniform =
+                    Manner.Simulation
+                        { walksOf 500L 0L 100 with
+                            IsUniform = true
+                        }
+
+                Expect.stringStarts (word (simulated { defaults with Manner = uniform } text)) "undecided" "uniformly"
+            }
+
+            test "a lie is drawn from a universe that is too large to list, and the run replays" {
+                let text =
+                    """
+PROGRAM Wide
+ROLE Replica R;
+FAULTS { R BYZANTINE AT MOST 1; }
+RECORD Claim { SET<Int> items; }
+NODE Replica IN R {
+  VAR SET<Int> held <- {};
+  TRANSITION Take WHEN [_, ME, NOONE] Claim c WHERE held == {} @@{ held <- c.items; @@}
+}
+INVARIANT Small : FORALL r IN HONEST(R) : COUNT(r.held) < 4
+MODEL m { R = { a, b }; INT 1 .. 30; }
+"""
+
+                let r = simulated (simulating 200L 0L) text
+                Expect.equal (word r) "violated" "verdict"
+                replays "Wide" (typed text) r
+            }
+
+            test "walks stop after their time" {
+                let timed =
+                    { walksOf System.Int64.MaxValue 0L 100 with
+                        Time = Some(System.TimeSpan.FromMilliseconds 100.0)
+                    }
+
+                let r =
+                    simulated
+                        { defaults with
+                            Manner = Manner.Simulation timed
+                        }
+                        (counter "TRUE" "R = {a};")
+
+                Expect.stringStarts (word r) "undecided: it was simulated" "verdict"
+            }
+
             test "leaves out steps that the violation does not need" {
                 // Whoever counts first, one node alone has to.
                 let text = counter "FORALL r IN R : r.n <= 2" "R = {a, b, c};"
@@ -296,6 +352,20 @@ let tests =
 
                             if searched.Verdict = Verdict.Holds then
                                 Expect.isLessThanOrEqual r.DistinctStates searched.DistinctStates $"seed {seed}: states"
+
+                            if searched.Verdict = Verdict.Holds && searched.DistinctStates <= 100L then
+                                let all =
+                                    Checker.check
+                                        { simulating 20_000L 5L with
+                                            Reductions = reductions
+                                        }
+                                        program
+                                        model
+
+                                Expect.equal
+                                    all.DistinctStates
+                                    searched.DistinctStates
+                                    $"seed {seed}: every state is reached"
 
                 if Seeds.AreFixed then
                     Expect.isGreaterThan found 5 "violations"

@@ -224,7 +224,15 @@ let private hole = atom -3L "?"
 /// One backtracking search over the fields of a record.
 [<Sealed>]
 type private Search
-    (ctx: Context, extent: Extent, name: string, conditions: Conditions, issuer: Value, shown: int64, next: Value -> bool) =
+    (
+        ctx: Context,
+        extent: Extent,
+        name: string,
+        conditions: Conditions,
+        issuer: Value,
+        shown: int64,
+        next: Value -> bool
+    ) =
     let liar = ctx.Liar
     let state = ctx.State
     let fields = ctx.World.Records[name].Fields.Length
@@ -383,7 +391,9 @@ type private Search
                 else
                     [||]
             | None, Extent.Cheap when elements.Length > mostMembers -> raise TooMany
-            | None, Extent.Drawn dice -> Array.init samples (fun _ -> Value.set (dice.Some(elements, most))) |> Array.distinct
+            | None, Extent.Drawn dice ->
+                Array.init samples (fun _ -> Value.set (dice.Some(elements, most)))
+                |> Array.distinct
             | None, _ -> Universe.subsets ("what Byzantine nodes can say about " + name) elements most
 
         sets |> Array.filter (admitsAlone i)
@@ -415,7 +425,8 @@ type private Search
         | None ->
             match extent, ctx.World.Records[name].Fields[m.Field].Type with
             | Extent.Cheap, TSet t when Universe.isRich ctx.World t -> raise TooMany
-            | Extent.Drawn _, TSet t when Universe.isRich ctx.World t -> (Value.set (valuesOf m.Field |> Array.collect _.Items)).Items
+            | Extent.Drawn _, TSet t when Universe.isRich ctx.World t ->
+                (Value.set (valuesOf m.Field |> Array.collect _.Items)).Items
             | _ -> liar.Elements(state, name, m.Field)
 
     let tryEach i (values: Value[]) (action: unit -> bool) : bool =

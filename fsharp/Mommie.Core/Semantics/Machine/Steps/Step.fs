@@ -90,7 +90,8 @@ type Machine(started: Started) =
                     match ctx.Extent with
                     // A replay lists the intakes, so a draw has the same limit.
                     | Thinning.Extent.Drawn dice when more.Length <= 16 ->
-                        Array.init Thinning.samples (fun _ -> set (dice.Some(more, more.Length))) |> Array.distinct
+                        Array.init Thinning.samples (fun _ -> set (dice.Some(more, more.Length)))
+                        |> Array.distinct
                     | Thinning.Extent.Cheap when more.Length > Thinning.mostMembers -> raise Thinning.TooMany
                     | _ when more.Length > 16 ->
                         raise (
@@ -179,7 +180,14 @@ type Machine(started: Started) =
 
     // A trace must show the error that its replay meets first: among the statements that the draw had matched, or else among all. Only
     // all of them show whether a quorum needs a retired statement.
-    and confirm (index: int) (instance: Instance) (state: View) (t: Trigger) (kind: Mommie.Core.Model.ErrorKind) (tell: View -> Failure option -> unit) : unit =
+    and confirm
+        (index: int)
+        (instance: Instance)
+        (state: View)
+        (t: Trigger)
+        (kind: Mommie.Core.Model.ErrorKind)
+        (tell: View -> Failure option -> unit)
+        : unit =
         let extent, omitsLies = ctx.Extent, ctx.OmitsLies
         let matched = [ for u in ctx.Used -> u.Issuer, u.Value ]
 
@@ -199,7 +207,8 @@ type Machine(started: Started) =
         ctx.OmitsLies <- false
 
         try
-            (not kind.IsRetiredStatement && failsWith (Some matched) || failsWith None) |> ignore
+            (not kind.IsRetiredStatement && failsWith (Some matched) || failsWith None)
+            |> ignore
         finally
             ctx.Extent <- extent
             ctx.OmitsLies <- omitsLies
@@ -220,7 +229,11 @@ type Machine(started: Started) =
             let mayArrive =
                 isStarted || instance.Plan.EarlyArrivals.Contains instance.Plan.Tracked[k]
 
-            for h in (if mayArrive then ctx.Extent.Order(arriving instance state k) else [||]) do
+            for h in
+                (if mayArrive then
+                     ctx.Extent.Order(arriving instance state k)
+                 else
+                     [||]) do
                 let next = state.Copy()
                 next[instance.Known[k]] <- add state[instance.Known[k]] h
                 ctx.Used.Clear()

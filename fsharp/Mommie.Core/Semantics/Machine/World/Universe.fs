@@ -178,7 +178,9 @@ let isRich (world: World) (t: Type) : bool =
         | TOption t -> within path t
         | TTuple ts -> List.exists (within path) ts
         | TRecord r
-        | TPart(r, _) -> List.contains r path || fieldsOf world r |> List.exists (fun f -> within (r :: path) f.Type)
+        | TPart(r, _) ->
+            List.contains r path
+            || fieldsOf world r |> List.exists (fun f -> within (r :: path) f.Type)
         | _ -> false
 
     within [] t
@@ -482,18 +484,30 @@ type Liar(world: World) =
 
     // A random member of what `list` would give, unless LIES or DEPTH excludes it. Half of the records are published ones, since honest
     // nodes rarely accept any other.
-    let rec draw (s: View) (dice: Thinning.Dice) (opaque: string -> Value[]) (path: string list) (t: Type) : Value option =
+    let rec draw
+        (s: View)
+        (dice: Thinning.Dice)
+        (opaque: string -> Value[])
+        (path: string list)
+        (t: Type)
+        : Value option =
         let inner = draw s dice opaque path
 
         let pick (values: Value[]) : Value option =
             if values.Length = 0 then None else Some(dice.Pick values)
 
         let all (parts: Value option list) : Value[] option =
-            if List.contains None parts then None else Some(Array.ofList (List.choose id parts))
+            if List.contains None parts then
+                None
+            else
+                Some(Array.ofList (List.choose id parts))
 
         // Every count is possible, and a small one is likely.
         let rec several (one: unit -> 'a option) : 'a list =
-            if dice.Below 3 = 0 then [] else Option.toList (one ()) @ several one
+            if dice.Below 3 = 0 then
+                []
+            else
+                Option.toList (one ()) @ several one
 
         match t with
         | TRecord r
@@ -508,13 +522,28 @@ type Liar(world: World) =
                 |> all
                 |> Option.map (record r)
         | TDigest named ->
-            (if dice.Below 2 = 0 then Option.map digest (inner named) else None)
+            (if dice.Below 2 = 0 then
+                 Option.map digest (inner named)
+             else
+                 None)
             |> Option.orElseWith (fun () -> pick (opaque (show t)))
         | TSet t -> Some(set (several (fun () -> inner t)))
         | TSeq t -> Some(ofSeq (several (fun () -> inner t) |> List.truncate world.Longest |> Array.ofList))
-        | TOption t -> Some(if dice.Below 4 = 0 then nil else inner t |> Option.fold (fun _ -> some) nil)
+        | TOption t ->
+            Some(
+                if dice.Below 4 = 0 then
+                    nil
+                else
+                    inner t |> Option.fold (fun _ -> some) nil
+            )
         | TTuple ts -> List.map inner ts |> all |> Option.map tuple
-        | TMap(k, v) -> Some(map (several (fun () -> Option.map2 (fun a b -> a, b) (inner k) (inner v)) |> List.distinctBy fst))
+        | TMap(k, v) ->
+            Some(
+                map (
+                    several (fun () -> Option.map2 (fun a b -> a, b) (inner k) (inner v))
+                    |> List.distinctBy fst
+                )
+            )
         | _ -> pick (list world opaque (fun _ _ -> [||]) path t)
 
     /// A few random values of `Field`, which is not listed.
@@ -524,7 +553,9 @@ type Liar(world: World) =
 
         match restriction name |> Option.bind (fun r -> Map.tryFind i r.Fixed) with
         | Some v -> [| v |]
-        | None -> Array.init Thinning.samples (fun _ -> draw s dice opaque [ name ] f.Type) |> Array.choose id
+        | None ->
+            Array.init Thinning.samples (fun _ -> draw s dice opaque [ name ] f.Type)
+            |> Array.choose id
         |> Array.distinct
         |> Array.filter (says s [ name ] f.Type)
 

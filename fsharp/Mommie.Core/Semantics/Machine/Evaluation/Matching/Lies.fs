@@ -189,7 +189,8 @@ type Lies(request: Request, conditions: Conditions) =
 
     /// The liar's candidate with this record.
     member _.Told(ctx: Context, liar: Value, said: Value, auditors: Value, next: Candidate -> bool) =
-        (not request.IsTrigger || ctx.Offered |> Option.forall (List.contains (liar, said)))
+        (not request.IsTrigger
+         || ctx.Offered |> Option.forall (List.contains (liar, said)))
         && told ctx liar said auditors next
 
     /// One liar's candidates, with the fields fixed beside those that equalities fix. An issuer binder has its value.
@@ -263,11 +264,11 @@ type Lies(request: Request, conditions: Conditions) =
                     |> Array.exists (fun r -> (extent.IsDrawn || not (ctx.Liar.Invents(state, record, r))) && repeats r)
 
                 let inventsOne () : bool =
-                  Shortcuts.lies
-                    request
-                    ctx
-                    (liar, sought.Fields)
-                    (Lying.search ctx extent record searched.Value liar sought.Fields shown)
-                    (fun r -> told ctx liar r auditors (fun c -> next { c with Passed = true }))
+                    Shortcuts.lies
+                        request
+                        ctx
+                        (liar, sought.Fields)
+                        (Lying.search ctx extent record searched.Value liar sought.Fields shown)
+                        (fun r -> told ctx liar r auditors (fun c -> next { c with Passed = true }))
 
                 extent.Either(repeatsOne, inventsOne)

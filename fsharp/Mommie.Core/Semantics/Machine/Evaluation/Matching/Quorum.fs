@@ -225,8 +225,7 @@ let private choose
                 stop))
 
     match request.ExtentIn ctx with
-    | Thinning.Extent.Drawn dice ->
-        Seq.exists (fun _ -> drawOne dice) (seq { 1 .. Thinning.samples })
+    | Thinning.Extent.Drawn dice -> Seq.exists (fun _ -> drawOne dice) (seq { 1 .. Thinning.samples })
     | _ -> subsets 0 0L Int64.MaxValue
 
 /// Compiles it. `isExact`: the set that is bound has exactly as many members as asked for.
@@ -475,8 +474,10 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
             )
 
             let groups = collect ctx asked statements (lies.Liars(ctx, asked.Issuers))
-            
+
             match request.ExtentIn ctx with
-            | Thinning.Extent.Drawn dice -> dice.Shuffled(groups.Keys.ToArray()) |> Array.exists (matches ctx asked groups next)
+            | Thinning.Extent.Drawn dice ->
+                dice.Shuffled(groups.Keys.ToArray())
+                |> Array.exists (matches ctx asked groups next)
             | _ -> groups.Keys.Exists(fun key -> matches ctx asked groups next key)
         | ValueNone -> false

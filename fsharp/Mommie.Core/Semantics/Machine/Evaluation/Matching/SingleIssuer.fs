@@ -156,10 +156,12 @@ let compile (request: Request) (issuer: Expr option) (isSet: bool) : Matcher =
 
             lies.Each(ctx, liar, asked.Auditors, asked.Wanted, [||], take)
 
-        request.ExtentIn(ctx).Either(
-            (fun () -> statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, take)),
-            (fun () -> Array.exists ofLiar (lies.Liars(ctx, asked.Issuers)))
-        )
+        request
+            .ExtentIn(ctx)
+            .Either(
+                (fun () -> statements.Each(ctx, asked.Issuers, asked.Auditors, asked.Wanted.Sought, take)),
+                (fun () -> Array.exists ofLiar (lies.Liars(ctx, asked.Issuers)))
+            )
 
     fun ctx next ->
         match valueOr ValueNone ctx (fun () -> ValueSome(asked ctx)) with
