@@ -301,10 +301,11 @@ let private onMachine (isExhaustive: bool) (plan: Plan.Plan) (recording: Recordi
                     Violated = Option.map claimed recording.Violated
                 }
 
-            let hasLies = recording.Trace.Steps |> List.exists (_.Used >> List.exists _.Lie)
+            let hasLiars =
+                recording.Trace.Start.Byzantine |> Option.exists (List.isEmpty >> not)
 
             if
-                hasLies
+                hasLiars
                 && not (Plan.countsLies plan)
                 && (run isExhaustive true started placements claiming).IsAccepted
             then

@@ -54,8 +54,13 @@ let private follow
     try
         match explored.Leads.TryFind number with
         | Some { Move = move; Draw = Some draw } -> machine.Draw(move, Plain state, draw, isThis)
-        | Some { Move = move } ->
-            machine.Move(move, Plain state, ViewVisit(fun id next why -> stopIf (isThis id next why)))
+        | Some lead ->
+            machine.Context.OmitsLies <- lead.OmitsLies
+
+            try
+                machine.Move(lead.Move, Plain state, ViewVisit(fun id next why -> stopIf (isThis id next why)))
+            finally
+                machine.Context.OmitsLies <- false
         | None -> ()
 
         stopIf result.Value.IsSome

@@ -154,7 +154,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
 
             // The other lies may be too many to list.
             match
-                (if List.exists (fun (s: Trace.Statement) -> s.Lie) told.Used then
+                (if state[Place.byz].Items.Length > 0 then
                      like (Some(TraceDifference.usedBy world told))
                  else
                      [])

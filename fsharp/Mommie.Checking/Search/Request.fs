@@ -44,7 +44,13 @@ let rank (f: Fault) =
         struct (3, f.State, uint64 (1000 * id.Instance + id.Transition + 1), failure.Message)
 
 /// Where to look for a step of a walk, since the successors of its state may be too many to list.
-type Lead = { Move: StepId; Draw: Draw option }
+type Lead =
+    {
+        Move: StepId
+        OmitsLies: bool
+        /// if the move was not listed
+        Draw: Draw option
+    }
 
 /// The next turn of what looks for a violation beside a search.
 type Turn =

@@ -68,10 +68,10 @@ let private manners: Options[] =
             Reductions = Plan.allReductions - set [ Plan.Crash; Plan.Placements ]
         }
         { defaults with
-            Manner = Manner.Simulation(walksOf 300L 7L 6)
+            Manner = Manner.Simulation(walksOf (Search.RandomWalk.epoch + 300L) 7L 3)
         }
         { defaults with
-            Manner = Manner.Simulation(walksOf 300L 7L 6)
+            Manner = Manner.Simulation(walksOf (Search.RandomWalk.epoch + 300L) 7L 3)
             ContinueAfterViolation = true
         }
     |]

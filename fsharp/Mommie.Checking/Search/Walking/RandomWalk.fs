@@ -6,7 +6,6 @@ module internal Mommie.Checking.Search.RandomWalk
 open System
 open System.Collections.Generic
 open System.Threading
-open Mommie.Core.Semantics.Thinning
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Result
 open Mommie.Checking.Encoding.Layout
@@ -50,12 +49,13 @@ type private Tally(common: Common) =
 
     member _.Distinct = seen.Count
 
-let private leadsOf (moves: Mommie.Core.Semantics.Firing.StepId[]) (run: Shorten.Run) : Map<int, Lead> =
+let private leadsOf (isWhole: bool) (moves: Mommie.Core.Semantics.Firing.StepId[]) (run: Shorten.Run) : Map<int, Lead> =
     run.Steps @ Option.toList run.Failing
     |> List.mapi (fun i step ->
         i + 1,
         {
             Move = moves[step.Move]
+            OmitsLies = step.Draw.OmitsLies && not isWhole
             Draw = if step.IsDrawn then Some step.Draw else None
         })
     |> Map.ofList
@@ -168,8 +168,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
             let mutable next = Interlocked.Increment taken
 
             while next < results.Length do
-                results[next] <-
-                    walkers[thread].Walk(Dice(walks.Seed, first + made + int64 next), walks.Depth, archive)
+                results[next] <- walkers[thread].Walk(walks.Seed, first + made + int64 next, walks.Depth, archive)
 
                 next <- Interlocked.Increment taken)
 
@@ -203,7 +202,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
             match shortened with
             | Some run -> Seq.singleton run.Path
             | None -> Seq.empty
-        Leads = shortened |> Option.fold (fun _ -> leadsOf common.Moves.Moves) Map.empty
+        Leads = shortened |> Option.fold (fun _ -> leadsOf isWhole common.Moves.Moves) Map.empty
         Store = common.Store
         Symmetry = common.Symmetry
         Uncovered = false

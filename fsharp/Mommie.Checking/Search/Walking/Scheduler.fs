@@ -34,6 +34,11 @@ let pickWeighted (dice: Dice) (weights: int64[]) (total: int64) : int =
 
     index
 
+/// Whether the walk of this number weighs all moves alike, from an initial state. That is the quickest way to a bug in a MODEL whose
+/// BOUNDs steer, so every second walk does at first.
+let isPlain (number: int64) : bool =
+    number % (if number < 2_048L then 2L else 16L) = 0L
+
 /// Draws biases for the moves of a machine.
 [<Sealed>]
 type Scheduler(world: World, moves: StepId[]) =
@@ -75,8 +80,8 @@ type Scheduler(world: World, moves: StepId[]) =
     member val Uniform: Bias =
         {
             Honest = Array.create moves.Length 1L
-            Lying = Array.zeroCreate moves.Length
-            Lies = 0
+            Lying = Array.create moves.Length 1L
+            Lies = Int32.MaxValue
             Phase = 0
         }
 

@@ -297,9 +297,12 @@ type Walker(course: Course, started: Started) =
     member _.Fired: int64[] = fired
 
     /// Everything follows from the dice and the archive.
-    member _.Walk(dice: Dice, depth: int, archive: Archive<Trail>) : Walk =
+    member _.Walk(seed: int64, number: int64, depth: int, archive: Archive<Trail>) : Walk =
+        let dice = Dice(seed, number)
+        let isPlain = course.IsUniform || isPlain number
+
         let restart =
-            if course.IsUniform || dice.Below 4 = 0 then
+            if isPlain || dice.Below 4 = 0 then
                 None
             else
                 archive.Pick dice
@@ -318,7 +321,7 @@ type Walker(course: Course, started: Started) =
             | _ -> depth, End.Depth
 
         bias <-
-            if course.IsUniform then
+            if isPlain then
                 course.Scheduler.Uniform
             elif restart.IsSome && trail.Length > 0 && dice.Below 2 = 0 then
                 course.Scheduler.Vary(dice, trail.Bias)

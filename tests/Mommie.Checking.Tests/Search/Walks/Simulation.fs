@@ -128,6 +128,29 @@ MODEL m { R = { a, b }; INT 1 .. 30; }
                 replays "Wide" (typed text) r
             }
 
+            test "a run of honest nodes is shown and replays, although the lies are too many to list" {
+                let text =
+                    """
+PROGRAM Q
+ROLE Rep R;
+FAULTS { R BYZANTINE AT MOST 1; }
+RECORD Entry { Int a; Int b; Int c; }
+RECORD VC { Int v; SET<Entry> es; }
+NODE Rep IN R {
+  VAR SET<Entry> all <- {};
+  VAR Bool done <- FALSE; VAR SET<Rep> who <- {};
+  INIT @@{ PUBLISH [ME, R, NOONE] VC(1, {Entry(7,7,7)}); @@}
+  TRANSITION Get WHEN [q R == 3, ME, NOONE] VC m {{ es == *logs; }} WHERE !done @@{ done <- TRUE; who <- q; all <- { e | r IN q, e IN logs[r] }; @@}
+}
+INVARIANT No : FORALL r IN HONEST(R) : !(r.all == {Entry(7,7,7)} && COUNT(r.who INTERSECT HONEST(R)) == 3)
+MODEL m { R = { r1, r2, r3, r4 }; INT 0 .. 2; FAULTY = { r4 }; }
+"""
+
+                let r = simulated (simulating 64L 0L) text
+                Expect.equal (word r) "violated" "verdict"
+                replays "Changes" (typed text) r
+            }
+
             test "walks stop after their time" {
                 let timed =
                     { walksOf System.Int64.MaxValue 0L 100 with
