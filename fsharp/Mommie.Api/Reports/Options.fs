@@ -64,6 +64,9 @@ type VerifyOptions() =
     /// The MODELs to check, by name; empty for all.
     member val Models: IReadOnlyList<string> = [||] with get, set
 
+    /// MODEL items, each of which replaces the like item of every MODEL in `Models`, or of the only MODEL. See `SourceText.OfSet`.
+    member val Set: IReadOnlyList<SourceText> = [||] with get, set
+
     /// A proof file whose lemmas and loop invariants the MODELs check, with the INVARIANTs and instead of what they name.
     member val Lemmas: SourceText | null = null with get, set
 
@@ -91,6 +94,12 @@ type VerifyOptions() =
 
     /// Take so many random walks instead of searching; 0 for none. Nothing is said to hold then.
     member val Simulate = 0L with get, set
+
+    /// Take random walks for this long through each MODEL and each temporal property; zero for no limit.
+    member val SimulateFor: System.TimeSpan = System.TimeSpan.Zero with get, set
+
+    /// Make all moves of a walk equally likely. The entries with `walks` in stored manifests were found that way.
+    member val UniformWalks: bool = false with get, set
 
     /// What the walks choose follows from it.
     member val Seed = 0L with get, set

@@ -196,6 +196,8 @@ type TraceReport =
         /// The SHA-256 of the program's text, in hexadecimal.
         ProgramHash: string
         Model: string
+        /// The items that `--set` has put into the MODEL; empty if it is as written.
+        ModelChanges: string
         /// In the order of the MODEL.
         Lanes: IReadOnlyList<Lane>
         /// What the run violates; of a run that is said to violate nothing, `Property` is empty.
@@ -218,6 +220,8 @@ type Simulation =
         OutsideBound: int64
         /// The walks that ended because they were as long as allowed.
         CutShort: int64
+        /// The walks that began in a state of an earlier one, and ended after a few steps.
+        Brief: int64
         /// There may be more distinct states than were counted.
         Uncounted: bool
         /// The steps of the violating walk as it was found, before steps were left out; -1 where there is none.
@@ -310,6 +314,10 @@ type ModelReport =
     {
         Name: string
         Span: SourceSpan
+        /// The items that `--set` has put into the MODEL, on one line; empty if it is as written.
+        ModelChanges: string
+        /// The MODEL's declaration after these changes; empty if there are none.
+        ChangedText: string
         Verdict: ModelVerdict
         /// The invariants and properties that were checked.
         Checked: IReadOnlyList<string>

@@ -305,6 +305,7 @@ let recording
         ProgramFile = r.File
         ProgramHash = r.Hash
         Model = r.Model
+        ModelChanges = r.ModelChanges
         Lanes =
             lanes
             |> list (fun (role, name) ->
@@ -323,17 +324,24 @@ let recording
                 (TraceFile.write r)
     }
 
+/// The recording with the changes of its MODEL, which a replay needs.
+let withChanges (source: SourceText) (r: Trace.Recording) : Trace.Recording =
+    { r with
+        ModelChanges = source.ChangesOf r.Model
+    }
+
 let private simulation (r: Result.ModelResult) : Simulation | null =
     match r.Manner, r.Walked with
     | Result.Manner.Simulation asked, Some walked ->
         {
-            Walks = asked.Count
+            Walks = if asked.Time.IsSome then walked.Made else asked.Count
             Made = walked.Made
             Seed = asked.Seed
             Depth = int64 asked.Depth
             Ended = walked.Ended
             OutsideBound = walked.Left
             CutShort = walked.CutShort
+            Brief = walked.Brief
             Uncounted = walked.Uncounted
             Found = walked.Found |> Option.map int64 |> Option.defaultValue -1L
         }
@@ -362,6 +370,11 @@ let model
     {
         Name = r.Name
         Span = span declared
+        ModelChanges = source.ChangesOf r.Name
+        ChangedText =
+            match source.Changed r.Name with
+            | Some changed -> changed.Text
+            | None -> ""
         Verdict =
             match r.Verdict with
             | Result.Verdict.Holds -> ModelVerdict.Holds
@@ -431,7 +444,9 @@ let model
                     v.Cause
                     (Recording.violated v)
                     v.Trace
-                    (recording |> Option.map TraceFile.write |> Option.defaultValue "")
+                    (recording
+                     |> Option.map (withChanges source >> TraceFile.write)
+                     |> Option.defaultValue "")
             | None -> null
     }
 

@@ -8,7 +8,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Model.Build
 open Mommie.Core.Typing
-open Mommie.Checking.Search.RandomWalk
+open Mommie.Core.Semantics.Thinning
 open Mommie.Checking.Literals
 open Mommie.Checking.Parameters
 
@@ -394,7 +394,7 @@ type Synthesiser(program: Program) =
         |> List.filter (fun m -> conflicts m = Some 0)
         |> List.map (Budgets.without RunBudget.Duplicates)
 
-    /// `Written`, with every placement of faults, several calls of each input, and no BOUND.
+    /// `Written`, with every placement of faults, several calls of each input, any number of lies, and no BOUND.
     member this.Widened: Model list =
         this.Written
         |> List.map (fun written ->
@@ -403,7 +403,7 @@ type Synthesiser(program: Program) =
                 Opening = None
                 Faulty = None
                 // A loss is only an endless delay.
-                Budgets = written.Budgets.Remove RunBudget.Losses
+                Budgets = written.Budgets.Remove(RunBudget.Losses).Remove(RunBudget.UsedLies)
                 Inputs = calls program 3
                 InputsOf = []
                 Bounds = []

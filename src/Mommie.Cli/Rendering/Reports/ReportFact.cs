@@ -58,6 +58,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
 
     private static IEnumerable<ReportFact> All(ModelReport m, bool verbose)
     {
+        yield return new("set", m.ModelChanges);
         yield return new("checks", string.Join(", ", m.Checked));
         if (m.Search == "depth-first")
             yield return new(
@@ -119,6 +120,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
             $"{Words.Number(s.Ended)} ended in a final state, "
                 + $"{Words.Number(s.OutsideBound)} went outside BOUND, "
                 + $"{Words.Number(s.CutShort)} cut short at the depth"
+                + (s.Brief > 0 ? $", {Words.Number(s.Brief)} briefly continued an earlier walk" : "")
         );
         if (s.Found > m.Violated?.TraceLength)
             yield return new("shortened", $"from {Words.Count(s.Found, "step")}");

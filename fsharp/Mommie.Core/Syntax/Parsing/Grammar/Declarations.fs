@@ -423,9 +423,17 @@ let private modelItem: P<ModelItem> =
                 | Some which -> budget which s
                 | None -> bind s
 
-    let lies =
-        spanned (keyword "LIES" >>. tuple3 name name constraints .>> opt (token ';'))
-        |>> fun struct ((record, binder, cs), span) -> Lies(record, binder, cs, span)
+    let restriction: P<Span -> ModelItem> =
+        tuple3 name name constraints .>> opt (token ';')
+        |>> fun (record, binder, cs) span -> Lies(record, binder, cs, span)
+
+    let fewLies: P<Span -> ModelItem> =
+        atMost .>> semicolon
+        |>> fun most span -> BudgetAtMost(RunBudget.UsedLies, most, span)
+
+    let lies: P<ModelItem> =
+        spanned (keyword "LIES" >>. (fewLies <|> restriction))
+        |>> fun struct (item, span) -> item span
 
     let known =
         choice
@@ -542,6 +550,9 @@ let private property: P<Declaration> =
         (tuple4 (keyword "PROPERTY" >>. name) fair timely (defines ':' >>. expr)
          .>> opt (token ';'))
         (fun (n, fair, timely, e) doc span -> Property(n, fair, timely, e, doc, span))
+
+/// The items of a MODEL, without its braces.
+let modelItems: P<ModelItem list> = many1 modelItem
 
 let private model: P<Declaration> =
     documented (keyword "MODEL" >>. name .>>. block '{' '}' never modelItem) (fun (n, items) doc span ->
