@@ -67,7 +67,7 @@ let tests: Test =
         [
             for name, cost, members in costs do
                 test $"{name} costs {cost}" {
-                    let walks: Manner = Manner.Simulation { Count = 500L; Seed = 0L; Depth = 20 }
+                    let walks: Manner = Manner.Simulation(walksOf 500L 0L 20)
 
                     for most in max 0 (cost - 1) .. cost do
                         let program = bounded members most
