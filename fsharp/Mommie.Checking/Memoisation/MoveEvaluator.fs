@@ -130,7 +130,7 @@ type MoveEvaluator(store: Store, alike: Alike, started: Started, listing: Listin
             try
                 machine.Move(move, state, ViewVisit visit)
                 ValueSome(outcomes.ToArray())
-            with Thinning.TooMany ->
+            with Thinning.TooManyException ->
                 ValueNone
 
         struct (all, store.Sequences.Of reads.Asked)

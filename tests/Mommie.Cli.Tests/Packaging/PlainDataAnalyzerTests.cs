@@ -28,7 +28,7 @@ public sealed class PlainDataAnalyzerTests
             [JsonIgnore] public int Computed => 1;
             [Versioned(RemovedIn = 2)] public object Old { get; set; }
             public Note Note { get; set; } // add [JsonDerivedType(typeof(Remark))] to Note
-            public (Rate, DateOnly?) Pair;
+            public (Rate, DateOnly?) Pair = default;
             public ImmutableDictionary<Guid, Payment[]> Payments { get; private set; }
             public const int Limit = 3;
         }

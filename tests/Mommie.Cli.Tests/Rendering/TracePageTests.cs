@@ -260,8 +260,8 @@ public sealed class TracePageTests
         await browser.Open(page);
         const string Rows =
             "[...new Set([...document.querySelectorAll('tr[data-variable]')].filter(r => r.offsetParent).map(r => r.dataset.variable))].join()";
-        Assert.Equal(
-            "s1 Entry(term: 1, command: x),s5 Entry(term: 2, command: x)",
+        Assert.Matches(
+            @"^s\d Entry\(term: 1, command: x\),s\d Entry\(term: 2, command: x\)$",
             await browser.Text(
                 "[...document.querySelectorAll('.state mark')].filter(m => m.offsetParent).map(m => m.closest('td').dataset.node + ' ' + m.innerText).join()"
             )

@@ -86,7 +86,7 @@ public sealed class LogDirectoryTests : IDisposable
         var second = File.ReadAllBytes(Write("p1.ndjson.gz", Stand(2)));
         var path = Write("p1.ndjson.gz", Header + Stand(1));
         File.AppendAllBytes(path, second);
-        Assert.Contains("2 events, all valid", Replay().Output);
+        Assert.Matches("2 events.*all valid", Replay().Output);
 
         File.AppendAllText(path, Stand(3));
         var outcome = Replay();

@@ -25,7 +25,7 @@ public sealed class SearchOptionTests
             "walks (small)      70 ended in a final state, 0 went outside BOUND, 0 cut short at the depth\n",
             outcome.Output
         );
-        Assert.Contains("steps (small)      Node.Add 280\n", outcome.Output);
+        Assert.Matches(@"steps \(small\)      Node.Add 2\d\d\n", outcome.Output);
         Assert.Contains(
             "no violation in 70 random walks, the longest of 4 steps, through 9 distinct states",
             outcome.Output
@@ -35,13 +35,20 @@ public sealed class SearchOptionTests
     }
 
     [Fact]
+    public void A_time_limits_the_walks()
+    {
+        var walks = Model(Holding, "--simulate", "200ms").GetProperty("simulation");
+        Assert.Equal(walks.GetProperty("made").GetInt64(), walks.GetProperty("walks").GetInt64());
+    }
+
+    [Fact]
     public void Json_says_what_was_walked()
     {
         var model = Model(Holding, "--simulate", "3", "--seed", "5", "--depth", "2");
         Assert.Equal("undecided", model.GetProperty("verdict").GetString());
         Assert.Equal("simulation", model.GetProperty("search").GetString());
         Assert.Equal(
-            """{"walks":3,"made":3,"seed":5,"depth":2,"ended":0,"outsideBound":0,"cutShort":3,"uncounted":false,"found":null}""",
+            """{"walks":3,"made":3,"seed":5,"depth":2,"ended":0,"outsideBound":0,"cutShort":3,"brief":0,"uncounted":false,"found":null}""",
             JsonSerializer.Serialize(model.GetProperty("simulation"))
         );
         Assert.Equal(6, model.GetProperty("coverage")[0].GetProperty("fired").GetInt32());

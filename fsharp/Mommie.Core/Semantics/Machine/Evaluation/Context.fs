@@ -63,7 +63,7 @@ type Context(world: World, liar: Universe.Liar) =
             this.Allowance <- this.Allowance - 1
 
             if this.Allowance < 0 then
-                raise Thinning.TooMany
+                raise Thinning.TooManyException
 
     /// Present once `Watch` has been called.
     member val Detector: Detector.Detector voption = ValueNone with get, set

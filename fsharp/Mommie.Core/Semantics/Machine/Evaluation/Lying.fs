@@ -265,7 +265,7 @@ type private Search
     // The values to try for a field.
     let valuesOf (i: int) : Value[] =
         match extent with
-        | Extent.Cheap when Universe.isRich ctx.World ctx.World.Records[name].Fields[i].Type -> raise TooMany
+        | Extent.Cheap when Universe.isRich ctx.World ctx.World.Records[name].Fields[i].Type -> raise TooManyException
         | Extent.Drawn dice when Universe.isRich ctx.World ctx.World.Records[name].Fields[i].Type ->
             liar.Sample(state, name, i, dice) |> Array.filter (admitsAlone i)
         | _ -> extent.Order(liar.Field(state, name, i))
@@ -390,7 +390,7 @@ type private Search
                     [| v |]
                 else
                     [||]
-            | None, Extent.Cheap when elements.Length > mostMembers -> raise TooMany
+            | None, Extent.Cheap when elements.Length > mostMembers -> raise TooManyException
             | None, Extent.Drawn dice ->
                 Array.init samples (fun _ -> Value.set (dice.Some(elements, most)))
                 |> Array.distinct
@@ -424,7 +424,7 @@ type private Search
             |> Array.filter (fun x -> liar.IsField(state, name, m.Field, sortedSet [| x |]))
         | None ->
             match extent, ctx.World.Records[name].Fields[m.Field].Type with
-            | Extent.Cheap, TSet t when Universe.isRich ctx.World t -> raise TooMany
+            | Extent.Cheap, TSet t when Universe.isRich ctx.World t -> raise TooManyException
             | Extent.Drawn _, TSet t when Universe.isRich ctx.World t ->
                 (Value.set (valuesOf m.Field |> Array.collect _.Items)).Items
             | _ -> liar.Elements(state, name, m.Field)

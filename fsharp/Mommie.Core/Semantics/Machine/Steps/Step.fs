@@ -92,7 +92,7 @@ type Machine(started: Started) =
                     | Thinning.Extent.Drawn dice when more.Length <= 16 ->
                         Array.init Thinning.samples (fun _ -> set (dice.Some(more, more.Length)))
                         |> Array.distinct
-                    | Thinning.Extent.Cheap when more.Length > Thinning.mostMembers -> raise Thinning.TooMany
+                    | Thinning.Extent.Cheap when more.Length > Thinning.mostMembers -> raise Thinning.TooManyException
                     | _ when more.Length > 16 ->
                         raise (
                             TooLarge(
@@ -175,7 +175,7 @@ type Machine(started: Started) =
                 )
         with
         | NoValue(span, message, kind) when ctx.Extent.IsWhole -> tell null (Some(noSuccessor kind span message))
-        | NoValue _ when ctx.Extent.IsCheap -> raise Thinning.TooMany
+        | NoValue _ when ctx.Extent.IsCheap -> raise Thinning.TooManyException
         | NoValue(_, _, kind) -> confirm index instance state t kind tell
 
     // A trace must show the error that its replay meets first: among the statements that the draw had matched, or else among all. Only
@@ -411,7 +411,7 @@ type Machine(started: Started) =
         try
             try
                 this.Move(move, state, ViewVisit(fun id next failure -> enough <- enough || isWanted id next failure))
-            with Thinning.TooMany ->
+            with Thinning.TooManyException ->
                 ()
         finally
             ctx.Extent <- Thinning.Extent.Whole

@@ -45,7 +45,7 @@ type Dice(seed: int64, walk: int64) =
 [<RequireQualifiedAccess; Struct>]
 type Extent =
     | Whole
-    /// whole, but `TooMany` is raised instead of listing a large universe
+    /// whole, but `TooManyException` is raised instead of listing a large universe
     | Cheap
     /// alternatives come in a random order, and of many only a sample; each firing may be the first
     | Drawn of Dice
@@ -62,7 +62,7 @@ type Extent =
         | _ -> first () || second ()
 
 /// Ends a thinned evaluation that would take too long.
-exception TooMany
+exception TooManyException
 
 /// A `Cheap` evaluation lists the subsets of at most this many members.
 let mostMembers: int = 3
