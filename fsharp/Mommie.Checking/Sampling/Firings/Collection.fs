@@ -98,7 +98,7 @@ let private plans (program: Program) (model: Model) (seed: int64) : Plan.Plan li
 let private describe (selections: Map<string * string option, Selection>) (node: Node) : SampledFirings.Body list =
     let written =
         [
-            for (_, transition) as key, _ in Features.bodiesOf node ->
+            for (_, transition) as key, _ in Branches.bodiesOf node ->
                 let selection = selections[key]
 
                 {
@@ -154,7 +154,7 @@ let collect
         Map
             [
                 for node in program.Nodes do
-                    for key, body in Features.bodiesOf node -> key, Selection(program, node, body)
+                    for key, body in Branches.bodiesOf node -> key, Selection(program, node, body)
             ]
 
     let watch (purpose: Recorder.Purpose) (title: string) (started: Start.Started) : Swarm.IWatcher =

@@ -9,6 +9,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Checking
 open Mommie.Checking.Scenarios
+open Mommie.Checking.Branches
 open Mommie.Checking.Firings.Features
 open Mommie.Checking.Firings.Selection
 

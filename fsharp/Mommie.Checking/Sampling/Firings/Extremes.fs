@@ -8,6 +8,7 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.SampledFirings
+open Mommie.Checking.Branches
 open Mommie.Checking.Firings.Features
 
 /// Whether the constant gives principals a number, as a map of weights does.

@@ -7,6 +7,7 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
+open Mommie.Checking.Branches
 open Mommie.Checking.Firings.Features
 open Mommie.Checking.Firings.Selection
 

@@ -7,6 +7,7 @@ open System.Collections.Generic
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.SampledFirings
+open Mommie.Checking.Branches
 open Mommie.Checking.Firings.Features
 
 /// The size of the uniform sample.
