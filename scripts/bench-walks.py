@@ -32,16 +32,17 @@ def children_cpu() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def seconds_to_find(path: Path, seed: int, limit: int, walks: str) -> float:
+def seconds_to_find(path: Path, seed: int, options: argparse.Namespace) -> float:
     """Infinite if the walks miss the bug within the limit."""
-    command = [MOMMIE, "verify", str(path), "--simulate", walks, "--seed", str(seed), "--workers", "1", "--format", "json"]
+    verb, walks = ("tlc", "1000000000") if options.tlc else ("verify", options.walks)
+    command = [MOMMIE, verb, str(path), "--simulate", walks, "--seed", str(seed), "--workers", "1", "--format", "json"]
     before = children_cpu()
     result = subprocess.run(
         command,
         capture_output=True,
         text=True,
         check=False,
-        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (limit, limit)),
+        preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (options.limit, options.limit)),
     )
     if result.returncode > VIOLATED:
         report = json.loads(result.stdout or "{}")
@@ -54,7 +55,7 @@ def median_time(path: Path, options: argparse.Namespace) -> tuple[float, list[fl
     times: list[float] = []
     for seed in range(options.seeds):
         decided = times.count(math.inf) > options.seeds // 2
-        times.append(math.inf if decided else seconds_to_find(path, seed, options.limit, options.walks))
+        times.append(math.inf if decided else seconds_to_find(path, seed, options))
     return statistics.median(times), times
 
 
@@ -64,6 +65,7 @@ def main() -> None:
     parser.add_argument("--seeds", type=int, default=3)
     parser.add_argument("--limit", type=int, default=60, help="CPU seconds for each run")
     parser.add_argument("--walks", default="1h", help="the argument of --simulate; give a count for releases before 0.7.0")
+    parser.add_argument("--tlc", action="store_true", help="use TLC's simulation mode on the emitted TLA+")
     options = parser.parse_args()
     halves = tomllib.loads((ROOT / "scripts/deep-bugs.toml").read_text())
     with tempfile.TemporaryDirectory() as scratch:

@@ -1,9 +1,12 @@
 /// The ways through a program's bodies.
 module internal Mommie.Checking.Branches
 
+open System.Collections.Generic
 open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Checking.Result
 
 /// The bodies of a node, by role and transition, or None for INIT.
 let bodiesOf (node: Node) : ((string * string option) * Statement list) list =
@@ -60,4 +63,59 @@ let branches (body: Statement list) : Branch list =
             match e.Node with
             | IfThenElse(condition, _, _) -> yield! both condition
             | _ -> ()
+    ]
+
+// Lowering copies expressions but keeps their spans, and spans are all equal under `=`.
+let private outcome (span: Span) (isEntered: bool) : string =
+    $"{span.File}:{span.StartLine}:{span.StartColumn}:{span.EndLine}:{span.EndColumn}:{isEntered}"
+
+/// Notes which way each branch goes in the bodies that the compiler compiles from now on.
+let watch (compiler: Evaluate.Compiler) (plan: Plan.Plan) (outcomes: HashSet<string>) : unit =
+    let deciding = HashSet<Expr>(HashIdentity.Reference)
+
+    for node in plan.Nodes do
+        for body in
+            Option.toList node.Node.Init
+            @ List.map (fun (t: Plan.TransitionPlan) -> t.Transition.Body) node.Transitions do
+            let all = expressions body
+            deciding.UnionWith(branches body |> List.map (fun branch -> all[branch.Expression]))
+
+    let earlier = compiler.Observe
+
+    compiler.Observe <-
+        fun e ->
+            match earlier e with
+            | also when deciding.Contains e ->
+                let isSeen: bool[] = [| false; false |]
+
+                Some(fun value ->
+                    also |> Option.iter (fun see -> see value)
+
+                    let isEntered =
+                        if e.Type.IsTBool then
+                            Value.isTrue value
+                        else
+                            value.Items.Length > 0
+
+                    let way = System.Convert.ToInt32 isEntered
+
+                    if not isSeen[way] then
+                        isSeen[way] <- true
+                        outcomes.Add(outcome e.Span isEntered) |> ignore)
+            | also -> also
+
+/// The branches that were reached but never taken, by the outcomes that `watch` has noted.
+let untaken (written: Program) (outcomes: Set<string>) : Untaken list =
+    [
+        for (role, transition), body in List.collect bodiesOf written.Nodes do
+            for branch in branches body do
+                let isSeen (isEntered: bool) : bool =
+                    outcomes.Contains(outcome branch.Span isEntered)
+
+                if isSeen (not branch.IsEntered) && not (isSeen branch.IsEntered) then
+                    {
+                        Body = $"""{role}.{defaultArg transition "INIT"}"""
+                        Branch = branch.Description
+                        Span = branch.Span
+                    }
     ]

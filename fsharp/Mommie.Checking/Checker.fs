@@ -41,6 +41,7 @@ let private nothing (options: Options) (plan: Plan) (lines: BoundLines.Lines) (r
         Remarks = lines.Remarks
         Limits = lines.Limits
         Coverage = []
+        Untaken = []
         Violation = None
         ByWalk = false
         Unmet = []
@@ -295,6 +296,10 @@ let private explored
             @ (if answers.IsEmpty then [] else Timeouts.describe model)
             @ (answers |> List.collect (fun (_, a) -> a.Bounds))
         Coverage = covered
+        Untaken =
+            match e.Walked with
+            | Some walks when violation.IsNone -> Branches.untaken written walks.Outcomes
+            | _ -> []
         Violation = violation
         ByWalk = e.ByWalk || (answers |> List.exists (fun (_, a) -> a.ByWalk))
         Unmet = unmet

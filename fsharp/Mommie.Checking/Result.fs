@@ -33,6 +33,8 @@ type Walks =
         Time: System.TimeSpan option
         /// whether all moves are equally likely, without feedback: stored gates rely on those walks
         IsUniform: bool
+        /// how many walks to keep, if none has a violation
+        Keep: int
     }
 
 /// So many walks of the usual scheduler.
@@ -43,6 +45,7 @@ let walksOf (count: int64) (seed: int64) (depth: int) : Walks =
         Depth = depth
         Time = None
         IsUniform = false
+        Keep = 0
     }
 
 /// In what order states are visited, and which.
@@ -190,6 +193,20 @@ type Walked =
         Uncounted: bool
         /// the steps of the violating walk as it was found; what is told is made from it by leaving out steps
         Found: int option
+        /// as `Branches.watch` notes them
+        Outcomes: Set<string>
+        /// the runs that were kept
+        Kept: Trace list
+    }
+
+/// A branch that random walks reached but never took.
+type Untaken =
+    {
+        /// `Role.Transition`
+        Body: string
+        /// such as "the branch for TRUE"
+        Branch: string
+        Span: Span
     }
 
 /// What of a property did not come up.
@@ -305,6 +322,8 @@ type ModelResult =
         Limits: Mommie.Core.Semantics.Restrictions.Limit list
         /// of a simulation, the steps taken
         Coverage: Coverage list
+        /// of a simulation without a violation
+        Untaken: Untaken list
         Violation: Violation option
         /// whether a random walk beside the search found the violation: its run need not be a shortest one
         ByWalk: bool

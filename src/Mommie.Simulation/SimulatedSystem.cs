@@ -90,8 +90,8 @@ public sealed class SimulatedSystem
 
     internal ClusterScale Scale { get; }
 
-    /// <summary>Whether further runs are made without <see cref="FastTimers"/>.</summary>
-    internal bool AlsoDropsTimers { get; init; }
+    /// <summary>Whether some runs have <see cref="SwarmWeights"/>, and further ones are made without <see cref="FastTimers"/>.</summary>
+    internal bool VariesSchedules { get; init; }
 
     /// <summary>The amount of each of the <see cref="Budgets"/>.</summary>
     internal IReadOnlyDictionary<string, long> Amounts { get; init; } = Budgets.Usual;

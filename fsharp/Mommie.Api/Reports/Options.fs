@@ -101,6 +101,9 @@ type VerifyOptions() =
     /// Make all moves of a walk equally likely. The entries with `walks` in stored manifests were found that way.
     member val UniformWalks: bool = false with get, set
 
+    /// How many walks without a violation to keep, for each MODEL.
+    member val Keep: int = 0 with get, set
+
     /// What the walks choose follows from it.
     member val Seed = 0L with get, set
 

@@ -204,6 +204,17 @@ type TraceReport =
         Violation: Violation
     }
 
+/// A way through an IF, or into a FOREACH, that no random walk took.
+type UntakenBranch =
+    {
+        /// `Role.Transition`, or `Role.INIT`.
+        Transition: string
+        /// Such as "the branch for TRUE".
+        Branch: string
+        /// The condition, or the collection.
+        Span: SourceSpan
+    }
+
 /// What random walks came to.
 type Simulation =
     {
@@ -226,6 +237,10 @@ type Simulation =
         Uncounted: bool
         /// The steps of the violating walk as it was found, before steps were left out; -1 where there is none.
         Found: int64
+        /// The branches that the walks reached but never took; empty after a violation.
+        Untaken: IReadOnlyList<UntakenBranch>
+        /// The runs that `VerifyOptions.Keep` asks for. Their `Property` is empty.
+        Kept: IReadOnlyList<Violation>
     }
 
 /// A restriction that a line of the program widens.

@@ -330,7 +330,11 @@ let withChanges (source: SourceText) (r: Trace.Recording) : Trace.Recording =
         ModelChanges = source.ChangesOf r.Model
     }
 
-let private simulation (r: Result.ModelResult) : Simulation | null =
+let private simulation
+    (source: SourceText)
+    (program: Mommie.Core.Model.Tree.Program)
+    (r: Result.ModelResult)
+    : Simulation | null =
     match r.Manner, r.Walked with
     | Result.Manner.Simulation asked, Some walked ->
         {
@@ -344,6 +348,20 @@ let private simulation (r: Result.ModelResult) : Simulation | null =
             Brief = walked.Brief
             Uncounted = walked.Uncounted
             Found = walked.Found |> Option.map int64 |> Option.defaultValue -1L
+            Untaken =
+                r.Untaken
+                |> list (fun u ->
+                    {
+                        Transition = u.Body
+                        Branch = u.Branch
+                        Span = span u.Span
+                    })
+            Kept =
+                walked.Kept
+                |> list (fun run ->
+                    let model = program.Models |> List.find (fun m -> m.Name = r.Name)
+                    let recorded = Recording.ofRun source.Path source.WholeText program model r run
+                    (recording (Some program, false) "" (withChanges source recorded)).Violation)
         }
     | _ -> null
 
@@ -391,7 +409,7 @@ let model
             | Result.Manner.DepthFirst(Some most) -> int64 most
             | _ -> 0L
         FoundBy = if r.ByWalk then "walk" else "search"
-        Simulation = simulation r
+        Simulation = simulation source program r
         DistinctStates = r.DistinctStates
         GeneratedStates = r.GeneratedStates
         LivenessStates = defaultArg r.LivenessStates 0L

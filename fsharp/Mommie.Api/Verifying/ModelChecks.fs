@@ -19,7 +19,11 @@ let request
     : Result.Options =
     // Shards divide these walks among them, and each takes the first of its own.
     let endless = 1L <<< 50
-    let switchedOff = Set.ofSeq options.NoReduce
+
+    // A kept run should show the whole program, and not only what the invariants read.
+    let switchedOff =
+        Set.ofSeq options.NoReduce
+        + (if options.Keep > 0 then set [ "sinks" ] else Set.empty)
 
     { Result.defaults with
         Reductions =
@@ -42,6 +46,7 @@ let request
                         Count = if options.Simulate > 0L then options.Simulate else endless
                         Time = Some options.SimulateFor |> Option.filter (fun time -> time > TimeSpan.Zero)
                         IsUniform = options.UniformWalks
+                        Keep = options.Keep
                         Seed = options.Seed
                         Depth = steps options.Depth
                     }

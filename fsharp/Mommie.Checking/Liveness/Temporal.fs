@@ -499,9 +499,9 @@ type PropertyWalks private (options: Options, plan: Plan, started: Started, walk
         | NoValue _ -> None
 
     /// Takes walks until so many are taken, or so many steps: what is violated by one, and `replay` accepts.
-    member _.Take(seed: int64, depth: int, walks: int64, steps: int64) : Violation option =
+    member _.Take(walks: Walks, steps: int64) : Violation option =
         try
-            Walks.find options.Cancel walker seed depth walks steps
+            Walks.find options.Cancel walker walks steps
             |> Option.bind (among options started >> snd)
             |> Option.filter (replays plan)
         with
@@ -555,9 +555,10 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                     walks.Value
                     |> Option.bind (fun w ->
                         w.Take(
-                            turn,
-                            Mommie.Checking.Search.RandomWalk.depthInTurn (int turn),
-                            System.Int64.MaxValue,
+                            walksOf
+                                System.Int64.MaxValue
+                                turn
+                                (Mommie.Checking.Search.RandomWalk.depthInTurn (int turn)),
                             due / 10L
                         )
                         |> Option.map w.Answer)

@@ -1,11 +1,12 @@
 /// Random walks through the machine for a temporal property.
 ///
 /// A walk takes any steps first, and then those alone that are owed, until nothing is or they have gone round a fair cycle. If that happens within BOUND, the
-/// formula is evaluated of the states, with the last one or the cycle repeated for ever. What is chosen follows from a seed and the number of the walk.
+/// formula is evaluated of the states, with the last one or the cycle repeated for ever. What is chosen follows from a seed, the number of the walk and the walks before it.
 module internal Mommie.Checking.Liveness.Walks
 
 open System.Collections.Generic
 open System.Threading
+open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
@@ -13,8 +14,11 @@ open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Live
+open Mommie.Checking
 open Mommie.Checking.StateConditions
 open Mommie.Core.Semantics.Thinning
+open Mommie.Checking.Search.Scheduler
+open Mommie.Checking.Search.Archive
 open Mommie.Checking.Liveness.Formula
 
 /// Of more initial states than these for a placement of faults the others are left out.
@@ -40,6 +44,48 @@ let private isTrueOf (conditions: Condition[]) (states: List<State>) (cycle: int
         | Eventually a -> along a |> backwards (||)
 
     (along formula)[0]
+
+/// The archive holds whole states, so it is emptied after this many walks.
+let private epoch: int64 = 1_024L
+
+/// The free steps of a walk.
+type private Prefix =
+    {
+        /// the latest first
+        States: State list
+        /// by kind of move
+        Counts: int[]
+        /// the ways to violate the property, which the placement of faults decides
+        Cases: Case list * Condition[]
+    }
+
+/// What the scheduler weighs: each transition of each node, and each other kind of step.
+let private movesOf (world: World) : StepId[] =
+    [|
+        for index, instance in Array.indexed world.Instances do
+            for t in 0 .. instance.Plan.Transitions.Length - 1 ->
+                {
+                    Kind = Trace.StepKind.Transition
+                    Instance = index
+                    Transition = t
+                }
+
+            for kind in
+                [
+                    Trace.StepKind.Init
+                    Trace.StepKind.Deliver
+                    Trace.StepKind.Call
+                    Trace.StepKind.Crash
+                    Trace.StepKind.Restart
+                    Trace.StepKind.Amnesia
+                    Trace.StepKind.Loss
+                ] ->
+                {
+                    Kind = kind
+                    Instance = index
+                    Transition = 0
+                }
+    |]
 
 /// Takes walks, on one thread. Raises `NoValue`, `TooLarge`, `Unsupported`.
 [<Sealed>]
@@ -76,9 +122,19 @@ type Walker(started: Started, placements: (Value * Value) list) =
         |]
 
     let mutable steps = 0L
+    let weighed: StepId[] = movesOf started.World
+    let scheduler = Scheduler(started.World, weighed)
+    let indices = dict [ for index, move in Array.indexed weighed -> move, index ]
+    let mutable archive = Archive<Prefix> [| 1L |]
 
-    // A step of those wanted, to another state within BOUND: first a move is chosen, each alike, then one of its successors.
-    let step (dice: Dice) (state: State) (wanted: Move -> bool) : (Move * State) option =
+    let indexOf (move: Move) : int =
+        indices[if move.Id.Kind.IsTransition then
+                    move.Id
+                else
+                    { move.Id with Transition = 0 }]
+
+    // A step of those wanted, to another state within BOUND: first a move is chosen by weight, then one of its successors.
+    let step (dice: Dice) (bias: Bias) (state: State) (wanted: Move -> bool) : (Move * State) option =
         steps <- steps + 1L
         let moves = Dictionary<StepId, List<Move * State>>()
         let order = List<List<Move * State>>()
@@ -99,7 +155,8 @@ type Walker(started: Started, placements: (Value * Value) list) =
         let mutable chosen = None
 
         while chosen.IsNone && order.Count > 0 do
-            let move = dice.Below order.Count
+            let weights = [| for ways in order -> bias.Honest[indexOf (fst ways[0])] |]
+            let move = pickWeighted dice weights (Array.sum weights)
             let which = dice.Below order[move].Count
             let taken, next = order[move].[which]
 
@@ -138,7 +195,7 @@ type Walker(started: Started, placements: (Value * Value) list) =
             else
                 match
                     (if at - first < patience then
-                         step dice states[at] isOwed
+                         step dice scheduler.Uniform states[at] isOwed
                      else
                          None)
                 with
@@ -151,44 +208,70 @@ type Walker(started: Started, placements: (Value * Value) list) =
 
         go ()
 
+    // Adds at most so many free steps.
+    let rec extend (dice: Dice) (bias: Bias) (free: int) (prefix: Prefix) : Prefix =
+        match
+            (if free > 0 then
+                 step dice bias prefix.States.Head (fun _ -> true)
+             else
+                 None)
+        with
+        | None -> prefix
+        | Some(move, state) ->
+            let next =
+                { prefix with
+                    States = state :: prefix.States
+                    Counts = scheduler.Counted(prefix.Counts, indexOf move)
+                }
+
+            if profileOf next.Counts <> profileOf prefix.Counts then
+                archive.Add(0, profileOf next.Counts, next, next.States.Length)
+
+            extend dice (scheduler.AfterStep(dice, bias)) (free - 1) next
+
+    let freeSteps (dice: Dice) (isPlain: bool) (depth: int) : Prefix =
+        let bias = if isPlain then scheduler.Uniform else scheduler.Draw dice
+
+        match (if isPlain then None else archive.Restart dice) with
+        | Some(origin, prefix) ->
+            archive.Used origin
+            extend dice bias (min (dice.Below 12) (1 + depth - Array.sum prefix.Counts) - 1) prefix
+        | None ->
+            let struct (start, cases) = dice.Pick starts
+            // A scenario has already led to the interesting part, so short walks are more likely.
+            let most = if hasOpening then depth >>> dice.Below 8 else depth
+
+            {
+                States = List.rev start
+                Counts = Array.zeroCreate scheduler.Kinds
+                Cases = cases
+            }
+            |> extend dice bias (dice.Below(most + 1))
+
     /// The steps that were taken or looked for.
     member _.Steps = steps
 
     /// Whether there is a state to set out from.
     member _.CanStart: bool = starts.Length > 0
 
-    /// A walk of so many free steps at most: its states, if it is fair and violates the property.
-    member _.Walk(dice: Dice, depth: int) : State list option =
-        if starts.Length = 0 then
-            None
-        else
-            let struct (start, (cases, conditions)) = starts[dice.Below starts.Length]
-            let states = List<State>(start)
-            let last () = states[states.Count - 1]
-            // A scenario has already led to the interesting part, so short walks are more likely.
-            let most = if hasOpening then depth >>> dice.Below 8 else depth
-            let free = start.Length - 1 + dice.Below(most + 1)
-            let mutable going = true
+    /// The walk of this number: its states, if it is fair and violates the property.
+    member _.Walk(walks: Result.Walks, number: int64) : State list option =
+        if number % epoch = 0L then
+            archive <- Archive<Prefix> [| 1L |]
 
-            while going && states.Count <= free do
-                match step dice (last ()) (fun _ -> true) with
-                | Some(_, next) -> states.Add next
-                | None -> going <- false
+        let dice = Dice(walks.Seed, number)
+        let prefix = freeSteps dice (walks.IsUniform || isPlain number) walks.Depth
+        let states = List<State>(List.rev prefix.States)
+        let cases, conditions = prefix.Cases
 
-            complete dice states
-            |> Option.filter (fun cycle ->
-                cases |> List.exists (fun case -> isTrueOf conditions states cycle case.Formula))
-            |> Option.map (fun _ -> List.ofSeq states)
+        complete dice states
+        |> Option.filter (fun cycle -> cases |> List.exists (fun case -> isTrueOf conditions states cycle case.Formula))
+        |> Option.map (fun _ -> List.ofSeq states)
 
-/// Takes so many walks, each with so many free steps at most, or until so many steps are taken: the states of the first that violates the property.
-let find
-    (cancel: CancellationToken)
-    (walker: Walker)
-    (seed: int64)
-    depth
-    (walks: int64)
-    (steps: int64)
-    : State list option =
+/// Takes the walks, or as many as fit into so many steps: the states of the first that violates the property.
+let find (cancel: CancellationToken) (walker: Walker) (walks: Result.Walks) (steps: int64) : State list option =
+    let clock = System.Diagnostics.Stopwatch.StartNew()
+
     let last =
         if steps = System.Int64.MaxValue then
             steps
@@ -199,13 +282,14 @@ let find
     let mutable found = None
 
     while Option.isNone found
-          && number < walks
+          && number < walks.Count
+          && walks.Time |> Option.forall (fun time -> clock.Elapsed < time)
           && walker.Steps < last
           && walker.CanStart
           && not cancel.IsCancellationRequested do
         found <-
             try
-                walker.Walk(Dice(seed, number), depth)
+                walker.Walk(walks, number)
             with NoValue _ ->
                 // Whether that is a violation the search says.
                 None

@@ -233,6 +233,16 @@ let private exhibited
         follow world machine explored number state isIt
         |> Option.map (fun (_, step) -> [ step ], seen.Value)
 
+let private traceOf (started: Started) (first: State) (steps: Trace.Step list) : Trace.Trace =
+    let chosen, variables = TraceBuilder.start started.World first
+
+    {
+        Start = chosen
+        Initial = variables
+        Steps = steps
+        Cycle = None
+    }
+
 /// The run to a fault found with these transitions put off: its trace, the last state, and why an evaluation fails there. Nothing where there is no such run:
 /// the search visits states then that are not reached.
 let tryRun (started: Started) placements (explored: Explored) late (paths: uint64 list seq) (fault: Fault) =
@@ -243,18 +253,7 @@ let tryRun (started: Started) placements (explored: Explored) late (paths: uint6
     |> Seq.collect (along started placements machine explored late)
     |> Seq.tryPick (fun (first, steps, state) ->
         exhibited started machine explored fault (steps.Length + 1, state)
-        |> Option.map (fun (last, failure) ->
-            let chosen, variables = TraceBuilder.start started.World first
-
-            let trace: Trace.Trace =
-                {
-                    Start = chosen
-                    Initial = variables
-                    Steps = steps @ last
-                    Cycle = None
-                }
-
-            trace, state, failure))
+        |> Option.map (fun (last, failure) -> traceOf started first (steps @ last), state, failure))
 
 /// The search has a fault to which no run of the reference semantics leads.
 exception NoRun
@@ -264,3 +263,17 @@ let run (started: Started) placements (explored: Explored) (paths: uint64 list s
     match tryRun started placements explored Set.empty paths fault with
     | Some found -> found
     | None -> raise NoRun
+
+/// The runs of the walks that were kept. Raises `NoRun`.
+let kept (started: Started) (placements: (Value * Value) list) (explored: Explored) : Trace.Trace list =
+    [
+        for path, leads in explored.Passing do
+            let machine = Machine(started, Tracing = true)
+
+            match
+                along started placements machine { explored with Leads = leads } Set.empty path
+                |> Seq.tryHead
+            with
+            | Some(first, steps, _) -> traceOf started first steps
+            | None -> raise NoRun
+    ]

@@ -23,14 +23,14 @@ let violated (v: Violation) : Violated =
         Values = v.Values
     }
 
-/// The recording of a violation that a search of the MODEL found.
-let internal ofViolation
+/// The recording of a run of the MODEL that violates nothing.
+let ofRun
     (file: string)
     (text: string)
     (program: Program)
     (model: Model)
     (result: ModelResult)
-    (v: Violation)
+    (run: Trace)
     : Recording =
     {
         Program = program.Name
@@ -42,8 +42,21 @@ let internal ofViolation
         Nodes = []
         Reductions = result.Reductions
         Principals = model.Principals
+        Violated = None
+        Trace = run
+    }
+
+/// The recording of a violation that a search of the MODEL found.
+let internal ofViolation
+    (file: string)
+    (text: string)
+    (program: Program)
+    (model: Model)
+    (result: ModelResult)
+    (v: Violation)
+    : Recording =
+    { ofRun file text program model result v.Trace with
         Violated = Some(violated v)
-        Trace = v.Trace
     }
 
 /// The recording of a result's violation; None where nothing is violated or the run is not known. `file` and `text`: the program's

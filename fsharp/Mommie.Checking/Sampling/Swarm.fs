@@ -1,7 +1,7 @@
 /// Swarm testing on the reference semantics: random walks that differ in which nodes and transitions they favour.
 ///
 /// These walks sample states and firings for the prover and for generated tests. A step lists the successors of one move only, and gives
-/// up after a fixed effort, so that instances far too large to search can be walked. Half of the walks restart from a state with a new firing profile.
+/// up after a fixed effort, so that instances far too large to search can be walked. The scheduler and the archive are those of `verify`'s walks.
 module internal Mommie.Checking.Swarm
 
 open System
@@ -16,9 +16,9 @@ open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Thinning
+open Mommie.Checking.Search.Scheduler
+open Mommie.Checking.Search.Archive
 open Mommie.Checking.Literals
-
-let private bucket: int -> uint64 = Search.Trail.bucket
 
 /// A reachable state with the run that leads to it.
 [<ReferenceEquality>]
@@ -28,7 +28,7 @@ type Run =
         /// the last step and the run before it
         Last: (StepId * Run) option
         Length: int
-        /// how often each transition of the program has fired
+        /// by kind of move, how often the run has taken it
         Firings: int[]
     }
 
@@ -103,10 +103,9 @@ let private isSpontaneous (t: Transition) : bool =
     t.On.IsNone && (t.Delay.IsSome || t.When.IsEmpty)
 
 /// The preferences of one phase of a walk.
-type private Bias =
+type private Phase =
     {
-        /// by move
-        Weights: int[]
+        Bias: Bias
         /// the chance in percent of taking a successor without listing the later ones, which favours low values
         Haste: int
         /// how often a transition that needs neither an input nor a new statement may have fired in the run
@@ -124,13 +123,14 @@ type IWatcher =
     /// It has a successor of `before`, or None if it fails. `Machine.Details` describes the step.
     abstract Visit: move: StepId * before: State * after: State option -> unit
 
-/// For each variable of each role, how many different values the nodes hold.
-let private spread (world: World) (state: State) : int list =
+/// For each variable of each role, how many different values the nodes hold, as a hash.
+let private spread (world: World) (state: State) : uint64 =
     [
         for _, nodes in world.Instances |> Array.groupBy _.Plan.Node.Role do
             for k in 0 .. nodes[0].Plan.Node.Variables.Length - 1 ->
                 nodes |> Array.distinctBy (fun node -> state[node.Base + k]) |> Array.length
     ]
+    |> List.fold (fun hash count -> hash * 1000003UL + uint64 count) 0UL
 
 /// Walks through one instance. Everything follows from the seed.
 [<Sealed>]
@@ -154,31 +154,19 @@ type Walker
     let dice = Dice(seed, 0L)
     let seen = HashSet<uint64>()
     let profiles = HashSet<uint64>()
-    let archive = List<Run>()
+    let scheduler = Scheduler(world, moves)
 
-    /// With a watcher, the shortest run for each `spread`. Bodies that combine a quorum's values need nodes that disagree.
-    let disagreeing = Dictionary<int list, Run>(HashIdentity.Structural)
+    /// By profile, and by `spread`: a watcher needs nodes that disagree, for the bodies that combine a quorum's values.
+    let archive = Archive<Run> [| 1L; (if watcher.IsSome then 3L else 1L) |]
 
     let initialStates = Dictionary<Value * Value, State list>()
     let mutable work = 0L
 
-    let transitions: (string * Plan.TransitionPlan)[] =
-        [|
-            for node in world.Plan.Nodes do
-                for t in node.Transitions -> node.Node.Role, t
-        |]
-
-    /// By move, its index in `transitions`, or -1.
-    let transitionOf: int[] =
-        moves
-        |> Array.map (fun move ->
-            if move.Kind = Trace.StepKind.Transition then
-                let role = world.Instances[move.Instance].Plan.Node.Role
-                Array.findIndex (fst >> (=) role) transitions + move.Transition
-            else
-                -1)
-
-    let totals: int[] = Array.zeroCreate transitions.Length
+    let transitionOf (index: int) : Plan.TransitionPlan option =
+        if moves[index].Kind.IsTransition then
+            Some world.Instances[moves[index].Instance].Plan.Transitions[moves[index].Transition]
+        else
+            None
 
     let bySize (candidates: (Value * Value) list) =
         candidates
@@ -234,67 +222,22 @@ type Walker
                     State = pick dice states
                     Last = None
                     Length = 0
-                    Firings = Array.zeroCreate transitions.Length
+                    Firings = Array.zeroCreate scheduler.Kinds
                 }
 
-    /// Higher for runs with transitions that seldom fire.
-    let rarity (run: Run) : float =
-        Array.fold2 (fun sum own total -> sum + float (bucket own) / float (1 + total)) 0.0 run.Firings totals
-
-    let restart () : Run =
-        if disagreeing.Count > 0 && dice.Below 4 > 0 then
-            let entries = Array.ofSeq disagreeing
-
-            List.init (1 + dice.Below 24) (fun _ -> entries[dice.Below entries.Length])
-            |> List.maxBy (fun entry -> List.sum entry.Key)
-            |> _.Value
-        else
-            List.init (1 + dice.Below 4) (fun _ -> archive[dice.Below archive.Count])
-            |> List.maxBy rarity
-
-    let drawBias (maxLength: int) : Bias =
-        let damping = pick dice [ 1; 4; 16; 64 ]
-        let starved = pick dice [ 0; 20; 40 ]
-
-        let ofNode =
-            world.Principals
-            |> Array.map (fun _ -> if dice.Below 100 < starved then 1 else 200)
-
-        let ofTransition =
-            transitions
-            |> Array.map (fun (_, t) ->
-                let weight = pick dice [ 64; 512; 512; 512; 2048 ]
-
-                if t.Transition.On.IsSome || isSpontaneous t.Transition then
-                    weight / damping
-                else
-                    weight)
-
-        let weight (index: int) (move: StepId) =
-            let ofKind =
-                match move.Kind with
-                | Trace.StepKind.Transition -> ofTransition[transitionOf[index]]
-                | Trace.StepKind.Crash -> 8
-                | Trace.StepKind.Restart
-                | Trace.StepKind.Amnesia -> 32
-                | Trace.StepKind.Deliver -> 2048
-                | _ -> 512
-
-            ofKind * ofNode[int world.Instances[move.Instance].Principal.Number]
-
+    let drawPhase (maxLength: int) : Phase =
         {
-            Weights = Array.mapi weight moves
+            Bias = scheduler.Draw dice
             Haste = pick dice [ 0; 0; 0; 20; 60 ]
             MaxTimeouts = maxLength / pick dice [ 10; 16; 24; 32; 48 ]
         }
 
     /// The number of statements whose subsets the move would list.
     let intake (index: int) (view: View) : int =
-        if transitionOf[index] < 0 || (snd transitions[transitionOf[index]]).Intake.IsEmpty then
-            0
-        else
+        match transitionOf index |> Option.fold (fun _ -> _.Intake) Set.empty with
+        | types when types.IsEmpty -> 0
+        | types ->
             let instance = moves[index].Instance
-            let types = (snd transitions[transitionOf[index]]).Intake
 
             (world.Instances[instance].Plan.Tracked, machine.Arriving(instance, view))
             ||> Seq.map2 (fun record arriving -> if types.Contains record then arriving.Length else 0)
@@ -349,49 +292,32 @@ type Walker
         chosen.Value
 
     let extended (run: Run) (index: int) (state: State) : Run =
-        let firings = Array.copy run.Firings
-
-        match transitionOf[index] with
-        | -1 -> ()
-        | t ->
-            firings[t] <- firings[t] + 1
-            totals[t] <- totals[t] + 1
-
         {
             State = state
             Last = Some(moves[index], run)
             Length = run.Length + 1
-            Firings = firings
+            Firings = scheduler.Counted(run.Firings, index)
         }
 
     /// Draws moves by weight, without replacement, until one changes the state.
-    let step (run: Run) (bias: Bias) (report: Event -> unit) : Run option =
-        let isExcluded (index: int) =
-            let t = transitionOf[index]
-
+    let step (run: Run) (phase: Phase) (report: Event -> unit) : Run option =
+        let isExcluded (index: int) : bool =
             isByzantine run.State world.Instances[moves[index].Instance].Principal
-            || t >= 0
-               && run.Firings[t] >= bias.MaxTimeouts
-               && isSpontaneous (snd transitions[t]).Transition
+            || run.Firings[scheduler.KindOf index] >= phase.MaxTimeouts
+               && transitionOf index |> Option.exists (_.Transition >> isSpontaneous)
 
         let weights =
-            bias.Weights
-            |> Array.mapi (fun index weight -> if isExcluded index then 0 else weight)
+            phase.Bias.Honest
+            |> Array.mapi (fun index weight -> if isExcluded index then 0L else weight)
 
         let mutable total = Array.sum weights
         let mutable next = None
 
-        while next.IsNone && total > 0 do
-            let mutable rest = dice.Below total
-            let mutable index = 0
-
-            while rest >= weights[index] do
-                rest <- rest - weights[index]
-                index <- index + 1
-
+        while next.IsNone && total > 0L do
+            let index = pickWeighted dice weights total
             total <- total - weights[index]
-            weights[index] <- 0
-            next <- successor run index bias.Haste report |> Option.map (extended run index)
+            weights[index] <- 0L
+            next <- successor run index phase.Haste report |> Option.map (extended run index)
 
         next
 
@@ -399,25 +325,13 @@ type Walker
         work <- work + 10L
 
         if seen.Add(fingerprint run.State) then
-            let profile =
-                run.Firings
-                |> Array.fold
-                    (fun hash count -> hash * 1000003UL + bucket count)
-                    (uint64 run.State[Place.byz].Items.Length)
+            let profile = profileOf run.Firings + uint64 run.State[Place.byz].Items.Length
 
-            let isNew = profiles.Add profile
+            if not isLast then
+                archive.Add(0, profile, run, run.Length)
+                archive.Add(1, spread world run.State, run, run.Length)
 
-            if isNew && not isLast then
-                archive.Add run
-
-            if watcher.IsSome then
-                let key = spread world run.State
-
-                match disagreeing.TryGetValue key with
-                | true, known when known.Length < run.Length -> ()
-                | _ -> disagreeing[key] <- run
-
-            report (Event.Reached(run, isNew || isLast))
+            report (Event.Reached(run, profiles.Add profile || isLast))
 
     /// A walker for the MODEL, unless the MODEL cannot be run.
     static member Of(program: Program, model: Model, seed: int64, cancel: CancellationToken) : Walker option =
@@ -448,25 +362,26 @@ type Walker
         let limit = work + effort
         let mutable fruitless = 0
 
-        let rec walk (run: Run) (bias: Bias) (length: int) =
+        let rec walk (run: Run) (phase: Phase) (length: int) =
             let isCut = run.Length >= length || work >= limit || cancel.IsCancellationRequested
 
-            match (if isCut then None else step run bias report) with
+            match (if isCut then None else step run phase report) with
             | None -> record run true report
             | Some next ->
                 record run false report
-                walk next (if dice.Below 16 = 0 then drawBias maxLength else bias) length
+                walk next (if dice.Below 16 = 0 then drawPhase maxLength else phase) length
 
         while work < limit && fruitless < 50 && not cancel.IsCancellationRequested do
             let before = seen.Count
 
             let first =
-                if archive.Count > 0 && dice.Below 2 = 0 then
-                    Some(restart ())
-                else
-                    beginning ()
+                match archive.Restart dice with
+                | Some(origin, run) ->
+                    archive.Used origin
+                    Some run
+                | None -> beginning ()
 
             for run in Option.toList first do
-                walk run (drawBias maxLength) (min maxLength (run.Length + 10 + dice.Below(1 + maxLength / 2)))
+                walk run (drawPhase maxLength) (min maxLength (run.Length + 10 + dice.Below(1 + maxLength / 2)))
 
             fruitless <- if seen.Count = before then fruitless + 1 else 0

@@ -113,5 +113,6 @@ let ofWalks (options: Options) (ranges: Established list) : Established =
                     CutShort = List.sumBy _.CutShort walks
                     Brief = List.sumBy _.Brief walks
                     Uncounted = taken.Length > 1 || walks.Head.Uncounted
+                    Outcomes = walks |> List.map _.Outcomes |> Set.unionMany
                 }
     }

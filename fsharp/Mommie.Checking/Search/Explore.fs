@@ -51,6 +51,8 @@ type Explored =
         ByWalk: bool
         /// what the walks came to, where the MODEL was simulated
         Walked: Walked option
+        /// the walks to keep
+        Passing: RandomWalk.Passing list
         /// as `Exercise.Met`
         Met: bool list
         /// orders the faults of equally long runs
@@ -127,7 +129,7 @@ let private beside
     (turn: int)
     : Request.Found =
     // Walks go where they go: nothing is left out for them.
-    let found, _ =
+    let found, _, _ =
         RandomWalk.run
             0L
             (walksOf (walksBeside <<< (2 * turn)) (int64 turn) (RandomWalk.depthInTurn turn))
@@ -203,13 +205,13 @@ let run
         else
             request
 
-    let found, walked =
+    let found, walked, passing =
         match options.Manner with
-        | Manner.BreadthFirst -> BreadthFirst.run request, None
-        | Manner.DepthFirst most -> DepthFirst.run most request, None
+        | Manner.BreadthFirst -> BreadthFirst.run request, None, []
+        | Manner.DepthFirst most -> DepthFirst.run most request, None, []
         | Manner.Simulation walks ->
-            let found, walked = RandomWalk.run options.FirstWalk walks request
-            found, Some walked
+            let found, walked, passing = RandomWalk.run options.FirstWalk walks request
+            found, Some walked, passing
 
     // What was found is told all the same.
     started.World.Interrupt <- System.Threading.CancellationToken.None
@@ -257,6 +259,7 @@ let run
         Blamed = found.Blamed
         ByWalk = found.ByWalk
         Walked = walked
+        Passing = passing
         Met = found.Exercise.Met
         Rank = Option.map Request.rank found.Fault
         Completed = found.Completed

@@ -57,16 +57,16 @@ type private PropertyWalker(options: Options, resolved: ResolvedModel.ResolvedMo
     member _.Found: (Property * Liveness.Temporal.Answer) option = found
 
     /// Whether these walks violate a property.
-    member _.Take(seed: int64, depth: int, count: int64, steps: int64) : bool =
+    member _.Take(asked: Walks, steps: int64) : bool =
         found <-
             walks.Value
-            |> List.tryPick (fun (p, w) -> w.Take(seed, depth, count, steps) |> Option.map (fun v -> p, w.Answer v))
+            |> List.tryPick (fun (p, w) -> w.Take(asked, steps) |> Option.map (fun v -> p, w.Answer v))
 
         found.IsSome
 
     /// The same for one turn beside a search.
     member this.Turn(turn: int) : bool =
-        this.Take(int64 turn, RandomWalk.depthInTurn turn, System.Int64.MaxValue, stepsBeside <<< (2 * turn))
+        this.Take(walksOf System.Int64.MaxValue (int64 turn) (RandomWalk.depthInTurn turn), stepsBeside <<< (2 * turn))
 
 /// What every attempt at one search shares.
 type private Task =
@@ -239,8 +239,7 @@ let private conclude (task: Task) (options: Options) (settled: Settled) : Establ
 
     match options.Manner with
     | Manner.Simulation walks when task.Part.WalksProperties && violation.IsNone && e.Stopped.IsNone ->
-        task.Walker.Take(walks.Seed, walks.Depth, walks.Count, System.Int64.MaxValue)
-        |> ignore
+        task.Walker.Take(walks, System.Int64.MaxValue) |> ignore
     | _ -> ()
 
     let isRefuted = violation.IsSome || task.Walker.Found.IsSome
@@ -262,7 +261,12 @@ let private conclude (task: Task) (options: Options) (settled: Settled) : Establ
         Sample = [ for state in e.Sample -> e.Fingerprint state, state ]
         Stopped = e.Stopped
         Explosion = explosion
-        Walked = e.Walked
+        Walked =
+            e.Walked
+            |> Option.map (fun walked ->
+                { walked with
+                    Kept = Reconstruction.kept task.Started task.Placements e
+                })
         Attempt = settled.Attempt
         Reductions = options.Reductions |> Set.filter (isListed task settled.Attempt)
         Violation = violation
@@ -308,7 +312,6 @@ let walkProperty
     : Liveness.Temporal.Answer option =
     let walker = PropertyWalker(suited requested, resolved, [ property ])
 
-    walker.Take(walks.Seed, walks.Depth, walks.Count, System.Int64.MaxValue)
-    |> ignore
+    walker.Take(walks, System.Int64.MaxValue) |> ignore
 
     Option.map snd walker.Found

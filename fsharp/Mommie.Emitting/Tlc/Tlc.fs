@@ -170,6 +170,7 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
         Limits = []
         Remarks = []
         Coverage = []
+        Untaken = []
         Violation = violation
         ByWalk = false
         Unmet = []

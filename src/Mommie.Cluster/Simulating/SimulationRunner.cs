@@ -223,7 +223,7 @@ internal sealed class SimulationRunner(RunContext context)
                 LogMode = options.LogMode,
                 MostRuns = options.Runs ?? long.MaxValue,
                 IsFaultless = options.IsFaultless,
-                AlsoDropsTimers = !options.IsFaultless,
+                VariesSchedules = !options.IsFaultless,
                 Amounts = options.Budgets,
             };
         }

@@ -15,7 +15,7 @@ internal static class FastTimers
     internal static IEnumerable<long> Thresholds(SimulatedSystem system) =>
         Timers(system)
             .Select(timer => timer.Value)
-            .Where(duration => system.AlsoDropsTimers && duration <= Fast)
+            .Where(duration => system.VariesSchedules && duration <= Fast)
             .Prepend(0)
             .Distinct()
             .Order();

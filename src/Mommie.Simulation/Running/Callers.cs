@@ -19,6 +19,7 @@ internal sealed class Caller
 {
     private readonly Scheduler scheduler;
     private readonly Dice dice;
+    private readonly SwarmWeights weights;
     private readonly TimeSpan pause;
     private readonly CallTally tally;
     private int left;
@@ -27,6 +28,7 @@ internal sealed class Caller
         SimulatedSystem system,
         Scheduler scheduler,
         Dice dice,
+        SwarmWeights weights,
         Weather weather,
         IReadOnlyList<Seat> seats,
         CallTally tally,
@@ -36,6 +38,7 @@ internal sealed class Caller
         this.tally = tally;
         this.scheduler = scheduler;
         this.dice = dice;
+        this.weights = weights;
         pause = dice.Between(weather.Latency / 10, weather.LongestDelay);
         // What goes wrong between two calls is often put right by the next.
         left = extraCalls + 1 + (dice.Next(2) == 0 ? dice.Next(3) : dice.Next(4 << dice.Next(4)));
@@ -46,7 +49,7 @@ internal sealed class Caller
             )
             {
                 var inputs = system.CallsOf(role);
-                void CallAgain() => Later(() => Call(seat, inputs.Count == 1 ? inputs[0] : dice.Of(inputs)));
+                void CallAgain() => Later(() => Call(seat, inputs.Count == 1 ? inputs[0] : weights.Pick(dice, inputs)));
                 seat.Output += _ => CallAgain();
                 seat.Restarted += CallAgain;
                 CallAgain();
@@ -110,7 +113,7 @@ internal sealed class Caller
     private void Any(List<(Seat Seat, NodeRole Role)> open)
     {
         var (seat, role) = dice.Of(open);
-        Call(seat, dice.Of(role.Inputs).Name);
+        Call(seat, weights.Pick(dice, [.. role.Inputs.Select(input => input.Name)]));
         if (left > 0)
         {
             Later(() => Any(open));

@@ -75,8 +75,10 @@ internal sealed class SimulatedRun
         Clocks = new(system.Plan, dice.Other(-3));
         watch = new(system, judge, Clocks);
         var hasFaults = rehearsed is null && !system.IsFaultless;
-        TimedPlan = FastTimers.Without(system, timersOff);
-        var weather = Weather.Of(TimedPlan, system.Scale, dice.Other(1));
+        var weights = new SwarmWeights(system, seed);
+        var punctual = FastTimers.Without(system, timersOff);
+        TimedPlan = weights.Delay(punctual);
+        var weather = Weather.Of(punctual, system.Scale, dice.Other(1));
         weather = system.IsFaultless ? weather.Healthy(system.Plan) : weather;
         Faults = Faults.Of(hasFaults ? judge.Faults : [], dice.Other(2));
         judge.Begin(Faults.Lying, Faults.Stopping);
@@ -148,7 +150,16 @@ internal sealed class SimulatedRun
         watch.Other = hasFaults ? partitions : null;
         Calls = new(system, Faults);
         watch.Emitted = Calls.Answer;
-        caller = new(system, scheduler, dice.Other(5), weather, seats, Calls, hasTinyQuotas ? CallsToFillQuotas : 0);
+        caller = new(
+            system,
+            scheduler,
+            dice.Other(5),
+            weights,
+            weather,
+            seats,
+            Calls,
+            hasTinyQuotas ? CallsToFillQuotas : 0
+        );
         intruder = intrudes ? new(system, judge, statements, overheard, Faults, scheduler, dice.Other(8), seats) : null;
         if (meddles && Faults.Lying.Count > 0)
         {

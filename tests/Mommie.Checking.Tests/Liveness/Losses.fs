@@ -162,7 +162,7 @@ let tests: Test =
                 let walks =
                     Liveness.Temporal.PropertyWalks.Of(defaults, resolved, program.Properties.Head)
 
-                Expect.isSome (walks.Value.Take(1L, 10, 100L, 10_000L)) "a walk"
+                Expect.isSome (walks.Value.Take(walksOf 100L 1L 10, 10_000L)) "a walk"
                 Expect.equal (coarsely text) Verdict.Violated "the coarse machine"
             }
 

@@ -78,7 +78,7 @@ let private walked (text: string) : Violation option =
         Mommie.Core.Semantics.ResolvedModel.ResolvedModel(program, program.Models.Head),
         temporal
     )
-    |> Option.bind (fun walks -> walks.Take(1L, 10, 30L, 5_000L))
+    |> Option.bind (fun walks -> walks.Take(walksOf 30L 1L 10, 5_000L))
 
 /// A random program with EVERY and a temporal property.
 let generate (seed: int) : string =

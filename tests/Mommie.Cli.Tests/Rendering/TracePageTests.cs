@@ -256,12 +256,12 @@ public sealed class TracePageTests
     {
         await using var browser = await Browser.Start(1440, 900);
         using var scratch = new Scratch();
-        var (page, _) = Verified(scratch, "Raft/RaftCommitsOldTerm", "five");
+        var (page, _) = Verified(scratch, "Raft/RaftCommitsOldTerm", "figure8");
         await browser.Open(page);
         const string Rows =
             "[...new Set([...document.querySelectorAll('tr[data-variable]')].filter(r => r.offsetParent).map(r => r.dataset.variable))].join()";
         Assert.Matches(
-            @"^s\d Entry\(term: 1, command: x\),s\d Entry\(term: 2, command: x\)$",
+            @"^s\d Entry\(term: \d, command: x\),s\d Entry\(term: \d, command: x\)$",
             await browser.Text(
                 "[...document.querySelectorAll('.state mark')].filter(m => m.offsetParent).map(m => m.closest('td').dataset.node + ' ' + m.innerText).join()"
             )

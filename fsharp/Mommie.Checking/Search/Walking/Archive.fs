@@ -10,6 +10,17 @@ open Mommie.Checking.Search.Scheduler
 
 let private maxFeatures: int = 20_000
 
+// Counts of 0, 1, 2, 3-4, 5-8, ... are told apart.
+let private bucket (count: int) : uint64 =
+    if count <= 2 then
+        uint64 count
+    else
+        uint64 (System.Numerics.BitOperations.Log2(uint32 (count - 1)) + 2)
+
+/// The feature that every walker has: about how often a run has taken each kind of move.
+let profileOf (counts: int[]) : uint64 =
+    counts |> Array.fold (fun hash count -> hash * 1000003UL + bucket count) 0UL
+
 [<Sealed>]
 type private Entry<'run>(run: 'run, length: int) =
     member val Run: 'run = run with get, set
@@ -52,9 +63,9 @@ type Archive<'run>(weights: int64[]) =
         let entry = entries[origin.Aspect][origin.Index]
         entry.Visits <- entry.Visits + 1
 
-    /// The least visited of a few features.
-    member _.Pick(dice: Dice) : (Origin * 'run) option =
-        match Array.sum available with
+    /// Where a walk starts: in three cases of four, at the least visited of a few features. None stands for an initial state.
+    member _.Restart(dice: Dice) : (Origin * 'run) option =
+        match (if dice.Below 4 = 0 then 0L else Array.sum available) with
         | 0L -> None
         | total ->
             let aspect = pickWeighted dice available total

@@ -6,6 +6,8 @@ module internal Mommie.Checking.Search.RandomWalk
 open System
 open System.Collections.Generic
 open System.Threading
+open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Step
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Result
 open Mommie.Checking.Encoding.Layout
@@ -49,20 +51,36 @@ type private Tally(common: Common) =
 
     member _.Distinct = seen.Count
 
-let private leadsOf (isWhole: bool) (moves: Mommie.Core.Semantics.Firing.StepId[]) (run: Shorten.Run) : Map<int, Lead> =
-    run.Steps @ Option.toList run.Failing
-    |> List.mapi (fun i step ->
+let private leadsOf (isWhole: bool) (moves: StepId[]) (steps: (int * Draw * bool) list) : Map<int, Lead> =
+    steps
+    |> List.mapi (fun i (move, draw, isDrawn) ->
         i + 1,
         {
-            Move = moves[step.Move]
-            OmitsLies = step.Draw.OmitsLies && not isWhole
-            Draw = if step.IsDrawn then Some step.Draw else None
+            Move = moves[move]
+            OmitsLies = draw.OmitsLies && not isWhole
+            Draw = if isDrawn then Some draw else None
         })
     |> Map.ofList
 
+/// A walk without a violation: the fingerprints of its states, and where to look for its steps.
+type Passing = uint64 list * Map<int, Lead>
+
+/// The walks that take the most kinds of move, and of those the earliest. No two end in the same state.
+let private best (most: int) (trails: Trail list) : Trail list =
+    trails
+    |> List.distinctBy _.Sum
+    |> List.sortBy (fun trail -> trail.Counts |> Array.sumBy (fun count -> -(sign count)))
+    |> List.truncate most
+
+let private passing (isWhole: bool) (moves: StepId[]) (trail: Trail) : Passing =
+    let _, steps = unwind trail
+
+    List.map fst steps @ [ trail ] |> List.map (_.Sum >> fingerprintOf),
+    leadsOf isWhole moves [ for _, stride in steps -> stride.Move, stride.Draw, stride.IsDrawn ]
+
 /// Walks. Of the violating walks of a round (after a violation, of all walks, where the request says to go on) the shortest one counts, of those the first.
 /// Raises `World.TooLarge` and (for initial values and what belongs to no transition) `World.NoValue`.
-let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
+let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Passing list =
     let common = Common request
     let tally = Tally common
     let walkers = List<Walker>()
@@ -71,6 +89,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
     let mutable made = 0L
     let mutable longest = 0
     let mutable worst: (Trail * FaultKind * Shorten.Taken option) option = None
+    let mutable kept: Trail list = []
     let ended = Array.zeroCreate<int64> 4
 
     initial request.Started request.Placements (fun state ->
@@ -178,6 +197,16 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
             if not (obj.ReferenceEquals(w, null)) then
                 conclude w
 
+        if walks.Keep > 0 then
+            let finished =
+                [
+                    for w in results do
+                        if not (obj.ReferenceEquals(w, null) || w.End.IsStopped) then
+                            w.Trail
+                ]
+
+            kept <- best walks.Keep (kept @ finished)
+
         housekeeping ()
 
     let shortened = worst |> Option.map walkers[0].Shortened
@@ -202,7 +231,12 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
             match shortened with
             | Some run -> Seq.singleton run.Path
             | None -> Seq.empty
-        Leads = shortened |> Option.fold (fun _ -> leadsOf isWhole common.Moves.Moves) Map.empty
+        Leads =
+            [
+                for run in Option.toList shortened do
+                    for step in run.Steps @ Option.toList run.Failing -> step.Move, step.Draw, step.IsDrawn
+            ]
+            |> leadsOf isWhole common.Moves.Moves
         Store = common.Store
         Symmetry = common.Symmetry
         Uncovered = false
@@ -228,4 +262,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked =
                 // The failing step is told, too.
                 | FaultKind.Step _ -> w.Length + 1
                 | _ -> w.Length)
-    }
+        Outcomes = walkers |> Seq.collect _.Outcomes |> Set.ofSeq
+        Kept = []
+    },
+    List.map (passing isWhole common.Moves.Moves) (if worst.IsSome then [] else kept)

@@ -116,7 +116,7 @@ type Scheduler(world: World, moves: StepId[]) =
         }
 
     /// A new bias that keeps the weights of most kinds.
-    member this.Vary(dice: Dice, bias: Bias) : Bias =
+    member private this.Vary(dice: Dice, bias: Bias) : Bias =
         let other = this.Draw dice
         let isKept = kinds |> Array.map (fun _ -> dice.Below 4 > 0)
 
@@ -128,3 +128,24 @@ type Scheduler(world: World, moves: StepId[]) =
             Honest = mix bias.Honest other.Honest
             Lying = mix bias.Lying other.Lying
         }
+
+    /// The bias that a walk starts with. Half of those that continue an earlier walk vary its bias.
+    member this.Next(dice: Dice, earlier: Bias option) : Bias =
+        match earlier with
+        | Some bias when dice.Below 2 = 0 -> this.Vary(dice, bias)
+        | _ -> this.Draw dice
+
+    /// The same bias, or a new one if its phase is over.
+    member this.AfterStep(dice: Dice, bias: Bias) : Bias =
+        if bias.Phase > 0 && dice.Below bias.Phase = 0 then
+            { this.Draw dice with
+                Phase = bias.Phase
+            }
+        else
+            bias
+
+    /// A run's counts by kind of move, after one more move.
+    member _.Counted(counts: int[], move: int) : int[] =
+        let next = Array.copy counts
+        next[kindIndex[move]] <- next[kindIndex[move]] + 1
+        next

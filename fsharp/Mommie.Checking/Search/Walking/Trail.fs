@@ -52,13 +52,6 @@ let rec back (steps: int) (trail: Trail) : Trail =
     | ValueSome(struct (_, before)) when steps > 0 -> back (steps - 1) before
     | _ -> trail
 
-/// Counts of 0, 1, 2, 3-4, 5-8, ... are told apart.
-let bucket (count: int) : uint64 =
-    if count <= 2 then
-        uint64 count
-    else
-        uint64 (System.Numerics.BitOperations.Log2(uint32 (count - 1)) + 2)
-
 /// How much of a value a feature shows.
 [<RequireQualifiedAccess>]
 type private Detail =
@@ -188,10 +181,6 @@ type Features(store: Store) =
 
         sum
 
-    let profileOf (trail: Trail) : uint64 =
-        trail.Counts
-        |> Array.fold (fun hash count -> hash * 1000003UL + bucket count) 0UL
-
     /// By aspect. The last is the run's profile: about how often it has taken each kind of move.
     member _.Weights: int64[] = Array.append (aspects |> Array.map _.Weight) [| 4L |]
 
@@ -201,5 +190,5 @@ type Features(store: Store) =
             if hasChanged before after aspects[i] then
                 note i (featureOf after aspects[i])
 
-        if profileOf after <> profileOf before then
-            note aspects.Length (profileOf after)
+        if Archive.profileOf after.Counts <> Archive.profileOf before.Counts then
+            note aspects.Length (Archive.profileOf after.Counts)

@@ -63,6 +63,8 @@ type Walker(course: Course, started: Started) =
     let store = course.Common.Store
     let moves = course.Listings.Honest.Moves.Length
     do started.World.Interrupt <- course.Common.Interrupt
+    let outcomes = HashSet<string>()
+    do Mommie.Checking.Branches.watch started.Compiler started.World.Plan outcomes
     let mover = Mover(course.Listings, started)
     let evaluator = InvariantEvaluator(course.Common.Conditions, started, None)
     let features = Features store
@@ -174,16 +176,14 @@ type Walker(course: Course, started: Started) =
         struct (index, strideOf option listed[option].Changes[index] (drawOf option 0L) false)
 
     let after (trail: Trail) (stride: Stride) : Trail =
-        let vector, counts = Array.copy trail.Vector, Array.copy trail.Counts
-        let kind = course.Scheduler.KindOf stride.Move
-        counts[kind] <- counts[kind] + 1
+        let vector = Array.copy trail.Vector
 
         {
             Sum = trail.Sum + mover.Listing(true).Apply(stride.Change, vector)
             Vector = vector
             Last = ValueSome(struct (stride, trail))
             Length = trail.Length + 1
-            Counts = counts
+            Counts = course.Scheduler.Counted(trail.Counts, stride.Move)
             Bias = bias
         }
 
@@ -296,17 +296,15 @@ type Walker(course: Course, started: Started) =
     /// The steps taken, by move.
     member _.Fired: int64[] = fired
 
+    /// As `Branches.watch` notes them, for all the steps that were tried.
+    member _.Outcomes: string seq = outcomes
+
     /// Everything follows from the dice and the archive.
     member _.Walk(seed: int64, number: int64, depth: int, archive: Archive<Trail>) : Walk =
         let dice = Dice(seed, number)
         let isPlain = course.IsUniform || isPlain number
 
-        let restart =
-            if isPlain || dice.Below 4 = 0 then
-                None
-            else
-                archive.Pick dice
-
+        let restart = if isPlain then None else archive.Restart dice
         let seen = List<struct (int * uint64 * Trail)>()
 
         let mutable trail =
@@ -323,10 +321,8 @@ type Walker(course: Course, started: Started) =
         bias <-
             if isPlain then
                 course.Scheduler.Uniform
-            elif restart.IsSome && trail.Length > 0 && dice.Below 2 = 0 then
-                course.Scheduler.Vary(dice, trail.Bias)
             else
-                course.Scheduler.Draw dice
+                course.Scheduler.Next(dice, (if trail.Length > 0 then Some trail.Bias else None))
 
         lies <- bias.Lies
         let mutable bits = UInt64.MaxValue
@@ -359,11 +355,7 @@ type Walker(course: Course, started: Started) =
                 if not course.IsUniform && ended.IsNone then
                     features.Each(before, next, fun aspect feature -> seen.Add(struct (aspect, feature, next)))
 
-                if bias.Phase > 0 && dice.Below bias.Phase = 0 then
-                    bias <-
-                        { course.Scheduler.Draw dice with
-                            Phase = bias.Phase
-                        }
+                bias <- course.Scheduler.AfterStep(dice, bias)
             | _ -> ()
 
             trail <- next

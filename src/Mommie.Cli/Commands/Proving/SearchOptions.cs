@@ -25,6 +25,10 @@ internal sealed class SearchOptions
     internal Option<long> Depth { get; } =
         Number("--depth", "D", "Maximum steps per random walk", 1, VerifyOptions.DefaultDepth);
 
+    /// <summary><c>--keep</c>.</summary>
+    internal Option<long> Keep { get; } =
+        Number("--keep", "N", "If no random walk has a violation, write N of them to --trace and --html", 1);
+
     /// <summary><c>--depth-first</c>.</summary>
     internal Option<bool> DepthFirst { get; } =
         new("--depth-first")
@@ -58,6 +62,7 @@ internal sealed class SearchOptions
             Together(Simulate, DepthFirst);
             Needs(Seed, Simulate);
             Needs(Depth, Simulate);
+            Needs(Keep, Simulate);
             Needs(MaxDepth, DepthFirst);
             foreach (var option in searching)
             {

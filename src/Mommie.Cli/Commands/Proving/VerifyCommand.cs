@@ -129,6 +129,7 @@ internal static class VerifyCommand
             order.Simulate,
             order.Seed,
             order.Depth,
+            order.Keep,
             order.DepthFirst,
             order.MaxDepth,
             crossCheck.Enabled,
@@ -149,7 +150,7 @@ internal static class VerifyCommand
             plan.Solver,
         };
         plan.AddTo(command);
-        shards.AddTo(command, checkpoint, resume, session.ImportList);
+        shards.AddTo(command, checkpoint, resume, order.Keep, session.ImportList);
         order.Exclude(command, maxStates, checkpoint, resume);
         crossCheck.Exclude(command, order.Simulate, noModels);
         command.Validators.Add(result =>
@@ -161,6 +162,11 @@ internal static class VerifyCommand
                 result.AddError($"{timeLimit.Name} requires {prove.Name}");
             if (result.GetResult(set) is { Implicit: false } && result.GetResult(noModels) is { Implicit: false })
                 result.AddError($"{set.Name} cannot be combined with {noModels.Name}");
+            if (
+                result.GetResult(order.Keep) is not null
+                && (result.GetResult(traces) ?? result.GetResult(pages)) is null
+            )
+                result.AddError($"{order.Keep.Name} requires {traces.Name} or {pages.Name}");
         });
         command.SetAction(parse =>
             session.Run(
@@ -189,6 +195,7 @@ internal static class VerifyCommand
                             SimulateFor = parse.GetValue(order.Simulate).Time,
                             Seed = parse.GetValue(order.Seed),
                             Depth = parse.GetValue(order.Depth),
+                            Keep = (int)Math.Min(parse.GetValue(order.Keep), int.MaxValue),
                             DepthFirst = parse.GetValue(order.DepthFirst),
                             MaxDepth = parse.GetValue(order.MaxDepth),
                             CrossCheck = parse.GetValue(crossCheck.Enabled),

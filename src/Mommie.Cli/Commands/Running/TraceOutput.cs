@@ -24,12 +24,12 @@ internal static class TraceOutput
 
         // A single file is for the counterexample, if there is one.
         if (!file || violated.Count == 0)
-            violated.AddRange(Witnesses(report));
+            violated.AddRange(Passing(report));
         if (file && violated.Count > 1)
             throw new InputException(
                 "MOM8004",
                 target,
-                $"the traces of {violated.Count} {(Violated(report).Count > 0 ? "MODELs" : "REACHABLEs")} cannot be written to a single file",
+                $"the traces of {violated.Count} {(Violated(report).Count > 0 ? "MODELs" : Kept(report).Any() ? "runs" : "REACHABLEs")} cannot be written to a single file",
                 "Name a directory, or one MODEL with --model."
             );
         foreach (var (model, violation) in violated)
@@ -51,7 +51,7 @@ internal static class TraceOutput
         bool whole
     )
     {
-        foreach (var (model, violation) in Violated(report).Concat(Witnesses(report)))
+        foreach (var (model, violation) in Violated(report).Concat(Passing(report)))
             WriteRun(model, violation);
         foreach (var claim in report.Induction?.Claims ?? [])
         {
@@ -94,6 +94,14 @@ internal static class TraceOutput
     }
 
     private static bool IsFile(string target) => target.EndsWith(".jsonl", StringComparison.Ordinal);
+
+    private static IEnumerable<(string Name, Violation Run)> Passing(VerifyReport report) =>
+        Witnesses(report).Concat(Kept(report));
+
+    private static IEnumerable<(string Name, Violation Run)> Kept(VerifyReport report) =>
+        from model in report.Models
+        from kept in (model.Simulation?.Kept ?? []).Index()
+        select ($"{model.Name}-walk-{kept.Index + 1}", kept.Item);
 
     private static IEnumerable<(string Name, Violation Run)> Witnesses(VerifyReport report) =>
         from model in report.Models

@@ -82,6 +82,12 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
                 string.Join(", ", m.Coverage.Where(c => c.Fired == 0).Select(c => c.Transition)),
                 IsWarning: true
             );
+        foreach (var untaken in m.Simulation?.Untaken ?? [])
+            yield return new(
+                "never taken",
+                $"{untaken.Branch} in {untaken.Transition}, at {untaken.Span.File}({untaken.Span.StartLine})",
+                IsWarning: true
+            );
         foreach (var fact in m.CrossCheck is { } crossCheck ? CrossCheckText.Facts(crossCheck) : [])
             yield return fact;
         if (m.Verdict == ModelVerdict.Undecided)

@@ -240,7 +240,7 @@ MODEL m { R = { w, x, y, z }; }"
                         with
                         | None -> ()
                         | Some walks ->
-                            match walks.Take(int64 seed, 20, 100L, Int64.MaxValue) with
+                            match walks.Take(walksOf 100L (int64 seed) 20, Int64.MaxValue) with
                             | None -> ()
                             | Some _ ->
                                 found <- found + 1

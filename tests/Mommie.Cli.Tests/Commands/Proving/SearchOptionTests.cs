@@ -42,13 +42,77 @@ public sealed class SearchOptionTests
     }
 
     [Fact]
+    public void A_time_also_limits_the_walks_of_a_property()
+    {
+        var program =
+            Holding + "\nPROPERTY Stays : FORALL n IN N : ALWAYS n.count >= 0\nMODEL live { N = { a }; CHECK Stays; }";
+        Assert.Equal(
+            "undecided",
+            Model(program, "--model", "live", "--simulate", "200ms").GetProperty("verdict").GetString()
+        );
+    }
+
+    [Fact]
+    public void A_miss_names_the_branches_that_were_reached_but_never_taken()
+    {
+        const string Program = """
+            PROGRAM Ways
+            ROLE Node N;
+            NODE Node IN N {
+              VAR Int count <- 0;
+              INPUT add(Int n);
+              TRANSITION Add ON add(n)
+              @@{
+                IF (n == 0) { count <- 1; }
+                IF (n == 7) { IF (count == 0) { count <- 2; } }
+                FOREACH (k IN 5 .. n) { count <- k; }
+              @@}
+            }
+            INVARIANT Small : FORALL n IN N : n.count < 2
+            MODEL small { N = { a, b }; }
+            """;
+        var untaken = Model(Program, "--simulate", "200").GetProperty("simulation").GetProperty("neverTaken");
+        Assert.Equal(
+            ["the branch for TRUE 9", "the body of this FOREACH 10"],
+            untaken.EnumerateArray().Select(branch => $"{branch.GetProperty("branch")} {branch.GetProperty("line")}")
+        );
+        Assert.Matches(
+            @"never taken \(small\) +the branch for TRUE in Node.Add, at .*\(9\)",
+            Tool.RunWith(Program, "verify", "-", "--simulate", "200").Output
+        );
+    }
+
+    [Fact]
+    public void Kept_walks_replay_and_differ()
+    {
+        using var scratch = new Scratch();
+        var program = Repository.PathOf("specs", "Bracha", "Bracha.mommie");
+        string[] keep = ["--keep", "3", "--trace", scratch.Root, "--html", scratch.Root];
+        Assert.Equal(
+            ExitCode.Undecided,
+            Tool.Run(["verify", program, "--no-advice", "--simulate", "200", .. keep]).Code
+        );
+        var traces = Directory.GetFiles(scratch.Root, "Bracha-any-walk-*.jsonl");
+        Assert.Equal(3, traces.Select(File.ReadAllText).Distinct().Count());
+        Assert.Equal(3, Directory.GetFiles(scratch.Root, "*-walk-*.html").Length);
+        Assert.All(
+            traces,
+            trace => Assert.Matches(@"\d+ steps of MODEL any, all valid", Tool.Run("replay", program, trace).Output)
+        );
+        Assert.Contains(
+            "--keep requires --trace or --html",
+            Tool.Run("verify", program, "--simulate", "9", "--keep", "1").Error
+        );
+    }
+
+    [Fact]
     public void Json_says_what_was_walked()
     {
         var model = Model(Holding, "--simulate", "3", "--seed", "5", "--depth", "2");
         Assert.Equal("undecided", model.GetProperty("verdict").GetString());
         Assert.Equal("simulation", model.GetProperty("search").GetString());
         Assert.Equal(
-            """{"walks":3,"made":3,"seed":5,"depth":2,"ended":0,"outsideBound":0,"cutShort":3,"brief":0,"uncounted":false,"found":null}""",
+            """{"walks":3,"made":3,"seed":5,"depth":2,"ended":0,"outsideBound":0,"cutShort":3,"brief":0,"uncounted":false,"found":null,"neverTaken":[]}""",
             JsonSerializer.Serialize(model.GetProperty("simulation"))
         );
         Assert.Equal(6, model.GetProperty("coverage")[0].GetProperty("fired").GetInt32());

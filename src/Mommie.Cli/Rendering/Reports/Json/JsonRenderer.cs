@@ -410,6 +410,17 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
             json.WriteNumber("found", s.Found);
         else
             json.WriteNull("found");
+        json.WriteStartArray("neverTaken");
+        foreach (var untaken in s.Untaken)
+        {
+            json.WriteStartObject();
+            json.WriteString("transition", untaken.Transition);
+            json.WriteString("branch", untaken.Branch);
+            WriteSpan(json, untaken.Span);
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
         json.WriteEndObject();
     }
 

@@ -1,0 +1,39 @@
+using Mommie.Runtime.Modules.Plans;
+
+namespace Mommie.Simulation;
+
+/// <summary>
+/// One run in four favours some INPUTs and timers over others, as the model checker's walks favour transitions. A node fires whatever
+/// is enabled, so calls and timers are all that a run can weigh.
+/// </summary>
+internal sealed class SwarmWeights(SimulatedSystem system, ulong seed)
+{
+    private const int MostInputDoublings = 8;
+    private const int MostTimerDoublings = 3;
+
+    private readonly Dice? dice = system.VariesSchedules && seed % 4 == 1 ? new Dice(seed).Other(-5) : null;
+
+    /// <summary>The plan with some timers late. A DEADLINE may not be late, so its duration stays.</summary>
+    internal Plan Delay(Plan plan) =>
+        plan with
+        {
+            Timeouts = plan.Timeouts.ToDictionary(
+                timer => timer.Key,
+                timer =>
+                    system.Program.DeadlineDurations.Contains(timer.Key) || timer.Value > TimeSpan.MicrosecondsPerDay
+                        ? timer.Value
+                        : timer.Value * WeightOf(timer.Key, MostTimerDoublings)
+            ),
+        };
+
+    /// <summary>One of the INPUTs, by its weight.</summary>
+    internal string Pick(Dice choosing, IReadOnlyList<string> inputs)
+    {
+        var rest = choosing.Next(inputs.Sum(input => WeightOf(input, MostInputDoublings)));
+        return inputs.First(input => (rest -= WeightOf(input, MostInputDoublings)) < 0);
+    }
+
+    // By name, so that adding a heartbeat to a program changes no other weight.
+    private int WeightOf(string name, int mostDoublings) =>
+        dice is null ? 1 : 1 << name.Aggregate(dice, (own, letter) => own.Other(letter)).Next(mostDoublings + 1);
+}
