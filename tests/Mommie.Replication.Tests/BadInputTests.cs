@@ -127,6 +127,13 @@ public sealed class BadInputTests
     }
 
     [Fact]
+    public void A_bad_seek_is_recognised_without_its_thrower()
+    {
+        var thrown = Assert.Throws<IOException>(() => Stream("").Seek(-1, SeekOrigin.Begin));
+        Assert.False(MachineFaults.Includes(new IOException(thrown.Message)));
+    }
+
+    [Fact]
     public void An_application_that_wraps_its_own_disk_fault_still_stops() =>
         Assert.True(MachineFaults.Includes(new InvalidOperationException("wrapped", new IOException("no space left"))));
 

@@ -27,6 +27,8 @@ internal static class MachineFaults
         "Microsoft.AspNetCore.WebUtilities.MultipartReader",
     ];
 
+    private static readonly string? BadSeek = MessageOf(() => new MemoryStream().Seek(-1, SeekOrigin.Begin));
+
     private static bool HasTimeZones => TimeZoneInfo.TryFindSystemTimeZoneById("Europe/London", out _);
 
     public static bool Includes(Exception e) =>
@@ -74,12 +76,28 @@ internal static class MachineFaults
             TimeZoneNotFoundException or InvalidTimeZoneException => HasTimeZones,
             SecurityException => IsThrownBy(e, "System.TimeZoneInfo") && HasTimeZones,
 
+            // Hot code inlines MemoryStream.Seek on all replicas alike, and then no longer shows the thrower.
+            IOException when e.Message == BadSeek => true,
+
             // If the JIT has inlined the thrower, this replica stops. That is safe, since it then gives no answer.
             IOException
             or BadImageFormatException
             or TypeLoadException when e.InnerException is null or ArgumentException => IsThrownBy(e, Parsers),
             _ => false,
         };
+
+    private static string? MessageOf(Action failing)
+    {
+        try
+        {
+            failing();
+            return null;
+        }
+        catch (IOException e)
+        {
+            return e.Message;
+        }
+    }
 
     private static bool IsThrownBy(Exception e, params string[] prefixes) =>
         e.TargetSite?.DeclaringType?.FullName is { } thrower

@@ -130,6 +130,18 @@ internal sealed class PlainData
             : $"does not list its subclass {TypeNames.Short(first)}: add [JsonDerivedType(typeof({TypeNames.Short(first)}), \"{TypeNames.Stored(first)}\")]";
     }
 
+    // If a converter's copy differs from a value, its fields are stored instead. A hash code that was cached later is one of them.
+    private static string? ObjectionToConverted(Type type) =>
+        !type.IsInterface
+        && !type.IsEnum
+        && ObjectComparer.OverridesEquals(type)
+        && StoredMember
+            .Of(type)
+            .FirstOrDefault(one => one.Field is { IsInitOnly: false } && !one.IsIgnored && !IsVisible(one))
+            is { } cache
+            ? $"holds a {TypeNames.Short(type)}, whose hidden field {cache.SourceName} can change, as a cached hash code does: make it readonly, or compute the value each time"
+            : null;
+
     private string? ObjectionToInstance(Type type, string holder)
     {
         if (
@@ -141,7 +153,7 @@ internal sealed class PlainData
             )
         )
         {
-            return null;
+            return ObjectionToConverted(type);
         }
 
         var objection = ObjectionToClass(type);

@@ -38,7 +38,7 @@ internal sealed class ObjectLayout<T>
         Constructor = BaseCollection is null ? ChooseConstructor([.. fields, .. computed]) : null;
         versioned = new(typeof(T), Constructor ?? typeof(T).GetConstructor(Any, []));
         versioned.RequireDistinctFields(fields, computed);
-        conversions = new(fields, shapes.View, Fresh);
+        conversions = new(fields, shapes, Fresh);
         var bound = Constructor?.GetParameters() ?? [];
         fields.RemoveAll(Absent.Contains);
         computed.RemoveAll(Absent.Contains);
@@ -127,6 +127,9 @@ internal sealed class ObjectLayout<T>
     public bool IsAbsent(ParameterInfo parameter) =>
         parameter.HasDefaultValue && Absent.Exists(member => Binds(parameter, member));
 
+    /// <summary>Whether a member has <see cref="VersionedAttribute.From"/>.</summary>
+    public bool Converts => conversions.IsNeeded;
+
     public bool LacksOnlyDefaults(bool[] isMissing) =>
         Members.Where((_, index) => isMissing[index]).All(one => one.Member.IsOptional);
 
@@ -160,22 +163,13 @@ internal sealed class ObjectLayout<T>
     )
     {
         var coding = reader.Coding;
-        var isCommand = coding.Usage == Usage.Command;
-
-        // As at the switch, a conversion sees the removed members of the object's parts.
-        var cleared =
-            isCommand && conversions.IsNeeded ? reader.Removed[firstRemoved..].ConvertAll(one => one.Swap()) : [];
-        var converted = conversions.Apply(
-            instance,
-            member => Array.FindIndex(Members, one => one.Member == member) is >= 0 and var index && !IsRead(index),
-            isCommand
-        );
-        cleared.ForEach(one => one.Swap());
-        foreach (var (_, field) in isCommand && !typeof(T).IsValueType ? removedFields : [])
-        {
-            reader.Removed.Add(new(instance, field, field.GetValue(instance)));
-        }
-
+        var old =
+            conversions.IsNeeded || coding.Usage == Usage.Command
+                ? Array.ConvertAll(
+                    removedFields,
+                    one => new RemovedValue(instance, one.Field, one.Field.GetValue(instance))
+                )
+                : [];
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
         {
@@ -246,12 +240,13 @@ internal sealed class ObjectLayout<T>
             }
         }
 
-        foreach (
-            var (field, value) in converted.Where(one => !Removed.Values.Any(old => old.Member.Field == one.Field))
-        )
-        {
-            field.SetValue(instance, value);
-        }
+        Convert(
+            instance,
+            old,
+            member => Array.FindIndex(Members, one => one.Member == member) is >= 0 and var index && !IsRead(index),
+            reader,
+            firstRemoved
+        );
 
         bool IsRead(int member) => isMissing?[member] != true || Members[member].Member.IsOptional;
     }
@@ -295,6 +290,31 @@ internal sealed class ObjectLayout<T>
             }
 
             field.SetValue(instance, null);
+        }
+    }
+
+    // It comes last, so that a conversion sees the initial values of other new members. The removed members of the object and of its
+    // parts get their values back meanwhile.
+    private void Convert(
+        object instance,
+        RemovedValue[] old,
+        Func<StoredMember, bool> isMissing,
+        ValueReader reader,
+        int firstRemoved
+    )
+    {
+        var isCommand = reader.Usage == Usage.Command;
+        if (conversions.IsNeeded)
+        {
+            var ofParts = isCommand ? reader.Removed[firstRemoved..] : [];
+            var cleared = old.Concat(ofParts).Select(one => one.Swap()).ToList();
+            conversions.Apply(instance, isMissing, isCommand ? ofParts : null);
+            old = [.. cleared.ConvertAll(one => one.Swap()).Take(old.Length)];
+        }
+
+        if (isCommand && !typeof(T).IsValueType)
+        {
+            Array.ForEach(old, reader.Removed.Add);
         }
     }
 

@@ -288,7 +288,14 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         }
 
         var mustAccept = reader.Usage == Usage.Command && !reader.Coding.IsGuarded && Layout.Validates;
-        return isMissing is not null || mustAccept || HasCallbacks || Layout.HasIgnored || Layout.Absent.Count > 0
+        var mayConvert = reader.Usage == Usage.Command && Layout.Converts;
+        return
+            isMissing is not null
+            || mustAccept
+            || mayConvert
+            || HasCallbacks
+            || Layout.HasIgnored
+            || Layout.Absent.Count > 0
             ? Initialised(value!, isMissing, properties, mustAccept, reader, firstRemoved)
             : value;
     }

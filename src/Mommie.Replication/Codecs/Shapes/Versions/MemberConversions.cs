@@ -11,16 +11,17 @@ internal sealed class MemberConversions
     private readonly List<(StoredMember Member, MethodInfo Compute)> conversions;
     private readonly List<FieldInfo> removed;
     private readonly Lazy<object?> fresh;
+    private readonly ShapeSet shapes;
     private readonly int version;
 
     /// <param name="fields">The members of a type.</param>
-    /// <param name="view">The version that reads it.</param>
+    /// <param name="shapes">Those of the version that reads it.</param>
     /// <param name="construct">Makes an instance from default arguments. It may throw.</param>
     /// <exception cref="UnsupportedValueException">A member names no suitable method or property.</exception>
-    public MemberConversions(IReadOnlyList<StoredMember> fields, VersionView view, Func<object> construct)
+    public MemberConversions(IReadOnlyList<StoredMember> fields, ShapeSet shapes, Func<object> construct)
     {
         fresh = new(() => HeldObjects.ValueOf(construct), LazyThreadSafetyMode.PublicationOnly);
-        version = view.Version;
+        (this.shapes, version) = (shapes, shapes.View.Version);
         removed = [.. fields.Where(one => one.Versions?.RemovedIn <= version).Select(one => one.Field!)];
         conversions =
         [
@@ -42,30 +43,18 @@ internal sealed class MemberConversions
             : [];
 
     /// <summary>Whether an object already has the value that a member's conversion would give it.</summary>
-    public static bool IsConverted(ShapeSet shapes, object instance, StoredMember member)
-    {
-        byte[] BytesOf(object? value) =>
-            value is null ? [] : ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value).Bytes;
-        var own = member.Field!.GetValue(instance);
-        return HeldObjects.ValueOf(() =>
-            MethodOf(member).Invoke(instance, []) is var due
-            && (Equals(own, due) || BytesOf(own).SequenceEqual(BytesOf(due)))
+    public static bool IsConverted(ShapeSet shapes, object instance, StoredMember member) =>
+        HeldObjects.ValueOf(() =>
+            AreAlike(shapes, member.Field!.GetValue(instance), MethodOf(member).Invoke(instance, []))
         )
             is true;
-    }
 
-    /// <summary>Fills the members that are due, while the removed ones still have their values.</summary>
-    /// <param name="instance">An object whose fields have just been read.</param>
+    /// <summary>Fills the members that are due, while the removed ones have their values.</summary>
+    /// <param name="instance">An object that has been read and initialised.</param>
     /// <param name="isMissing">Whether its document lacked a member that this version has.</param>
-    /// <param name="isCommand">Whether a caller wrote it.</param>
-    /// <returns>The fields and their values, which must be assigned again if the constructor runs.</returns>
-    public IReadOnlyList<(FieldInfo Field, object? Value)> Apply(
-        object instance,
-        Func<StoredMember, bool> isMissing,
-        bool isCommand
-    )
+    /// <param name="ofParts">If a caller wrote it, the removed members of its parts. Otherwise null.</param>
+    public void Apply(object instance, Func<StoredMember, bool> isMissing, List<RemovedValue>? ofParts)
     {
-        List<(FieldInfo, object?)>? filled = null;
         foreach (var (member, compute) in conversions)
         {
             // A member that is removed in its turn is computed only for the sake of a successor.
@@ -78,16 +67,36 @@ internal sealed class MemberConversions
                             && IsEmpty(member.Field!, instance)
                             && conversions.Exists(later => isMissing(later.Member))
                         )
-                        || (isCommand && SetsOnlyOldMembers(instance, member.Field!));
+                        || (ofParts is not null && SetsOnlyOldMembers(instance, member.Field!, ofParts));
             if (isDue)
             {
-                var value = compute.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [], null);
-                member.Field!.SetValue(instance, value);
-                (filled ??= []).Add((member.Field, value));
+                member.Field!.SetValue(instance, Compute(instance, member, compute));
             }
         }
+    }
 
-        return (IReadOnlyList<(FieldInfo, object?)>?)filled ?? [];
+    // The readers take several kinds of exception for bytes of an older format, and would try again without the conversion.
+    private static object? Compute(object instance, StoredMember member, MethodInfo compute)
+    {
+        try
+        {
+            return compute.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [], null);
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            throw new ArgumentException(
+                $"the conversion to {TypeNames.Short(instance.GetType())}.{member.SourceName} failed: {e.Message}",
+                e
+            );
+        }
+    }
+
+    // Classes and collections are equal only by reference.
+    private static bool AreAlike(ShapeSet shapes, object? one, object? other)
+    {
+        byte[] BytesOf(object? value) =>
+            value is null ? [] : ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value).Bytes;
+        return Equals(one, other) || HeldObjects.ValueOf(() => BytesOf(one).SequenceEqual(BytesOf(other))) is true;
     }
 
     private static bool IsEmpty(FieldInfo field, object instance) =>
@@ -114,11 +123,12 @@ internal sealed class MemberConversions
 
     // A caller sends every member that its build has, so only a comparison with a new instance shows which it has set. If it has
     // set no old one, the new one stands, even as a default.
-    private bool SetsOnlyOldMembers(object instance, FieldInfo successor)
+    private bool SetsOnlyOldMembers(object instance, FieldInfo successor, List<RemovedValue> ofParts)
     {
         bool IsUnset(FieldInfo field) =>
-            (fresh.Value is { } other && Equals(field.GetValue(instance), field.GetValue(other)))
+            (fresh.Value is { } other && AreAlike(shapes, field.GetValue(instance), field.GetValue(other)))
             || (IsEmpty(field, instance) && (fresh.Value is null || IsEmpty(field, fresh.Value)));
-        return IsUnset(successor) && !removed.TrueForAll(IsUnset);
+        return IsUnset(successor)
+            && !(removed.TrueForAll(IsUnset) && ofParts.TrueForAll(one => IsEmpty(one.Field, one.Owner)));
     }
 }
