@@ -63,6 +63,13 @@ internal sealed class Hazard(string does, string fix)
                 $"compares {member.ContainingType.Name}.{member.Name} by reference, which a restore does not keep",
                 "compare an id, or write an Equals that compares the items"
             )
+        : PrintedBy(operation) is { IsRecord: true } record
+        && record.GetMembers("ToString").All(method => method.IsImplicitlyDeclared)
+        && IsThrown(operation)
+            ? new(
+                $"throws a {record.Name} as text, which differs between builds once the record gains a member",
+                "print the members that you need"
+            )
         : OfInput(operation);
 
     /// <summary>Null unless the operation reads a clock or a random number, or does I/O.</summary>
@@ -111,6 +118,19 @@ internal sealed class Hazard(string does, string fix)
                 ?? method.Parameters[0].Type,
             _ => null,
         };
+
+    private static ITypeSymbol? PrintedBy(IOperation operation) =>
+        operation switch
+        {
+            IInterpolationOperation hole => hole.Expression.Type,
+            IInvocationOperation { TargetMethod.Name: "ToString", Instance: { } instance } => instance.Type,
+            IConversionOperation { Parent: IBinaryOperation { Type.SpecialType: SpecialType.System_String } } part =>
+                part.Operand.Type,
+            _ => null,
+        };
+
+    private static bool IsThrown(IOperation? operation) =>
+        operation is not null && (operation is IThrowOperation || IsThrown(operation.Parent));
 
     // The codec stores an immutable collection as a value, but a record's generated Equals compares it by reference.
     private static IPropertySymbol? CollectionIn(ITypeSymbol? type, int depth) =>

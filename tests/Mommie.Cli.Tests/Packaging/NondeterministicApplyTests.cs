@@ -40,6 +40,8 @@ public sealed class NondeterministicApplyTests
                 _ = sales.Remove(sale); // compares Cart.Items by reference
                 _ = sales.Distinct(); // compares Cart.Items by reference
                 _ = (sale != null, named == new Named(2, []), sale.IsPaid == sales[0].IsPaid);
+                _ = sale.IsPaid ? $"{sale}" : throw new CommandRejectedException($"{sale.IsPaid} {sale.Cart}"); // throws a Cart as text
+                _ = sale.IsPaid ? 0 : throw new CommandRejectedException("no " + sale); // throws a Sale as text
                 return State.Values.Where(n => n > 0).Sum();
             }
         }

@@ -19,6 +19,24 @@ public sealed class ConversionTests
         Assert.Equal("777", Decode<Order>("""{"Contact":{"Fax":"777"},"Fax":null}""", Usage.Command).Fax);
 
     [Fact]
+    public void A_command_whose_old_and_new_members_disagree_is_rejected() =>
+        Assert.Contains(
+            "Amount.Total contradicts",
+            Assert
+                .ThrowsAny<Exception>(() =>
+                    Decode<Amount>("""{"Code":"EUR","Units":700,"Scale":100,"Total":5}""", Usage.Command)
+                )
+                .Message
+        );
+
+    [Fact]
+    public void A_caller_reads_a_result_that_cannot_be_converted_yet()
+    {
+        using var scope = new CodecContext(ServiceFormat.Portable).Enter();
+        Assert.Equal(0, Codec.Json<Quantity>().Decode("""{"Text":"a dozen"}"""u8).Number);
+    }
+
+    [Fact]
     public void A_conversion_sees_the_initial_values_of_other_new_members()
     {
         Assert.Equal(2.5m, Decode<Amount>("""{"Code":"EUR","Units":250}""", Usage.Value).Total);

@@ -57,7 +57,8 @@ public sealed class TypeDifferenceTests : IDisposable
     [InlineData("""{"IsActive":true}""", 2)]
     [InlineData("""{"IsActive":true,"Level":0}""", 0)]
     [InlineData("""{"IsActive":false,"Level":0}""", -1)]
-    [InlineData("""{"IsActive":false,"Level":7}""", 7)]
+    [InlineData("""{"IsActive":true,"Level":7}""", 7)]
+    [InlineData("""{"IsActive":false,"Level":-1}""", -1)]
     public void A_command_is_converted_if_it_sets_only_the_old_member(string command, int level)
     {
         var coding = new CodecContext(ServiceFormat.Portable) { Version = 2 };

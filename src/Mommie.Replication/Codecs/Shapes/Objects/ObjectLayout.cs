@@ -307,9 +307,12 @@ internal sealed class ObjectLayout<T>
         if (conversions.IsNeeded)
         {
             var ofParts = isCommand ? reader.Removed[firstRemoved..] : [];
-            var cleared = old.Concat(ofParts).Select(one => one.Swap()).ToList();
-            conversions.Apply(instance, isMissing, isCommand ? ofParts : null);
-            old = [.. cleared.ConvertAll(one => one.Swap()).Take(old.Length)];
+            List<RemovedValue> others = [.. old, .. ofParts];
+            void Swap() => others = others.ConvertAll(one => one.Swap());
+            Swap();
+            conversions.Apply(instance, isMissing, reader.Usage, new(ofParts, Swap));
+            Swap();
+            old = [.. others.Take(old.Length)];
         }
 
         if (isCommand && !typeof(T).IsValueType)

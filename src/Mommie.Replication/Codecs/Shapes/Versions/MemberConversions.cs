@@ -52,8 +52,9 @@ internal sealed class MemberConversions
     /// <summary>Fills the members that are due, while the removed ones have their values.</summary>
     /// <param name="instance">An object that has been read and initialised.</param>
     /// <param name="isMissing">Whether its document lacked a member that this version has.</param>
-    /// <param name="ofParts">If a caller wrote it, the removed members of its parts. Otherwise null.</param>
-    public void Apply(object instance, Func<StoredMember, bool> isMissing, List<RemovedValue>? ofParts)
+    /// <param name="usage">What it is.</param>
+    /// <param name="old">The removed members.</param>
+    public void Apply(object instance, Func<StoredMember, bool> isMissing, Usage usage, OldMembers old)
     {
         foreach (var (member, compute) in conversions)
         {
@@ -67,23 +68,32 @@ internal sealed class MemberConversions
                             && IsEmpty(member.Field!, instance)
                             && conversions.Exists(later => isMissing(later.Member))
                         )
-                        || (ofParts is not null && SetsOnlyOldMembers(instance, member.Field!, ofParts));
+                        || (usage == Usage.Command && IsOverridden(instance, member, compute, old));
             if (isDue)
             {
-                member.Field!.SetValue(instance, Compute(instance, member, compute));
+                Fill(instance, member, compute, usage);
             }
         }
     }
 
-    // The readers take several kinds of exception for bytes of an older format, and would try again without the conversion.
-    private static object? Compute(object instance, StoredMember member, MethodInfo compute)
+    private static void Fill(object instance, StoredMember member, MethodInfo compute, Usage usage)
     {
         try
         {
-            return compute.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [], null);
+            member.Field!.SetValue(
+                instance,
+                compute.Invoke(instance, BindingFlags.DoNotWrapExceptions, null, [], null)
+            );
         }
         catch (Exception e) when (!LocalFaults.Includes(e))
         {
+            // At a client this is a result from before the switch. Its caller must be able to read the value, to repair it.
+            if (usage == Usage.General && CodecContext.Current?.Version == VersionView.Any)
+            {
+                return;
+            }
+
+            // The readers take several other kinds of exception for bytes of an older format, and would try again without the conversion.
             throw new ArgumentException(
                 $"the conversion to {TypeNames.Short(instance.GetType())}.{member.SourceName} failed: {e.Message}",
                 e
@@ -123,12 +133,34 @@ internal sealed class MemberConversions
 
     // A caller sends every member that its build has, so only a comparison with a new instance shows which it has set. If it has
     // set no old one, the new one stands, even as a default.
-    private bool SetsOnlyOldMembers(object instance, FieldInfo successor, List<RemovedValue> ofParts)
+    private bool IsOverridden(object instance, StoredMember successor, MethodInfo compute, OldMembers old)
     {
         bool IsUnset(FieldInfo field) =>
             (fresh.Value is { } other && AreAlike(shapes, field.GetValue(instance), field.GetValue(other)))
             || (IsEmpty(field, instance) && (fresh.Value is null || IsEmpty(field, fresh.Value)));
-        return IsUnset(successor)
-            && !(removed.TrueForAll(IsUnset) && ofParts.TrueForAll(one => IsEmpty(one.Field, one.Owner)));
+        if (removed.TrueForAll(IsUnset) && old.OfParts.TrueForAll(one => IsEmpty(one.Field, one.Owner)))
+        {
+            return false;
+        }
+
+        if (IsUnset(successor.Field!))
+        {
+            return true;
+        }
+
+        // One of the two is stale, as after `price with { Cents = 700 }`. Choosing the wrong one would lose an acknowledged write.
+        var due = HeldObjects.ValueOf(() => compute.Invoke(instance, []));
+        old.Swap();
+        var withoutOld = HeldObjects.ValueOf(() => compute.Invoke(instance, []));
+        old.Swap();
+        return AreAlike(shapes, due, successor.Field!.GetValue(instance)) || AreAlike(shapes, due, withoutOld)
+            ? false
+            : throw new ArgumentException(
+                $"{TypeNames.Short(instance.GetType())}.{successor.SourceName} contradicts the removed member that it replaces: set only one of them"
+            );
     }
+
+    /// <param name="OfParts">In a command, the removed members of the object's parts.</param>
+    /// <param name="Swap">Takes the values of all removed members away, or gives them back.</param>
+    internal sealed record OldMembers(List<RemovedValue> OfParts, Action Swap);
 }
