@@ -253,7 +253,8 @@ let private explored
         if simulated then
             plan.Temporal
             |> List.filter (fun p -> walked |> Option.forall (fun (q, _) -> q.Name <> p.Name))
-            |> List.map (onlyWalked model)
+            |> List.map (fun p ->
+                onlyWalked model p (e.Walked |> Option.bind _.Judged.TryFind(p.Name) |> Option.defaultValue 0L))
         else
             answers |> List.choose (undecided written model)
 

@@ -256,15 +256,17 @@ type private Divider(units: IUnits, options: Options, resolved: ResolvedModel, p
                     }
             )
 
-        let walk (property: Property) : Lazy<Result<(string * Liveness.Temporal.Answer) option, Refusal>> =
+        let walk
+            (property: Property)
+            : Lazy<Result<(string * Liveness.Temporal.Answer) option * Map<string, int64>, Refusal>> =
             this.Declare(
                 $"walks of PROPERTY {property.Name}",
                 "",
                 1.0,
-                Option.isSome,
+                fst >> Option.isSome,
                 fun permitted _ _ ->
-                    SafetySearch.walkProperty permitted resolved walks property
-                    |> Option.map (fun answer -> property.Name, answer)
+                    let answer, judged = SafetySearch.walkProperty permitted resolved walks property
+                    answer |> Option.map (fun found -> property.Name, found), judged
             )
 
         let ranges = List.map range (rangesOf units.Count walks.Count)
@@ -276,9 +278,24 @@ type private Divider(units: IUnits, options: Options, resolved: ResolvedModel, p
                     match ofWalks options (List.ofSeq (searched (List.indexed ranges)).Values) with
                     | sum when sum.Violation.IsSome || sum.Stopped.IsSome -> sum
                     | sum ->
-                        { sum with
-                            Refuted = List.tryPick taken properties
-                        }
+                        // A single simulation ends with the first property that is violated.
+                        let add (sum: Established) (walked: Lazy<Result<_, Refusal>>) : Established =
+                            if sum.Refuted.IsSome then
+                                sum
+                            else
+                                let refuted, judged = taken walked
+
+                                { sum with
+                                    Refuted = refuted
+                                    Walked =
+                                        sum.Walked
+                                        |> Option.map (fun w ->
+                                            { w with
+                                                Judged = Map.foldBack Map.add judged w.Judged
+                                            })
+                                }
+
+                        List.fold add sum properties
         }
 
     member _.Goals(file: string) : Lazy<(Reachable * Reachability.Answer) list> =

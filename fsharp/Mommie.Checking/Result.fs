@@ -183,6 +183,8 @@ type Walked =
         Made: int64
         /// walks that ended where no step changes the state
         Ended: int64
+        /// walks that ended because their draws found no step, although there may be one
+        Undrawn: int64
         /// walks that ended where every step that changes the state leads out of BOUND
         Left: int64
         /// walks that ended because they were as long as allowed
@@ -193,6 +195,8 @@ type Walked =
         Uncounted: bool
         /// the steps of the violating walk as it was found; what is told is made from it by leaving out steps
         Found: int option
+        /// by temporal property, the fair runs of which it was evaluated
+        Judged: Map<string, int64>
         /// as `Branches.watch` notes them
         Outcomes: Set<string>
         /// the runs that were kept

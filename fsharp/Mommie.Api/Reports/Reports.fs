@@ -227,6 +227,8 @@ type Simulation =
         Depth: int64
         /// The walks that ended because no step changes the state.
         Ended: int64
+        /// The walks that ended because their draws found no step, although there may be one.
+        Undrawn: int64
         /// The walks that ended where every step that changes the state leads out of BOUND.
         OutsideBound: int64
         /// The walks that ended because they were as long as allowed.

@@ -343,6 +343,7 @@ let private simulation
             Seed = asked.Seed
             Depth = int64 asked.Depth
             Ended = walked.Ended
+            Undrawn = walked.Undrawn
             OutsideBound = walked.Left
             CutShort = walked.CutShort
             Brief = walked.Brief

@@ -206,11 +206,19 @@ let private change
     let named, problems = given |> List.map members.Named |> List.unzip
     let items = kept @ named
 
+    // A condition that stays may undo a wider one, so the report shows it. Setting it again changes nothing.
+    let shown =
+        (if given |> List.exists _.IsBound then
+             kept |> List.filter _.IsBound
+         else
+             [])
+        @ named
+
     {
         ChangedModel.Name = name
         ChangedModel.Items = items
         ChangedModel.Options = options |> List.map _.Path
-        ChangedModel.Changes = named |> List.map lineOf |> String.concat " "
+        ChangedModel.Changes = shown |> List.map lineOf |> String.concat " "
         ChangedModel.Text = String.concat "\n" [ $"MODEL {name} {{"; yield! List.map (lineOf >> (+) "  ") items; "}" ]
     },
     List.concat problems

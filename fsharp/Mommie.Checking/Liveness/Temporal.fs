@@ -510,6 +510,9 @@ type PropertyWalks private (options: Options, plan: Plan, started: Started, walk
         | NoValue _
         | Unsupported _ -> None
 
+    /// As `Walker.Judged`.
+    member _.Judged: int64 = walker.Judged
+
     /// The answer where a walk violates the property.
     member _.Answer(v: Violation) : Answer =
         { answer Verdict.Violated (Some v) walker.Steps [ $"PROPERTY {v.Property}: violated by a random walk" ] with

@@ -122,6 +122,7 @@ type Walker(started: Started, placements: (Value * Value) list) =
         |]
 
     let mutable steps = 0L
+    let mutable judged = 0L
     let weighed: StepId[] = movesOf started.World
     let scheduler = Scheduler(started.World, weighed)
     let indices = dict [ for index, move in Array.indexed weighed -> move, index ]
@@ -251,6 +252,9 @@ type Walker(started: Started, placements: (Value * Value) list) =
     /// The steps that were taken or looked for.
     member _.Steps = steps
 
+    /// The walks that became fair runs, of which the property was evaluated.
+    member _.Judged: int64 = judged
+
     /// Whether there is a state to set out from.
     member _.CanStart: bool = starts.Length > 0
 
@@ -265,7 +269,12 @@ type Walker(started: Started, placements: (Value * Value) list) =
         let cases, conditions = prefix.Cases
 
         complete dice states
-        |> Option.filter (fun cycle -> cases |> List.exists (fun case -> isTrueOf conditions states cycle case.Formula))
+        |> Option.filter (fun cycle ->
+            let isViolated =
+                cases |> List.exists (fun case -> isTrueOf conditions states cycle case.Formula)
+
+            judged <- judged + 1L
+            isViolated)
         |> Option.map (fun _ -> List.ofSeq states)
 
 /// Takes the walks, or as many as fit into so many steps: the states of the first that violates the property.

@@ -220,12 +220,15 @@ let silent (model: Model) (covered: Coverage list) : Diagnostic list =
             c.Span
             (sprintf "transition %s of %s never fired in MODEL %s" c.Transition c.Role model.Name))
 
-/// The warning for a property that was only walked.
-let onlyWalked (model: Model) (p: Property) : Diagnostic =
+/// The warning for a property in a simulation, which evaluated it of so many fair runs.
+let onlyWalked (model: Model) (p: Property) (judged: int64) : Diagnostic =
     notDecided
         model
         p
-        "no random walk violates it, but other runs were not checked"
+        (if judged > 0L then
+             $"""it was only checked on {Budgets.counted judged "random walk"}"""
+         else
+             "no random walk checked it")
         "Check the MODEL without simulating it."
 
 /// The warning for a property whose search gave no verdict.

@@ -109,6 +109,7 @@ let ofWalks (options: Options) (ranges: Established list) : Established =
                 { leader.Walked.Value with
                     Made = List.sumBy _.Made walks
                     Ended = List.sumBy _.Ended walks
+                    Undrawn = List.sumBy _.Undrawn walks
                     Left = List.sumBy _.Left walks
                     CutShort = List.sumBy _.CutShort walks
                     Brief = List.sumBy _.Brief walks

@@ -169,11 +169,14 @@ let withoutNesting
         "the MODEL's states have very many successors, so a short search with `DEPTH 0;` came first, and found this run; "
         + "the MODEL may have a shorter one. Add that item to check your fix"
 
+    // The probe ignores BOUND, so what it notes about lies must not count for the search.
+    let probed: Plan.Plan = { plan with LieLog = LieLog.Log() }
+
     if
         isWanted options
         && not options.Manner.IsSimulation
         && Explosion.Suggestions.nestsByDefault plan
-        && Refusals.guarded resolved plan (hasDearState options) |> Result.contains true
+        && Refusals.guarded resolved probed (hasDearState options) |> Result.contains true
     then
         Some(tryPart search short (resolved.Program, shallow))
         |> Option.filter (fun result -> result.Verdict.IsViolated && replays result)

@@ -56,6 +56,13 @@ type private PropertyWalker(options: Options, resolved: ResolvedModel.ResolvedMo
     /// The property that the latest walks violated.
     member _.Found: (Property * Liveness.Temporal.Answer) option = found
 
+    /// As `Walked.Judged`.
+    member _.Judged: Map<string, int64> =
+        Map
+            [
+                for p, w in (if walks.IsValueCreated then walks.Value else []) -> p.Name, w.Judged
+            ]
+
     /// Whether these walks violate a property.
     member _.Take(asked: Walks, steps: int64) : bool =
         found <-
@@ -265,7 +272,12 @@ let private conclude (task: Task) (options: Options) (settled: Settled) : Establ
             e.Walked
             |> Option.map (fun walked ->
                 { walked with
-                    Kept = Reconstruction.kept task.Started task.Placements e
+                    Judged = task.Walker.Judged
+                    Kept =
+                        if isRefuted then
+                            []
+                        else
+                            Reconstruction.kept task.Started task.Placements e
                 })
         Attempt = settled.Attempt
         Reductions = options.Reductions |> Set.filter (isListed task settled.Attempt)
@@ -303,15 +315,15 @@ let search
     |> Option.defaultWith (fun () -> settle task options (attempt ()) None)
     |> conclude task options
 
-/// A simulation's walks through one temporal property, and its answer if they violate it.
+/// A simulation's walks through one temporal property: its answer if they violate it, and `Walked.Judged`.
 let walkProperty
     (requested: Options)
     (resolved: ResolvedModel.ResolvedModel)
     (walks: Walks)
     (property: Property)
-    : Liveness.Temporal.Answer option =
+    : Liveness.Temporal.Answer option * Map<string, int64> =
     let walker = PropertyWalker(suited requested, resolved, [ property ])
 
     walker.Take(walks, System.Int64.MaxValue) |> ignore
 
-    Option.map snd walker.Found
+    Option.map snd walker.Found, walker.Judged

@@ -75,7 +75,7 @@ internal sealed class SimulatedRun
         Clocks = new(system.Plan, dice.Other(-3));
         watch = new(system, judge, Clocks);
         var hasFaults = rehearsed is null && !system.IsFaultless;
-        var weights = new SwarmWeights(system, seed);
+        var weights = new SwarmWeights(system, hasFaults && seed % 4 == 1 ? dice.Other(-5) : null);
         var punctual = FastTimers.Without(system, timersOff);
         TimedPlan = weights.Delay(punctual);
         var weather = Weather.Of(punctual, system.Scale, dice.Other(1));

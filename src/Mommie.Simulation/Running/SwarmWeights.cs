@@ -6,12 +6,14 @@ namespace Mommie.Simulation;
 /// One run in four favours some INPUTs and timers over others, as the model checker's walks favour transitions. A node fires whatever
 /// is enabled, so calls and timers are all that a run can weigh.
 /// </summary>
-internal sealed class SwarmWeights(SimulatedSystem system, ulong seed)
+/// <param name="system">The program.</param>
+/// <param name="seeded">Decides the weights; null in the other runs.</param>
+internal sealed class SwarmWeights(SimulatedSystem system, Dice? seeded)
 {
     private const int MostInputDoublings = 8;
     private const int MostTimerDoublings = 3;
 
-    private readonly Dice? dice = system.VariesSchedules && seed % 4 == 1 ? new Dice(seed).Other(-5) : null;
+    private readonly Dice? dice = system.VariesSchedules ? seeded : null;
 
     /// <summary>The plan with some timers late. A DEADLINE may not be late, so its duration stays.</summary>
     internal Plan Delay(Plan plan) =>

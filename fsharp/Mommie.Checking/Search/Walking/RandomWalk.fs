@@ -90,7 +90,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
     let mutable longest = 0
     let mutable worst: (Trail * FaultKind * Shorten.Taken option) option = None
     let mutable kept: Trail list = []
-    let ended = Array.zeroCreate<int64> 4
+    let ended = Array.zeroCreate<int64> 5
 
     initial request.Started request.Placements (fun state ->
         if request.Cancel.IsCancellationRequested then
@@ -164,6 +164,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
             | End.Fault(kind, failing) when worst |> Option.forall (fun (known, _, _) -> w.Trail.Length < known.Length) ->
                 worst <- Some(w.Trail, kind, failing)
             | End.Brief -> ended[3] <- ended[3] + 1L
+            | End.Undrawn -> ended[4] <- ended[4] + 1L
             | End.Fault _
             | End.Stopped -> ()
 
@@ -251,6 +252,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
     {
         Made = made
         Ended = ended[0]
+        Undrawn = ended[4]
         Left = ended[1]
         CutShort = ended[2]
         Brief = ended[3]
@@ -264,5 +266,6 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
                 | _ -> w.Length)
         Outcomes = walkers |> Seq.collect _.Outcomes |> Set.ofSeq
         Kept = []
+        Judged = Map.empty
     },
     List.map (passing isWhole common.Moves.Moves) (if worst.IsSome then [] else kept)

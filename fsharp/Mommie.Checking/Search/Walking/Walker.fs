@@ -26,6 +26,8 @@ open Mommie.Checking.Search.Trail
 type End =
     /// no step changes the state
     | Stuck
+    /// no listed step does, and the draws found none
+    | Undrawn
     | Bound
     | Depth
     /// it began in an archived state, and has taken its few steps from there
@@ -83,6 +85,7 @@ type Walker(course: Course, started: Started) =
     let rejected = HashSet<struct (int * int)>()
     let beyond: int[] = Array.zeroCreate (2 * moves)
     let mutable hasLeftBound = false
+    let mutable hasMissed = false
     let mutable bias: Bias = course.Scheduler.Uniform
     let mutable lies = 0
 
@@ -205,6 +208,7 @@ type Walker(course: Course, started: Started) =
         match mover.Draw(option % moves, trail.Vector, draw) with
         | None ->
             misses[option] <- min 20 (misses[option] + 1)
+            hasMissed <- true
             None
         | Some({ Failure = Some why } as way) ->
             let failing: Shorten.Taken =
@@ -249,6 +253,7 @@ type Walker(course: Course, started: Started) =
             rejected.Clear()
 
         hasLeftBound <- false
+        hasMissed <- false
         let mutable result = None
 
         // Once the budget of lies is spent, a walk still lies if nothing else is left to do.
@@ -270,7 +275,14 @@ type Walker(course: Course, started: Started) =
                     | taken -> taken
 
         result
-        |> Option.defaultValue (trail, Some(if hasLeftBound then End.Bound else End.Stuck))
+        |> Option.defaultValue (
+            trail,
+            Some(
+                if hasLeftBound then End.Bound
+                elif hasMissed then End.Undrawn
+                else End.Stuck
+            )
+        )
 
     let count (trail: Trail) : unit =
         passed <- passed + 1L

@@ -65,7 +65,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
                 "searched",
                 m.MaxDepth > 0 ? $"depth-first, runs of {Words.Count(m.MaxDepth, "step")} at most" : "depth-first"
             );
-        if (m.FoundBy == "walk")
+        if (m.FoundBy == "walk" && m.Simulation is null)
             yield return new("found by", "a random walk beside the search, so the run may not be the shortest");
         foreach (var fact in RandomWalks(m))
             yield return fact;
@@ -85,7 +85,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
         foreach (var untaken in m.Simulation?.Untaken ?? [])
             yield return new(
                 "never taken",
-                $"{untaken.Branch} in {untaken.Transition}, at {untaken.Span.File}({untaken.Span.StartLine})",
+                $"{untaken.Branch} in {untaken.Transition}, at {untaken.Span.File}({untaken.Span.StartLine},{untaken.Span.StartColumn})",
                 IsWarning: true
             );
         foreach (var fact in m.CrossCheck is { } crossCheck ? CrossCheckText.Facts(crossCheck) : [])
@@ -124,6 +124,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
         yield return new(
             "walks",
             $"{Words.Number(s.Ended)} ended in a final state, "
+                + (s.Undrawn > 0 ? $"{Words.Number(s.Undrawn)} found no step among too many to list, " : "")
                 + $"{Words.Number(s.OutsideBound)} went outside BOUND, "
                 + $"{Words.Number(s.CutShort)} cut short at the depth"
                 + (s.Brief > 0 ? $", {Words.Number(s.Brief)} briefly continued an earlier walk" : "")

@@ -49,12 +49,11 @@ internal sealed class Describer
         from type in ApplicationTypes.Bases(machine)
         from member in StoredMember
             .AllFieldsOf(type)
-            .Where(field => TypeNames.DefinitionOf(field.FieldType) == typeof(PagedDictionary<,>))
+            .Where(field => field.FieldType.Assembly == typeof(Describer).Assembly)
             .Append<MemberInfo>(type)
         let names = member.GetCustomAttribute<TupleElementNamesAttribute>(inherit: false)?.TransformNames
         where names is not null
-        group member by string.Join(", ", names) into alike
-        select alike.Key;
+        select string.Join(", ", names);
 
     private static List<T>? NullIfEmpty<T>(IEnumerable<T> items) => items.ToList() is [_, ..] list ? list : null;
 

@@ -31,8 +31,8 @@ internal sealed class TypeDifferences
                 .SelectMany(from => new TypeDifferences(stored.In(from), built.In(from), version + 1).Find())
                 .Distinct(),
             .. OfDictionaries(stored, built, version + 1),
-            .. from old in (stored.Tuples ?? []).Except(built.Tuples ?? [])
-            from now in (built.Tuples ?? []).Except(stored.Tuples ?? [])
+            .. from old in Surplus(stored.Tuples, built.Tuples)
+            from now in Surplus(built.Tuples, stored.Tuples)
             where old.Split(", ").ToHashSet().SetEquals(now.Split(", "))
             select $"the elements of the state machine's tuple ({now}) are in another order: keep {old}",
         ];
@@ -57,6 +57,13 @@ internal sealed class TypeDifferences
                 $"the number of PagedDictionaries has changed from {before} to {after}: keep the Snapshot of each existing version as it is, and add or drop one only in a new version, such as {next}",
             ];
     }
+
+    // Two dictionaries may have tuples with the same names.
+    private static IEnumerable<string> Surplus(IReadOnlyList<string>? own, IReadOnlyList<string>? other) =>
+        (own ?? [])
+            .CountBy(names => names)
+            .Where(one => one.Value > (other ?? []).Count(one.Key.Equals))
+            .Select(one => one.Key);
 
     // An element may be renamed, but not to the name of another.
     private static bool HasMoved(IReadOnlyList<string?> old, IReadOnlyList<string?> now) =>

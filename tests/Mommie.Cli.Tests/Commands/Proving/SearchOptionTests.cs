@@ -53,6 +53,67 @@ public sealed class SearchOptionTests
     }
 
     [Fact]
+    public void A_property_that_cannot_be_walked_is_not_said_to_pass()
+    {
+        const string Program = """
+            PROGRAM Silent
+            ROLE Node N;
+            FAULTS { N BYZANTINE AT MOST 1; }
+            RECORD Go { }
+            NODE Node IN N { VAR Int x <- 0; TRANSITION Hear WHEN [N >= 1, ME, NOONE] Go @@{ x <- 1; @@} }
+            PROPERTY Seven : FORALL n IN CORRECT(N) : ALWAYS n.x == 7
+            MODEL small { N = { a, b }; LIES AT MOST 0; }
+            """;
+        Assert.Contains("no random walk checked it", Tool.RunWith(Program, "verify", "-", "--simulate", "9").Output);
+    }
+
+    [Fact]
+    public void A_walk_whose_draws_miss_has_not_reached_a_final_state()
+    {
+        const string Program = """
+            PROGRAM Rare
+            ROLE Node N;
+            ROLE Leader L;
+            FAULTS { N BYZANTINE AT MOST 2; }
+            RECORD Report { Int x; }
+            NODE Leader IN L {
+              VAR Int total <- 0;
+              TRANSITION Collect WHEN [q N >= 2, ME, NOONE] Report r {{ x == *xs; }} WHERE SUM(xs) == 399 @@{ total <- 1; @@}
+            }
+            INVARIANT Fine : FORALL l IN L : l.total == 0
+            MODEL m { N = { a, b }; L = { l1 }; FAULTY = { a, b }; INT 0 .. 200; }
+            """;
+        var walks = Model(Program, "--simulate", "2").GetProperty("simulation");
+        Assert.Equal((0, 2), (walks.GetProperty("ended").GetInt32(), walks.GetProperty("undrawn").GetInt32()));
+    }
+
+    [Fact]
+    public void A_property_says_how_many_walks_it_got() =>
+        Assert.Contains(
+            "it was only checked on 9 random walks",
+            Tool.RunWith(
+                Holding + "\nPROPERTY Stays : FORALL n IN N : ALWAYS n.count >= 0",
+                "verify",
+                "-",
+                "--simulate",
+                "9"
+            ).Output
+        );
+
+    [Fact]
+    public void A_condition_that_outlasts_a_wider_bound_is_shown() =>
+        Assert.Contains(
+            "BOUND 1 >= count; BOUND count <= 4;",
+            Tool.RunWith(
+                Programs.Counter(Programs.Holding, "BOUND 1 >= count;"),
+                "verify",
+                "-",
+                "--set",
+                "BOUND count <= 4"
+            ).Output
+        );
+
+    [Fact]
     public void A_miss_names_the_branches_that_were_reached_but_never_taken()
     {
         const string Program = """
@@ -77,7 +138,7 @@ public sealed class SearchOptionTests
             untaken.EnumerateArray().Select(branch => $"{branch.GetProperty("branch")} {branch.GetProperty("line")}")
         );
         Assert.Matches(
-            @"never taken \(small\) +the branch for TRUE in Node.Add, at .*\(9\)",
+            @"never taken \(small\) +the branch for TRUE in Node.Add, at .*\(9,\d+\)",
             Tool.RunWith(Program, "verify", "-", "--simulate", "200").Output
         );
     }
@@ -112,7 +173,7 @@ public sealed class SearchOptionTests
         Assert.Equal("undecided", model.GetProperty("verdict").GetString());
         Assert.Equal("simulation", model.GetProperty("search").GetString());
         Assert.Equal(
-            """{"walks":3,"made":3,"seed":5,"depth":2,"ended":0,"outsideBound":0,"cutShort":3,"brief":0,"uncounted":false,"found":null,"neverTaken":[]}""",
+            """{"walks":3,"made":3,"seed":5,"depth":2,"ended":0,"undrawn":0,"outsideBound":0,"cutShort":3,"brief":0,"uncounted":false,"found":null,"neverTaken":[]}""",
             JsonSerializer.Serialize(model.GetProperty("simulation"))
         );
         Assert.Equal(6, model.GetProperty("coverage")[0].GetProperty("fired").GetInt32());

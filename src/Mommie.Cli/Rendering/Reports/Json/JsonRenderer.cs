@@ -402,6 +402,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         json.WriteNumber("seed", s.Seed);
         json.WriteNumber("depth", s.Depth);
         json.WriteNumber("ended", s.Ended);
+        json.WriteNumber("undrawn", s.Undrawn);
         json.WriteNumber("outsideBound", s.OutsideBound);
         json.WriteNumber("cutShort", s.CutShort);
         json.WriteNumber("brief", s.Brief);
