@@ -44,10 +44,11 @@ def seconds_to_find(path: Path, seed: int, options: argparse.Namespace) -> float
         check=False,
         preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_CPU, (options.limit, options.limit)),
     )
-    if result.returncode > VIOLATED:
+    spent = children_cpu() - before
+    if result.returncode > VIOLATED and spent < options.limit:
         report = json.loads(result.stdout or "{}")
         warn(f"exit code {result.returncode}: {[d['message'] for d in report.get('diagnostics', [])][:1]}")
-    return children_cpu() - before if result.returncode == VIOLATED else math.inf
+    return spent if result.returncode == VIOLATED else math.inf
 
 
 def median_time(path: Path, options: argparse.Namespace) -> tuple[float, list[float]]:
