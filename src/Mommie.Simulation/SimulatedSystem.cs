@@ -90,7 +90,7 @@ public sealed class SimulatedSystem
 
     internal ClusterScale Scale { get; }
 
-    /// <summary>Whether some runs have <see cref="SwarmWeights"/>, and further ones are made without <see cref="FastTimers"/>.</summary>
+    /// <summary>Whether further runs are made with <see cref="SwarmWeights"/>, and without <see cref="FastTimers"/>.</summary>
     internal bool VariesSchedules { get; init; }
 
     /// <summary>The amount of each of the <see cref="Budgets"/>.</summary>

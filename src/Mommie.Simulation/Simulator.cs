@@ -25,20 +25,27 @@ public static class Simulator
         ArgumentNullException.ThrowIfNull(progress);
         var result = new SimulationResult();
         List<Series> all = [.. FastTimers.Thresholds(system).Select(timersOff => new Series(timersOff))];
+        if (SwarmWeights.Apply(system))
+        {
+            all.Add(all[^1] with { IsWeighted = true });
+        }
+
         while (
             !cancel.IsCancellationRequested
-            && all.Where(s => s.Steps < steps && s.Runs < system.MostRuns).MinBy(s => s.Steps) is { } series
+            && all.Where(s => s.Spent < steps && s.Runs < system.MostRuns).MinBy(s => s.Spent) is { } series
         )
         {
             var next = unchecked(seed + series.Runs);
-            var run = new SimulatedRun(system, (ulong)next, timersOff: series.TimersOff);
+            var run = new SimulatedRun(system, (ulong)next, timersOff: series.TimersOff, isWeighted: series.IsWeighted);
             run.Run(Left(series.Steps), Left(series.SettlingSteps), cancel);
-            all[all.IndexOf(series)] = series.After(run);
-            result = WithFindings(series.TimersOff == 0 ? Counted(result, all[0], run, next) : result, run, next) with
+            var index = all.IndexOf(series);
+            all[index] = series.After(run);
+            result = WithFindings(index == 0 ? Counted(result, all[0], run, next) : result, run, next) with
             {
-                WithoutTimers = [.. all.Skip(1).Where(s => s.Runs > 0)],
+                WithoutTimers = [.. all.Skip(1).Where(s => s.Runs > 0 && !s.IsWeighted)],
+                Weighted = all.Where(s => s.IsWeighted).Sum(s => s.Runs),
             };
-            progress(all.Sum(s => s.Steps) / all.Count);
+            progress(all.Sum(s => Math.Min(s.Spent, steps)) / all.Count);
             if (run.Violation is { } violation)
             {
                 return result with { Failure = Failure(system, next, run, violation, cancel) };
@@ -158,6 +165,9 @@ public sealed record SimulationResult
 
     /// <summary>The further runs, in which fast timers were off.</summary>
     internal IReadOnlyList<Series> WithoutTimers { get; init; } = [];
+
+    /// <summary>How many further runs had <see cref="SwarmWeights"/>.</summary>
+    internal long Weighted { get; init; }
 
     /// <summary>The transitions of honest nodes, as <c>Role.Name</c>.</summary>
     internal ImmutableSortedSet<string> Transitions { get; init; } =

@@ -10,9 +10,22 @@ namespace Mommie.Simulation;
 /// <param name="SettlingSteps">The steps in which they settled.</param>
 internal sealed record Series(long TimersOff, long Runs = 0, long Steps = 0, long SettlingSteps = 0)
 {
+    private const int WeightedShare = 4;
+
+    /// <summary>Whether its runs have <see cref="SwarmWeights"/>.</summary>
+    internal bool IsWeighted { get; init; }
+
+    /// <summary>How many of the simulation's steps it has used up. A weighted series gets a quarter as many as the others.</summary>
+    internal long Spent => IsWeighted ? Steps * WeightedShare : Steps;
+
     internal Series After(SimulatedRun run)
     {
         var settling = run.Settling?.Steps ?? 0;
-        return new(TimersOff, Runs + 1, Steps + Math.Max(run.Steps - settling, 1), SettlingSteps + settling);
+        return this with
+        {
+            Runs = Runs + 1,
+            Steps = Steps + Math.Max(run.Steps - settling, 1),
+            SettlingSteps = SettlingSteps + settling,
+        };
     }
 }

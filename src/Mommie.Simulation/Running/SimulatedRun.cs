@@ -64,7 +64,14 @@ internal sealed class SimulatedRun
     /// <param name="seed">Decides everything.</param>
     /// <param name="rehearsed">Takes what is said in a run in which nobody fails; null for any other run.</param>
     /// <param name="timersOff">The timers of at most this many microseconds never fire.</param>
-    internal SimulatedRun(SimulatedSystem system, ulong seed, Action<Statement>? rehearsed = null, long timersOff = 0)
+    /// <param name="isWeighted">Whether it has <see cref="SwarmWeights"/>.</param>
+    internal SimulatedRun(
+        SimulatedSystem system,
+        ulong seed,
+        Action<Statement>? rehearsed = null,
+        long timersOff = 0,
+        bool isWeighted = false
+    )
     {
         this.system = system;
         var dice = new Dice(seed);
@@ -75,7 +82,7 @@ internal sealed class SimulatedRun
         Clocks = new(system.Plan, dice.Other(-3));
         watch = new(system, judge, Clocks);
         var hasFaults = rehearsed is null && !system.IsFaultless;
-        var weights = new SwarmWeights(system, hasFaults && seed % 4 == 1 ? dice.Other(-5) : null);
+        var weights = new SwarmWeights(system, isWeighted ? dice.Other(-5) : null);
         var punctual = FastTimers.Without(system, timersOff);
         TimedPlan = weights.Delay(punctual);
         var weather = Weather.Of(punctual, system.Scale, dice.Other(1));

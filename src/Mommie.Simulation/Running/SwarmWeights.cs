@@ -3,17 +3,23 @@ using Mommie.Runtime.Modules.Plans;
 namespace Mommie.Simulation;
 
 /// <summary>
-/// One run in four favours some INPUTs and timers over others, as the model checker's walks favour transitions. A node fires whatever
+/// The runs of one <see cref="Series"/> favour some INPUTs and timers over others, as the model checker's walks favour transitions. A node fires whatever
 /// is enabled, so calls and timers are all that a run can weigh.
 /// </summary>
 /// <param name="system">The program.</param>
-/// <param name="seeded">Decides the weights; null in the other runs.</param>
-internal sealed class SwarmWeights(SimulatedSystem system, Dice? seeded)
+/// <param name="dice">Decides the weights; null in the other runs.</param>
+internal sealed class SwarmWeights(SimulatedSystem system, Dice? dice)
 {
     private const int MostInputDoublings = 8;
     private const int MostTimerDoublings = 3;
 
-    private readonly Dice? dice = system.VariesSchedules ? seeded : null;
+    /// <summary>Whether the program has anything to weigh.</summary>
+    internal static bool Apply(SimulatedSystem system) =>
+        system.VariesSchedules
+        && (
+            system.Plan.Timeouts.Keys.Except(system.Program.DeadlineDurations).Any()
+            || system.Program.Roles.Any(role => role.Inputs.Count > 1)
+        );
 
     /// <summary>The plan with some timers late. A DEADLINE may not be late, so its duration stays.</summary>
     internal Plan Delay(Plan plan) =>

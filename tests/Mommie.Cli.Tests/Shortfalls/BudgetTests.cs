@@ -159,6 +159,7 @@ public sealed class BudgetTests
         var usual = quiet.GetProperty("runs").GetInt64();
         Assert.InRange(beating.GetProperty("runs").GetInt64(), 1, usual / 2);
         Assert.InRange(beating.GetProperty("runsWithoutFastTimers").GetInt64(), usual * 3 / 4, usual * 3 / 2);
+        Assert.InRange(beating.GetProperty("weightedRuns").GetInt64(), 1, usual);
     }
 
     [Theory]

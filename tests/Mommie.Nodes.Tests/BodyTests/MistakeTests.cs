@@ -88,7 +88,7 @@ public sealed class MistakeTests
     public void A_body_that_throws_is_shown_with_its_bindings() =>
         Assert.Matches(
             @"(?s)The body throws: .*with m = m\d.*with p = Pledge\(0\).*CONST limit = ",
-            Failure(Levy, "40 / p.Amount")
+            Failure(Levy, $"(0 / p.Amount) + {Levy}")
         );
 
     private static string Read(string file) => File.ReadAllText(Repository.PathOf("tests", "cases", "bodies", file));

@@ -19,6 +19,7 @@ internal static class SimulationJson
         json.WriteNumber("settlingRuns", report.Result.Settling);
         json.WriteNumber("judgedRuns", report.Result.Judged);
         json.WriteNumber("runsWithoutFastTimers", report.Result.WithoutTimers.Sum(series => series.Runs));
+        json.WriteNumber("weightedRuns", report.Result.Weighted);
         json.WriteNumber("firings", report.Result.Firings);
         json.WriteNumber("restarts", report.Result.Restarts);
         json.WriteNumber("snapshots", report.Result.Snapshots);
