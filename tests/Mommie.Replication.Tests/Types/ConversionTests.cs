@@ -15,6 +15,10 @@ public sealed class ConversionTests
         Assert.Equal(["banned"], Decode<User>("""{"Role":"banned","Roles":["user"]}""", Usage.Command).Roles);
 
     [Fact]
+    public void An_old_member_of_another_subclass_is_set() =>
+        Assert.True(Decode<Door>("""{"Position":{"$type":"open"},"IsOpen":false}""", Usage.Command).IsOpen);
+
+    [Fact]
     public void A_command_that_sets_only_a_parts_old_member_is_converted() =>
         Assert.Equal("777", Decode<Order>("""{"Contact":{"Fax":"777"},"Fax":null}""", Usage.Command).Fax);
 
@@ -72,6 +76,25 @@ public sealed class ConversionTests
         public ImmutableList<string> Roles { get; init; } = ["user"];
 
         private ImmutableList<string> OnlyRole() => [Role];
+    }
+
+    [JsonDerivedType(typeof(Opened), "open")]
+    [JsonDerivedType(typeof(Shut), "shut")]
+    internal abstract record Position;
+
+    internal sealed record Opened : Position;
+
+    internal sealed record Shut : Position;
+
+    internal sealed record Door
+    {
+        [Versioned(RemovedIn = 2)]
+        public Position Position { get; init; } = new Shut();
+
+        [Versioned(AddedIn = 2, From = nameof(WasOpened))]
+        public bool IsOpen { get; init; }
+
+        private bool WasOpened() => Position is Opened;
     }
 
     internal sealed record Contact([property: Versioned(RemovedIn = 2)] string? Fax = null);

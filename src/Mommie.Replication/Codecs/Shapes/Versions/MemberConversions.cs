@@ -101,12 +101,16 @@ internal sealed class MemberConversions
         }
     }
 
-    // Classes and collections are equal only by reference.
+    // Classes and collections are equal only by reference, so their bytes are compared. Those do not name the value's own class.
     private static bool AreAlike(ShapeSet shapes, object? one, object? other)
     {
         byte[] BytesOf(object? value) =>
             value is null ? [] : ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value).Bytes;
-        return Equals(one, other) || HeldObjects.ValueOf(() => BytesOf(one).SequenceEqual(BytesOf(other))) is true;
+        return Equals(one, other)
+            || (
+                one?.GetType() == other?.GetType()
+                && HeldObjects.ValueOf(() => BytesOf(one).SequenceEqual(BytesOf(other))) is true
+            );
     }
 
     private static bool IsEmpty(FieldInfo field, object instance) =>
