@@ -137,6 +137,32 @@ public sealed class BudgetTests
 
     [Fact]
     [Integration]
+    public void A_weighted_run_lets_a_slow_timer_overtake_a_quick_one()
+    {
+        using var scratch = new Scratch();
+        var program = scratch.Write(
+            "Race.mommie",
+            """
+            PROGRAM Race
+            ROLE Node N;
+            DURATION quick;
+            DURATION slow;
+            NODE Node IN N {
+              VAR Bool first <- FALSE;
+              VAR Bool late <- FALSE;
+              TRANSITION Quick AFTER quick @@{ first <- TRUE; @@}
+              TRANSITION Slow AFTER slow @@{ late <- !first; @@}
+            }
+            INVARIANT InOrder : FORALL n IN N : !n.late
+            """
+        );
+        var deployment = scratch.Write("race.deploy", "[Timeouts]\n  quick = 200ms;\n  slow = 500ms;\n");
+        var outcome = Tool.Run("simulate", program, "--deployment", deployment, "--allow-unproved", "--steps", "2000");
+        Assert.True(outcome.Code == ExitCode.Refuted, outcome.Output + outcome.Error);
+    }
+
+    [Fact]
+    [Integration]
     public void A_heartbeat_takes_no_run_from_the_rest_of_the_program()
     {
         using var scratch = new Scratch();
