@@ -218,6 +218,7 @@ let private builtins: Test =
                 [
                     Tree.Builtin.Closure
                     Tree.Builtin.Sort
+                    Tree.Builtin.Position
                     Tree.Builtin.Parts
                     Tree.Builtin.Universe
                     Tree.Builtin.Old

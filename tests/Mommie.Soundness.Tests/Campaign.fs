@@ -141,6 +141,7 @@ let private signs: (string * Text.RegularExpressions.Regex) list =
         "EXTENDS", "EXTENDS"
         "CLOSURE", "CLOSURE"
         "SORT", "SORT"
+        "TAIL", "TAIL"
         "WEIGHT", "WEIGHT"
         "a quorum BY weight", "BY STAKE,"
         "FAULTS BY weight", "BY STAKE;"

@@ -43,7 +43,7 @@ async function main() {
     },
   });
   const reserved = keywords();
-  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE']);
+  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'TAIL', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE', 'UNKNOWN', 'REFUSED']);
   let words = 0;
 
   async function colour(scope, ending) {

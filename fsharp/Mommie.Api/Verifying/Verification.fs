@@ -206,6 +206,7 @@ type Verification
                     Diagnostics =
                         onceEach (checks |> List.collect _.Diagnostics)
                         @ firesOnce
+                        @ OpenCalls.warnings source program request (checks |> List.map _.Result)
                         @ List.concat remarks
                         @ proofRemarks
                         @ (if options.CheckModels then

@@ -65,10 +65,16 @@ let decide (started: Started) (earlier: (State * bool) option) (state: State) (f
             Walk.localNames e
             |> Set.forall (fun name -> named |> List.exists (fun n -> n.Name = name))
 
+        // A comparison of principals shows them, and not their positions.
+        let written (side: Expr) : Expr =
+            match side.Node with
+            | BuiltinCall(Builtin.Position, [ _; principal ]) -> principal
+            | _ -> side
+
         let sides =
             match e.Node with
             | Binary((BinaryOp.And | BinaryOp.Or | BinaryOp.Implies), _, _) -> []
-            | Binary(_, a, b) -> [ a; b ]
+            | Binary(_, a, b) -> [ written a; written b ]
             | _ -> []
 
         let rec reads (e: Expr) : Expr list =

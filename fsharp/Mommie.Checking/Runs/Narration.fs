@@ -400,6 +400,10 @@ let private callsOf (printer: Printer) (program: Program) (violated: Violated) (
                         match interval.Ends with
                         | CallHistory.Ending.Answered(step, answer) -> text answer, Some step
                         | CallHistory.Ending.Abandoned step -> $"abandoned at step {step}", None
+                        | CallHistory.Ending.Dismissed(step, means, output) when means.IsRefused ->
+                            $"{text output}, no effect", Some step
+                        | CallHistory.Ending.Dismissed(step, _, output) ->
+                            $"{text output} at step {step}, outcome unknown", None
                         | CallHistory.Ending.Open -> "still open", None
 
                     {

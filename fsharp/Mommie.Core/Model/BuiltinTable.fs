@@ -52,6 +52,8 @@ let row (builtin: Builtin) : Row =
         | Builtin.Append -> 2, [], Cost.Extends
         | Builtin.Concat -> 2, [], Cost.Concatenates
         | Builtin.Slice -> 3, [], Cost.CopiesResult
+        | Builtin.Tail -> 1, [], Cost.CopiesResult
+        | Builtin.Position -> 2, [], Cost.Constant
         | Builtin.Get -> 3, [], Cost.Constant
         | Builtin.Domain -> 1, [], Cost.Keys
         | Builtin.Some -> 1, [], Cost.Constant

@@ -3,6 +3,8 @@
 /// The monitor keeps the set of *possibilities*: an abstract state, with the results of the open calls that have taken effect. A call
 /// closes the set under the open calls. An answer keeps the possibilities in which its call has that result. The calls so far are
 /// linearizable exactly if one remains. A restart resets `waiting`, so the node's open calls stay pending, and are never answered.
+/// An UNKNOWN does the same to one call. A REFUSED keeps the possibilities in which its call has not taken effect, and removes the call
+/// (docs/adr/0096-unanswered-calls.md).
 module Mommie.Core.Model.Monitors
 
 open Mommie.Core.Text
@@ -48,6 +50,11 @@ let portsOf (program: Program) (operation: Operation) : Port * Port =
 
     node.Inputs |> List.find (fun p -> p.Name = operation.Input),
     node.Outputs |> List.find (fun p -> p.Name = operation.Output)
+
+/// The OUTPUT of an UNKNOWN or a REFUSED.
+let portOf (program: Program) (dismissal: Dismissal) : Port =
+    (program.FindNode dismissal.EmittedBy).Outputs
+    |> List.find (fun p -> p.Name = dismissal.Port)
 
 /// Splits the arguments of a call or an answer into the key, if calls have one, and the others.
 let splitKey (monitor: Monitor) (port: Port) (arguments: 'a list) : 'a option * 'a list =
@@ -216,17 +223,23 @@ type private Ghosts(program: Program, claim: Property, monitor: Monitor) =
     let hasKey (key: Expr option) (entry: Expr) : Expr =
         equal (part 1 entry) (defaultArg key (truth true))
 
-    /// What an answer does to the open call with its key, if that is one of this operation.
-    let settle (key: Expr option, result: Expr) (index: int, operation: Operation) : Statement list =
-        let isAnswered (call: Expr) : Expr =
-            exists "waiting" waiting (fun entry ->
-                test
-                    BinaryOp.And
-                    (hasKey key entry)
-                    (equal
-                        (tuple [ part 2 entry; tuple [ make (TRole operation.Caller) Me; part 3 entry ] ])
-                        (tuple [ number index; call ])))
+    /// Whether a call of this operation is the node's open one with the key.
+    let isAwaited (key: Expr option) (index: int, operation: Operation) (call: Expr) : Expr =
+        exists "waiting" waiting (fun entry ->
+            test
+                BinaryOp.And
+                (hasKey key entry)
+                (equal
+                    (tuple [ part 2 entry; tuple [ make (TRole operation.Caller) Me; part 3 entry ] ])
+                    (tuple [ number index; call ])))
 
+    let oneRoundFewer () : Statement =
+        let length = make TInt (BuiltinCall(Builtin.Len, [ rounds ]))
+        assign rounds (make rounds.Type (BuiltinCall(Builtin.Slice, [ rounds; number 1; length ])))
+
+    /// What an answer does to the open call with its key, which is one of this operation.
+    let settle (key: Expr option, result: Expr) (index: int, operation: Operation) : Statement list =
+        let isAnswered: Expr -> Expr = isAwaited key (index, operation)
         let overPossible, before = each "possibility" possible
         let effects = part (index + 2) before
 
@@ -246,12 +259,41 @@ type private Ghosts(program: Program, claim: Property, monitor: Monitor) =
         [
             assign possible (make possible.Type kept)
             assign (pending (index, operation)) (without (pending (index, operation)))
-            assign
-                rounds
-                (make
-                    rounds.Type
-                    (BuiltinCall(Builtin.Slice, [ rounds; number 1; make TInt (BuiltinCall(Builtin.Len, [ rounds ])) ])))
+            oneRoundFewer ()
         ]
+
+    /// The same for a REFUSED. Effects are never undone, so the possibilities without the call's effect are exactly those of a history
+    /// without the call, and they are still closed under the other pending calls.
+    let withdraw (key: Expr option) (index: int, operation: Operation) : Statement list =
+        let isRefused: Expr -> Expr = part 1 >> isAwaited key (index, operation)
+        let own = pending (index, operation)
+
+        [
+            assign
+                possible
+                (filter "possibility" possible (fun before ->
+                    negation (exists "effect" (part (index + 2) before) isRefused)))
+            // `answersOf` would take a bare comprehension for an answer.
+            assign own (make own.Type (Binary(BinaryOp.Minus, own, filter "other" own isRefused)))
+            oneRoundFewer ()
+        ]
+
+    /// Ends the open call with the key, by the code for its operation. It is a misuse if that is not among the candidates.
+    let ending
+        (key: Expr option)
+        (candidates: (int * Operation) list)
+        (code: int * Operation -> Statement list)
+        : Statement list =
+        let isOpen (index: int) : Expr =
+            exists "waiting" waiting (fun entry ->
+                test BinaryOp.And (hasKey key entry) (equal (part 2 entry) (number index)))
+
+        let ended =
+            (candidates, [ assign misused (truth true) ])
+            ||> List.foldBack (fun operation otherwise ->
+                [ statement (If(isOpen (fst operation), code operation, otherwise)) ])
+
+        ended @ [ assign waiting (filter "other" waiting (hasKey key >> negation)) ]
 
     member _.Shared: Variable list =
         let nothingYet =
@@ -328,28 +370,25 @@ type private Ghosts(program: Program, claim: Property, monitor: Monitor) =
             operations
             |> List.filter (fun (_, o) -> o.Caller = role && o.Output = output.Name)
 
-        let isOpen (index: int) : Expr =
-            exists "waiting" waiting (fun entry ->
-                test BinaryOp.And (hasKey key entry) (equal (part 2 entry) (number index)))
+        ending key sharing (settle (key, packed results))
+        @ [ assign hasAnswered (truth true) ]
+        |> GhostCode
+        |> Annotation
+        |> statement
 
-        let settled =
-            (sharing, [ assign misused (truth true) ])
-            ||> List.foldBack (fun operation otherwise ->
-                [
-                    statement (If(isOpen (fst operation), settle (key, packed results) operation, otherwise))
-                ])
+    /// After an UNKNOWN the call stays pending, and no answer can find it.
+    member _.OnDismissal(dismissal: Dismissal, given: Expr list) : Statement =
+        let key, _ = splitKey monitor (portOf program dismissal) given
 
-        statement (
-            Annotation(
-                GhostCode(
-                    settled
-                    @ [
-                        assign waiting (filter "other" waiting (hasKey key >> negation))
-                        assign hasAnswered (truth true)
-                    ]
-                )
-            )
-        )
+        let code (operation: int * Operation) : Statement list =
+            match dismissal.Means with
+            | Unanswered.Unknown -> []
+            | Unanswered.Refused -> withdraw key operation
+
+        ending key (operations |> List.filter (fun (_, o) -> o.Caller = dismissal.EmittedBy)) code
+        |> GhostCode
+        |> Annotation
+        |> statement
 
 let private watched (monitor: Monitor) (ghosts: Ghosts) (node: Node) : Node =
     let own =
@@ -369,13 +408,19 @@ let private watched (monitor: Monitor) (ghosts: Ghosts) (node: Node) : Node =
         { t with Body = code @ t.Body }
 
     let answering (inner: Node) (output: Port) : Node =
-        Outputs.observe output (fun _ given -> [ ghosts.OnAnswer(node.Role, output, given) ]) inner
+        match
+            monitor.Dismissals
+            |> List.tryFind (fun d -> d.EmittedBy = node.Role && d.Port = output.Name)
+        with
+        | Some dismissal -> Outputs.observe output (fun _ given -> [ ghosts.OnDismissal(dismissal, given) ]) inner
+        | None when own |> List.exists (fun (_, operation) -> operation.Output = output.Name) ->
+            Outputs.observe output (fun _ given -> [ ghosts.OnAnswer(node.Role, output, given) ]) inner
+        | None -> inner
 
     if own.IsEmpty then
         node
     else
         node.Outputs
-        |> List.filter (fun output -> own |> List.exists (fun (_, operation) -> operation.Output = output.Name))
         |> List.fold
             answering
             { node with

@@ -59,6 +59,8 @@ let private ofNode (e: Expr) : Source list =
         | Builtin.Order
         | Builtin.Concat
         | Builtin.Slice
+        | Builtin.Tail
+        | Builtin.Position
         | Builtin.Sum
         | Builtin.Digest
         | Builtin.Weight

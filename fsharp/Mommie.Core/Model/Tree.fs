@@ -483,11 +483,22 @@ type Operation =
         Span: Span
     }
 
+/// An OUTPUT after UNKNOWN or REFUSED. It ends its node's open call, whichever operation that is.
+[<RequireQualifiedAccess>]
+type Dismissal =
+    {
+        /// the role of the NODE with this OUTPUT
+        EmittedBy: string
+        Port: string
+        Means: Unanswered
+    }
+
 /// What a LINEARIZABLE claims (see `Monitors`).
 [<RequireQualifiedAccess>]
 type Monitor =
     {
         Operations: Operation list
+        Dismissals: Dismissal list
         /// the parameter that matches an answer with its call; without one, a node has one open call
         Key: string option
         /// the type of the abstract state

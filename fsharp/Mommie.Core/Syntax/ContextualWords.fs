@@ -37,7 +37,7 @@ let private table: (Place * string) list =
         Place.Clause, "EVERY"
         Place.Statement, "RELAY"
         Place.Expression, "CLOSURE SORT PASSED OLD RESTARTING LINEARIZABLE"
-        Place.Infix, "EXTENDS FROM BY TO KEY"
+        Place.Infix, "EXTENDS FROM BY TO KEY UNKNOWN REFUSED"
         Place.ModelItem, "DEPTH"
         // LIES is reserved.
         for budget in RunBudgets.all |> List.filter (fun budget -> not budget.IsUsedLies) do

@@ -18,7 +18,7 @@ let printDeployment (deployment: Deployment) : string =
     Layout.render (Deployments.deployment deployment)
 
 /// The text of an expression.
-let printExpression (e: Expr) : string = Layout.render (Expressions.expr e)
+let printExpression (e: Expr) : string = Layout.render (Expressions.formula e)
 
 /// The text of a pattern.
 let printPattern (p: Pattern) : string = Layout.render (Expressions.pattern p)

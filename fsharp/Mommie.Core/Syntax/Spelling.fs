@@ -71,12 +71,14 @@ let builtinName (b: Builtin) : string =
     | Builtin.Correct -> "CORRECT"
     | Builtin.Concat -> "CONCAT"
     | Builtin.Slice -> "SLICE"
+    | Builtin.Tail -> "TAIL"
     | Builtin.Get -> "GET"
     | Builtin.Sum -> "SUM"
     | Builtin.Digest -> "DIGEST"
     | Builtin.Weight -> "WEIGHT"
     | Builtin.Closure -> "CLOSURE"
     | Builtin.Sort -> "SORT"
+    | Builtin.Position -> "POSITION"
     | Builtin.Parts -> "PARTS"
     | Builtin.Universe -> "UNIVERSE"
     | Builtin.Old -> "OLD"
@@ -103,6 +105,7 @@ let contextualBuiltins: Map<string, Builtin> =
     [
         Builtin.Concat
         Builtin.Slice
+        Builtin.Tail
         Builtin.Get
         Builtin.Sum
         Builtin.Digest
@@ -110,6 +113,12 @@ let contextualBuiltins: Map<string, Builtin> =
     ]
     |> List.map (fun b -> builtinName b, b)
     |> Map.ofList
+
+/// The keyword of a LINEARIZABLE's clause.
+let unansweredName (kind: Unanswered) : string =
+    match kind with
+    | Unanswered.Unknown -> "UNKNOWN"
+    | Unanswered.Refused -> "REFUSED"
 
 /// The keyword of a FAULTS clause.
 let faultName (kind: FaultKind) : string =

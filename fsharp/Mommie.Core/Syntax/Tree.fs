@@ -104,6 +104,8 @@ type Builtin =
     // These are not reserved words: the parser reads a call, which the type checker resolves.
     | Concat
     | Slice
+    /// `TAIL(s)`: `SLICE(s, 1, LEN(s))`
+    | Tail
     | Get
     | Sum
     | Digest
@@ -114,6 +116,8 @@ type Builtin =
     | Closure
     /// `Sort(m)`: the keys of `m` as a SEQ, in the lexicographic order of their values, which are SEQs of Int of one length
     | Sort
+    /// `Position(ORDER(R), p)`: the index of `p`, which is a member of `R`. It is how `<` and its like compare principals.
+    | Position
     /// `Parts(e)`, of type `SET<T>`: every value of type `T` in `e`, including `e` itself. It does not look into digests.
     | Parts
     /// `Universe()`, of type `SET<T>`: the values of `T` that the MODEL gives to inputs
@@ -204,8 +208,15 @@ and ExprNode =
     | Known of Pattern
     /// `PUBLISHED pattern`
     | Published of Pattern
-    /// `LINEARIZABLE call TO answer BY f, ... KEY k FROM e`
-    | Linearizable of Operation list * key: Name option * initial: Expr
+    /// `LINEARIZABLE call TO answer BY f, ... KEY k FROM e UNKNOWN failed, ... REFUSED busy, ...`
+    | Linearizable of Operation list * key: Name option * initial: Expr * (Unanswered * Name list) list
+
+/// How an OUTPUT ends a call of a LINEARIZABLE without answering it.
+and [<RequireQualifiedAccess>] Unanswered =
+    /// the call may take effect at any later time, or never
+    | Unknown
+    /// the call has had no effect, and will have none
+    | Refused
 
 /// `call TO answer BY f`
 and [<RequireQualifiedAccess>] Operation =

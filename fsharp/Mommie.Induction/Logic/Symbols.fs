@@ -118,6 +118,9 @@ type Meaning =
     | RoleAt of role: string
     /// the inverse of RoleAt
     | RoleIndex of role: string
+    /// The index of a member in ORDER, by which `<` compares it. Its facts mention RoleAt, whose facts mention RoleIndex, so one symbol
+    /// for both would generate facts for ever.
+    | RolePosition of role: string
     | Byzantine
     | MayCrash
     | Constant of name: string
@@ -173,6 +176,7 @@ let private symbolName (meaning: Meaning) (parameters: Sort list) : string =
     | Meaning.RoleSize role -> $"size.{role}"
     | Meaning.RoleAt role -> $"order.{role}"
     | Meaning.RoleIndex role -> $"index.{role}"
+    | Meaning.RolePosition role -> $"position.{role}"
     | Meaning.Byzantine -> "byzantine"
     | Meaning.MayCrash -> "mayCrash"
     | Meaning.Constant name -> $"const.{name}"

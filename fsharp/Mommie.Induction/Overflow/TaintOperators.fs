@@ -128,6 +128,7 @@ let builtin (name: Builtin) (operands: Operand list) (certain: Taint list) : Tai
     | Builtin.Get -> join (project Part.Item (at 0)) (at 2)
     | Builtin.Domain when operands.Head.Expr.Type.IsTMap -> nest Part.Item (project Part.Key (at 0))
     | Builtin.Slice
+    | Builtin.Tail
     | Builtin.Old
     | Builtin.Digest
     | Builtin.Some
@@ -138,5 +139,6 @@ let builtin (name: Builtin) (operands: Operand list) (certain: Taint list) : Tai
     | Builtin.Count
     | Builtin.Len
     | Builtin.Order
+    | Builtin.Position
     | Builtin.Honest
     | Builtin.Correct -> clean

@@ -161,7 +161,7 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
         match deadlineIn style.Program term with
         | Some(deadline, state) -> atom (stateText style.Program deadline (phrase style deadline).Text state)
         | None -> infix comparisonLevel "==" (operand 0) (operand 1)
-    | _, Op.LessOrEqual -> infix comparisonLevel "<=" (operand 0) (operand 1)
+    | _, Op.LessOrEqual -> comparison style "<=" term
     | _, Op.Add ->
         match term.Arguments[1].Op with
         | Op.Number value when value < 0L && -value > 0L -> infix sumLevel "-" (operand 0) (literal -value)
@@ -180,6 +180,15 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
             Level = quantifierLevel
         }
 
+/// Two positions in one role are compared as their principals are.
+and private comparison (style: Style) (operator: string) (term: Term) : Phrase =
+    let left, right = term.Arguments[0], term.Arguments[1]
+
+    match symbolOf left |> Option.map _.Meaning, symbolOf right |> Option.map _.Meaning with
+    | Some(Meaning.RolePosition role), Some(Meaning.RolePosition other) when role = other ->
+        infix comparisonLevel operator (phrase style left.Arguments[0]) (phrase style right.Arguments[0])
+    | _ -> infix comparisonLevel operator (phrase style left) (phrase style right)
+
 and private application (style: Style) (symbol: Symbol) (arguments: Phrase list) : Phrase =
     let call (name: string) (operands: Phrase list) : Phrase =
         atom $"{name}({commas (List.map _.Text operands)})"
@@ -197,6 +206,9 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
     | Meaning.Role role, [ principal ] -> isIn principal (set role)
     | Meaning.RoleSize role, _ -> call "COUNT" [ set role ]
     | Meaning.RoleAt role, [ position ] -> index (call "ORDER" [ set role ]) position
+    | Meaning.RolePosition role, [ principal ] ->
+        let i, order = freshName style "i", (call "ORDER" [ set role ]).Text
+        atom $"(CHOOSE {i} IN DOMAIN({order}) : {order}[{i}] == {at atomLevel principal})"
     | Meaning.Byzantine, _ -> call "!HONEST" arguments
     | Meaning.MayCrash, _ -> call "!CORRECT" arguments
     | Meaning.Constant name, _ -> atom name
@@ -250,7 +262,7 @@ and private negation (style: Style) (formula: Term) : Phrase =
 
     match formula.Op with
     | Op.Equal when (deadlineIn style.Program formula).IsNone -> infix comparisonLevel "!=" (operand 0) (operand 1)
-    | Op.LessOrEqual -> infix comparisonLevel ">" (operand 0) (operand 1)
+    | Op.LessOrEqual -> comparison style ">" formula
     | Op.AtLeast _ -> infix comparisonLevel "<" (size style formula) (operand 1)
     | Op.Exists vars when (wildcards style vars formula.Arguments[0]).IsNone ->
         universal style vars formula.Arguments[0]

@@ -167,6 +167,7 @@ let private configurationEntries (program: Program) (texts: Symbol list) (config
             for index, principal in Array.indexed members.Items do
                 headOf (hasRole role someone), [ principal ], Value.yes
                 headOf (roleAt role (Formulas.number 0L)), [ Value.ofInt (int64 index) ], principal
+                headOf (rolePosition role someone), [ principal ], Value.ofInt (int64 index)
         for KeyValue(name, value) in configuration.Constants do
             let constant = headOf (constantOf program name)
             constant, [], value

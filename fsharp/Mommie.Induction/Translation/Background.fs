@@ -156,6 +156,10 @@ let private applicationFacts (program: Program) (symbol: Symbol) (term: Term) : 
         implies
             (within (number 0L) (roleSize role) index)
             (conj [ hasRole role term; equal (roleIndex role term) index ])
+    | Meaning.RolePosition role, [ principal ] ->
+        implies
+            (hasRole role principal)
+            (conj [ within (number 0L) (roleSize role) term; equal (roleAt role term) principal ])
     | (Meaning.Length | Meaning.Count _), _ -> atMost (number 0L) term
     | Meaning.Remainder, [ _; divisor ] -> implies (less (number 0L) divisor) (within (number 0L) divisor term)
     | _, arguments when symbol.Result.IsBool -> implies term (consequences program symbol arguments)

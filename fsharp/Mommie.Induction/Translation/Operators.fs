@@ -282,6 +282,9 @@ let builtin (env: Env) (call: Expr) (name: Builtin) (first: Expr) (operands: Val
         concat env sequence (Elements(number 1L, lambda "k" Sort.Int (fun _ -> termOf item)))
     | Builtin.Concat, [ a; b ], _ -> concat env a b
     | Builtin.Slice, [ sequence; from; until ], _ -> slice env sequence (integer from) (integer until)
+    | Builtin.Tail, [ sequence ], _ -> slice env sequence (number 1L) (lengthOf sequence)
+    | Builtin.Position, [ _; principal ], BuiltinCall(Builtin.Order, [ { Node = RoleSet role } ]) ->
+        Scalar(rolePosition role (termOf (coerce Sort.Principal principal)))
     | Builtin.Get, [ map; key; fallback ], _ ->
         let isPresent, found = entryAt map key
         unify found fallback ||> either isPresent
@@ -292,6 +295,6 @@ let builtin (env: Env) (call: Expr) (name: Builtin) (first: Expr) (operands: Val
     | Builtin.Honest, [ value ], _ -> withoutFaults env false first value
     | Builtin.Correct, [ value ], _ -> withoutFaults env true first value
     // No wildcard, so that the compiler asks for the translation of a new built-in function.
-    | (Builtin.Universe | Builtin.Old | Builtin.Restarting | Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct | Builtin.Sum | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Parts),
+    | (Builtin.Universe | Builtin.Old | Builtin.Restarting | Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct | Builtin.Sum | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Parts),
       _,
       _ -> Scalar(approximate env call.Span "this built-in function" (sortOf env.Program call.Type))

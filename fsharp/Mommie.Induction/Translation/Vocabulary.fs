@@ -78,6 +78,9 @@ let roleAt (role: string) (index: Term) : Term =
 let roleIndex (role: string) (principal: Term) : Term =
     untyped (Meaning.RoleIndex role) Sort.Int [ principal ]
 
+let rolePosition (role: string) (principal: Term) : Term =
+    untyped (Meaning.RolePosition role) Sort.Int [ principal ]
+
 let byzantine (principal: Term) : Term =
     untyped Meaning.Byzantine Sort.Bool [ principal ]
 

@@ -82,6 +82,23 @@ public sealed class ValueSeq<T> : IReadOnlyCollection<T>, IEquatable<ValueSeq<T>
     /// <returns>Whether they differ.</returns>
     public static bool operator !=(ValueSeq<T>? left, ValueSeq<T>? right) => !(left == right);
 
+    /// <summary>The first index of an element, by which <c>p &lt; q</c> compares the principals of an ORDER.</summary>
+    /// <param name="item">The element.</param>
+    /// <returns>Its index, or -1 if it does not occur.</returns>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public long PositionOf(T item)
+    {
+        for (var index = 0; index < Count; index++)
+        {
+            if (EqualityComparer<T>.Default.Equals(this[index], item))
+            {
+                return index;
+            }
+        }
+
+        return -1;
+    }
+
     /// <summary><c>APPEND(s, x)</c>.</summary>
     /// <param name="item">The new last item.</param>
     /// <returns>The longer sequence.</returns>
@@ -214,6 +231,13 @@ public static class ValueSeq
         var end = (int)Math.Clamp(to, start, items.Count);
         return end - start == items.Count ? items : ValueSeq<T>.Owning(items.Items[start..end].ToArray());
     }
+
+    /// <summary><c>TAIL(s)</c>.</summary>
+    /// <typeparam name="T">The type of the items.</typeparam>
+    /// <param name="items">The sequence, which may be empty.</param>
+    /// <returns>A copy of the items after the first.</returns>
+    public static ValueSeq<T> Tail<T>(ValueSeq<T> items)
+        where T : notnull => Slice(items, 1, long.MaxValue);
 
     /// <summary>The sequence of the values of a collection, in the order in which it gives them.</summary>
     /// <typeparam name="T">The type of the items.</typeparam>

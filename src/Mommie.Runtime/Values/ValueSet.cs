@@ -75,6 +75,12 @@ public sealed class ValueSet<T> : IReadOnlyCollection<T>, IEquatable<ValueSet<T>
     public T MemberAt(long index) =>
         parts.Removed is null && (ulong)index < (ulong)parts.Length ? parts.Items[index] : InOrder()[index];
 
+    /// <summary>The index of a member in the order of enumeration, by which <c>p &lt; q</c> compares the principals of a role.</summary>
+    /// <param name="item">The member.</param>
+    /// <returns>Its index, or -1 if it is not a member.</returns>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public long PositionOf(T item) => parts.Removed is null ? parts.IndexOf(item) : InOrder().PositionOf(item);
+
     /// <summary>The set with one more member.</summary>
     /// <param name="item">The new member.</param>
     /// <returns>This set where the member is already in it, otherwise a new one.</returns>

@@ -13,6 +13,9 @@ internal sealed record Operation(
     Func<object, IReadOnlyList<object>, object[]> Results
 );
 
+/// <summary>An OUTPUT after UNKNOWN or REFUSED, which ends its node's open call without an answer.</summary>
+internal sealed record Dismissal(string Role, string Output, int Key, bool IsRefusal);
+
 /// <summary>
 /// Decides whether the calls of a run are linearizable. It keeps the possibilities: an abstract state, and the results of the pending
 /// calls that have taken effect. A call takes effect as late as it can, which is just before some answer, so only an answer searches.
@@ -23,6 +26,8 @@ internal sealed class HistoryMonitor(Func<object> initial)
     private List<Possibility>? possible;
 
     internal List<Operation> Operations { get; } = [];
+
+    internal List<Dismissal> Dismissals { get; } = [];
 
     /// <inheritdoc cref="Budgets.Histories"/>
     internal long MostPossibilities { get; set; } = Budgets.Usual[Budgets.Histories];
@@ -49,12 +54,19 @@ internal sealed class HistoryMonitor(Func<object> initial)
             {
                 Answer(firing.Node, output, answered.Output.Key);
             }
+            else if (Dismissals.Find(each => each.Role == role && each.Output == output.Port) is { } dismissal)
+            {
+                Dismiss(firing.Node, output, dismissal);
+            }
         }
     }
 
     /// <summary>The node's open calls get no answer. Each may still take effect, at any time.</summary>
-    internal void Restarted(Principal node) =>
-        pending.FindAll(call => call.Node == node).ForEach(call => call.IsAbandoned = true);
+    internal void Restarted(Principal node) => pending.FindAll(call => call.Node == node).ForEach(Abandon);
+
+    /// <summary>Abandoned calls with equal arguments are interchangeable, since no answer will ever tell them apart.</summary>
+    private void Abandon(PendingCall call) =>
+        call.Twin ??= pending.Find(other => other.IsAbandoned && other.HasEffectOf(call))?.Twin ?? call;
 
     private PendingCall? Open(Principal node, object? key) =>
         pending.Find(call => !call.IsAbandoned && call.Node == node && Equals(call.Key, key));
@@ -64,7 +76,10 @@ internal sealed class HistoryMonitor(Func<object> initial)
         var call = new PendingCall(node, operation, arguments);
         if (Open(node, call.Key) is { } earlier)
         {
-            throw new SpecificationException($"{node} calls {call} before its {earlier} is answered");
+            throw new SpecificationException(
+                $"{node} calls {call} before its {earlier} is answered; "
+                    + "if an OUTPUT gives up on that call, list it after UNKNOWN or REFUSED"
+            );
         }
 
         pending.Add(call);
@@ -92,6 +107,30 @@ internal sealed class HistoryMonitor(Func<object> initial)
         pending.Remove(call);
     }
 
+    /// <summary>
+    /// A refusal needs no search. Until now the call was open, so no possibility without its effect has been dropped in favour of one
+    /// with it (see <see cref="Possibility.IsCoveredBy"/>).
+    /// </summary>
+    private void Dismiss(Principal node, NodeCall output, Dismissal dismissal)
+    {
+        var call =
+            Open(node, output.Arguments.ElementAtOrDefault(dismissal.Key))
+            ?? throw new SpecificationException($"{node} emits {output}, which ends no open call");
+        if (!dismissal.IsRefusal)
+        {
+            Abandon(call);
+            return;
+        }
+
+        pending.Remove(call);
+        possible?.RemoveAll(possibility => possibility.Effects.ContainsKey(call));
+        if (possible is [] && !HasGivenUp)
+        {
+            Objection ??=
+                $"no order of the calls explains {output} for {call} at {node} (it is REFUSED, but the answers need its effect)";
+        }
+    }
+
     /// <summary>Lets pending calls take effect in every order, until this one has. Returns the possibilities with these results.</summary>
     private List<Possibility> Explaining(PendingCall answered, object[] results)
     {
@@ -115,9 +154,11 @@ internal sealed class HistoryMonitor(Func<object> initial)
             seen[next.State].Add(next);
             if (!next.Effects.TryGetValue(answered, out var own))
             {
-                pending
-                    .FindAll(call => !next.Effects.ContainsKey(call))
-                    .ForEach(call => waiting.Enqueue(next.After(call)));
+                var untaken = pending.Where(call => !next.Effects.ContainsKey(call));
+                foreach (var call in untaken.DistinctBy(call => call.Twin ?? call))
+                {
+                    waiting.Enqueue(next.After(call));
+                }
             }
             else if (own.SequenceEqual(results))
             {
@@ -138,7 +179,13 @@ internal sealed class HistoryMonitor(Func<object> initial)
 
         internal object[] Arguments { get; } = [.. given.Where((_, index) => index != operation.Input.Key)];
 
-        internal bool IsAbandoned { get; set; }
+        /// <summary>Once it is abandoned: the first abandoned call with the same effect, which may be itself.</summary>
+        internal PendingCall? Twin { get; set; }
+
+        internal bool IsAbandoned => Twin is not null;
+
+        internal bool HasEffectOf(PendingCall other) =>
+            ReferenceEquals(Operation, other.Operation) && Arguments.SequenceEqual(other.Arguments);
 
         public override string ToString() => new NodeCall(operation.Input.Name, given).ToString();
     }

@@ -231,6 +231,20 @@ public abstract class Judge
         Func<object, IReadOnlyList<object>, object[]> results
     ) => invariants[^1].Monitor!.Operations.Add(new(input, transitions, output, next, results));
 
+    /// <summary>An UNKNOWN of the latest LINEARIZABLE.</summary>
+    /// <param name="role">The role that emits it.</param>
+    /// <param name="output">The OUTPUT.</param>
+    /// <param name="key">The index of its key, or -1.</param>
+    protected void Abandons(string role, string output, int key) =>
+        invariants[^1].Monitor!.Dismissals.Add(new(role, output, key, IsRefusal: false));
+
+    /// <summary>A REFUSED of the latest LINEARIZABLE.</summary>
+    /// <param name="role">The role that emits it.</param>
+    /// <param name="output">The OUTPUT.</param>
+    /// <param name="key">The index of its key, or -1.</param>
+    protected void Refuses(string role, string output, int key) =>
+        invariants[^1].Monitor!.Dismissals.Add(new(role, output, key, IsRefusal: true));
+
     /// <summary>A BYZANTINE clause of FAULTS.</summary>
     /// <param name="principals">Who may lie.</param>
     /// <param name="atMost">How many of them.</param>

@@ -42,10 +42,28 @@ public sealed class HistoryMonitorTests
                 (state, arguments) => [Apply((int)state, (int)arguments[0]).Result]
             )
         );
+        monitor.Dismissals.Add(new("Client", "failed", 0, IsRefusal: false));
+        monitor.Dismissals.Add(new("Client", "busy", 0, IsRefusal: true));
         return monitor;
     }
 
-    /// <summary>Feeds random calls, answers and restarts, and compares the verdicts after each. Returns the last.</summary>
+    /// <summary>Ends a call. One whose outcome is unknown stays unanswered, and a refused one leaves the history.</summary>
+    private static NodeCall End(List<Call> calls, Call call, int key, int time, Random random)
+    {
+        switch (random.Next(5))
+        {
+            case 0:
+                return new("failed", [key]);
+            case 1:
+                calls.Remove(call);
+                return new("busy", [key]);
+            default:
+                (call.End, call.Result) = (time, call.Operation == 1 ? 0 : random.Next(3));
+                return new("answer", [key, call.Result]);
+        }
+    }
+
+    /// <summary>Feeds random calls, answers, timeouts, refusals and restarts, and compares the verdicts after each. Returns the last.</summary>
     private static bool Compare(int seed)
     {
         var (random, monitor, calls) = (new Random(seed), NewMonitor(), new List<Call>());
@@ -70,8 +88,7 @@ public sealed class HistoryMonitorTests
             List<NodeCall> outputs = [];
             if (!isCall || random.Next(4) == 0)
             {
-                (call.End, call.Result) = (time, call.Operation == 1 ? 0 : random.Next(3));
-                outputs.Add(new("answer", [key, call.Result]));
+                outputs.Add(End(calls, call, key, time, random));
                 open.Remove((node, key));
             }
 
@@ -88,7 +105,7 @@ public sealed class HistoryMonitorTests
     [Campaign(Campaigns.Simulate)]
     public void It_agrees_with_a_search_over_permutations()
     {
-        const int Histories = 500;
+        const int Histories = 10_000;
         var linearizable = 0;
         Seeded.Each(Histories, seed => linearizable += Compare(seed) ? 1 : 0, first: 0);
         if (Seeds.AreFixed)

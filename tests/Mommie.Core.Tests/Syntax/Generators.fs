@@ -188,8 +188,8 @@ and private buildExpr (depth: int) : Gen<Expr> =
                     1, Gen.map3 (fun k v qs -> MapComprehension(k, v, qs)) e e (qualifiers (depth - 1))
                     1, Gen.map Known p
                     1,
-                    Gen.map3
-                        (fun operations key initial -> Linearizable(operations, key, initial))
+                    Gen.map4
+                        (fun operations key initial unanswered -> Linearizable(operations, key, initial, unanswered))
                         (listOf
                             1
                             2
@@ -205,6 +205,7 @@ and private buildExpr (depth: int) : Gen<Expr> =
                                 name))
                         (Gen.optionOf name)
                         e
+                        (listOf 0 2 (Gen.zip (elements [ Unanswered.Unknown; Unanswered.Refused ]) (listOf 1 2 name)))
                     1, Gen.map Published (published (depth - 1))
                     1,
                     Gen.map3

@@ -15,17 +15,21 @@ open Mommie.Soundness.Tests.Oracles
 open Mommie.Soundness.Tests.Claims.Permutations
 open Mommie.Seeding
 
-/// A node that calls and answers whatever it is told to. The object is a register with compare-and-set.
+/// A node that calls, answers, gives up and refuses whatever it is told to. The object is a register with compare-and-set.
 let private player: string =
     """PROGRAM Player ROLE Client C; FAULTS { C RESTART; }
 NODE Client IN C {
   INPUT call(Int id, Int op); INPUT finish(Int id, Int v); OUTPUT answer(Int id, Int v);
+  INPUT giveUp(Int id); INPUT refuse(Int id); OUTPUT failed(Int id); OUTPUT busy(Bool again, Int id);
   TRANSITION Call ON call(id, op) @@{ @@}
   TRANSITION Finish ON finish(id, v) @@{ EMIT answer(id, v); @@}
+  TRANSITION GiveUp ON giveUp(id) @@{ EMIT failed(id); @@}
+  TRANSITION Refuse ON refuse(id) @@{ EMIT busy(TRUE, id); @@}
 }
 FUNCTION (Int, Int) apply(Int s, Int op) = IF op == 0 THEN (s, s) ELSE IF op == 3 THEN (IF s == 1 THEN 2 ELSE s, s) ELSE (op, 0);
-INVARIANT Atomic : LINEARIZABLE call TO answer BY apply KEY id FROM 0
-MODEL m { C = { a, b, c }; INT 0 .. 3; INPUT call AT MOST 9; INPUT finish AT MOST 9; RESTARTS AT MOST 9; }"""
+INVARIANT Atomic : LINEARIZABLE call TO answer BY apply KEY id FROM 0 UNKNOWN failed REFUSED busy
+MODEL m { C = { a, b, c }; INT 0 .. 3; INPUT call AT MOST 9; INPUT finish AT MOST 9; RESTARTS AT MOST 12;
+  INPUT giveUp AT MOST 9; INPUT refuse AT MOST 9; }"""
 
 let private register (s: int) (op: int) : int * int =
     match op with
@@ -79,6 +83,20 @@ let private play
                 (after state (node, Trace.StepKind.Restart, -1) [])
                 calls
                 (Map.filter (fun (own, _) _ -> own <> node) opened)
+        // A call whose outcome is unknown stays unanswered, and a refused one leaves the history.
+        | Some _ when random.Next 6 = 0 ->
+            go
+                (position + 1)
+                (after state (node, Trace.StepKind.Transition, 2) [ key ])
+                calls
+                (Map.remove (node, key) opened)
+        | Some index when random.Next 5 = 0 ->
+            go
+                (position + 1)
+                (after state (node, Trace.StepKind.Transition, 3) [ key ])
+                (List.removeAt index calls)
+                (Map.remove (node, key) opened
+                 |> Map.map (fun _ other -> if other > index then other - 1 else other))
         | Some index ->
             let result = if calls[index].Argument % 3 = 0 then random.Next 3 else 0
 
@@ -116,6 +134,24 @@ let private play
         | None -> go (position + 1) state calls opened
 
     go 0 first [] Map.empty
+
+/// Plays so many histories. Both verdicts must be common.
+let private playAll (count: int) : unit =
+    let started = (Subject.startOf Plan.stateReductions (typed player)).Value
+    let first = ref [||]
+    Start.initial started (Expect.wantOk (Start.placements started) "placements") (fun s -> first.Value <- Array.copy s)
+
+    let claim =
+        StateConditions.condition started (Start.context started) started.World.Plan.Invariants.Head.Formula
+
+    let machine = Step.Machine(started, Tracing = true)
+
+    let linearizable =
+        Draw.map count 1 (play started (machine, first.Value) (View.Plain >> claim >> _.IsTrue))
+        |> List.filter id
+
+    if Seeds.AreFixed then
+        Expect.isGreaterThan (min linearizable.Length (count - linearizable.Length)) (count / 4) "of the rarer verdict"
 
 /// The calls so far, with the operation's FUNCTION and its arguments; and the open ones, by node and key. None after a misuse.
 type private History = (Call<string * Value list, Value list> list * Map<string * Value option, int>) option
@@ -286,26 +322,10 @@ let tests: Test =
         "generated claims"
         [
             oracleTest Campaigns.Soundness Tier.integration "the monitor agrees with a search over permutations" {
-                let started = (Subject.startOf Plan.stateReductions (typed player)).Value
-                let first = ref [||]
-
-                Start.initial started (Expect.wantOk (Start.placements started) "placements") (fun s ->
-                    first.Value <- Array.copy s)
-
-                let claim =
-                    StateConditions.condition started (Start.context started) started.World.Plan.Invariants.Head.Formula
-
-                let machine, count = Step.Machine(started, Tracing = true), 150
-
-                let linearizable =
-                    Draw.map count 1 (play started (machine, first.Value) (View.Plain >> claim >> _.IsTrue))
-                    |> List.filter id
-
-                if Seeds.AreFixed then
-                    Expect.isGreaterThan
-                        (min linearizable.Length (count - linearizable.Length))
-                        (count / 4)
-                        "of the rarer verdict"
+                playAll 300
+            }
+            oracleTest Campaigns.Soundness Tier.long "the monitor agrees with that search on 10,000 histories" {
+                playAll 10_000
             }
             oracleTest
                 Campaigns.Soundness

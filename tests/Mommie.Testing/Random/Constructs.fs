@@ -119,7 +119,7 @@ type Construct =
 [<RequireQualifiedAccess>]
 type Feature =
     | Digests
-    /// CLOSURE and SORT
+    /// CLOSURE, SORT, TAIL, MINUS on maps and the order on principals
     | Traversals
     | Weights
     | Unions
@@ -130,7 +130,8 @@ type Feature =
 let featureOf (construct: Construct) : Feature option =
     match construct with
     | Construct.Expression(Form.Builtin Builtin.Digest | Form.Binary BinaryOp.Extends) -> Some Feature.Digests
-    | Construct.Expression(Form.Builtin(Builtin.Closure | Builtin.Sort | Builtin.Parts)) -> Some Feature.Traversals
+    | Construct.Expression(Form.Builtin(Builtin.Closure | Builtin.Sort | Builtin.Parts | Builtin.Tail | Builtin.Position)) ->
+        Some Feature.Traversals
     | Construct.Expression(Form.Builtin Builtin.Weight)
     | Construct.Issuer(IssuerForm.Weighted | IssuerForm.BoundWeighted) -> Some Feature.Weights
     | Construct.SeveralTypes -> Some Feature.Unions

@@ -56,7 +56,7 @@ let private floor (form: Form) : int =
     | Form.Known
     | Form.Builtin(Builtin.Digest | Builtin.Closure | Builtin.Sort)
     | Form.Binary BinaryOp.Extends -> 24
-    | Form.Builtin Builtin.Weight -> 6
+    | Form.Builtin(Builtin.Weight | Builtin.Tail | Builtin.Position) -> 6
     | _ -> 0
 
 let private isPrincipal (t: Type) : bool = t.IsTRole || t.IsTPrincipal
@@ -390,7 +390,11 @@ and private binary (scope: Scope) (t: Type) (depth: int) (op: BinaryOp) : Produc
     | BinaryOp.SubsetEq -> provided t.IsTBool (fun () -> both "SUBSETEQ" (TSet(someType scope)) ())
     | BinaryOp.Union -> provided t.IsTSet (both "UNION" t)
     | BinaryOp.Intersect -> provided t.IsTSet (both "INTERSECT" t)
-    | BinaryOp.Minus -> provided t.IsTSet (both "MINUS" t)
+    | BinaryOp.Minus ->
+        match t with
+        | TMap(key, _) when scope.Schema.Has Feature.Traversals ->
+            Some(fun () -> $"({expr scope t depth} MINUS {expr scope (TSet key) depth})")
+        | _ -> provided t.IsTSet (both "MINUS" t)
     | BinaryOp.Range when t = TSet TInt && scope.Choices.Risks ErrorKind.RangeTooLarge ->
         Some(fun () -> $"(0 .. 2000000 * {leaf scope TInt})")
     | BinaryOp.Multiply when t.IsTInt && scope.Choices.Risks ErrorKind.Overflow ->
@@ -499,6 +503,11 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     | Builtin.Append, TSeq item -> Some(fun () -> apply [ any t; any item ])
     | Builtin.Concat, TSeq _ -> Some(fun () -> apply [ any t; any t ])
     | Builtin.Slice, TSeq _ -> Some(fun () -> apply [ any t; any TInt; any TInt ])
+    | Builtin.Tail, TSeq _ -> Some(fun () -> apply [ any t ])
+    | Builtin.Position, _ ->
+        provided t.IsTBool (fun () ->
+            let role = someRole scope
+            $"""({any role} {scope.Choices.Pick [ "<"; "<="; ">"; ">=" ]} {any role})""")
     | Builtin.Order, TSeq(TRole role) -> Some(fun () -> apply [ (roleOf scope.Schema role).Set ])
     | Builtin.Domain, TSet TInt when scope.Choices.Chance 50 -> Some(fun () -> apply [ any (TSeq(someType scope)) ])
     | Builtin.Domain, TSet key -> Some(fun () -> apply [ any (TMap(key, someType scope)) ])
@@ -519,7 +528,8 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     | Builtin.Sort, TSeq item -> Some(fun () -> sort scope item depth)
     | (Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Parts | Builtin.Universe), _
     | (Builtin.Old | Builtin.Restarting), _
-    | (Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Order | Builtin.Domain | Builtin.Some), _
+    | (Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Order | Builtin.Domain | Builtin.Some),
+      _
     | (Builtin.Honest | Builtin.Correct), _ -> None
 
 and private choose (scope: Scope) (t: Type) (depth: int) : string =

@@ -135,7 +135,7 @@ let private withDigests (choices: Choices) (outer: Schema) : Schema =
     |> withVariables choices favoured
     |> withExterns choices t
 
-/// A variable that CLOSURE or SORT can be assigned to.
+/// A variable that CLOSURE, SORT, TAIL or a MINUS on maps can be assigned to.
 let private withTraversals (choices: Choices) (schema: Schema) : Schema =
     let item =
         choices.Pick(
@@ -143,7 +143,7 @@ let private withTraversals (choices: Choices) (schema: Schema) : Schema =
             @ List.collect (List.replicate 4) (Option.toList schema.Extras.Chain)
         )
 
-    withVariables choices [ choices.Pick [ TSet item; TSeq item ] ] schema
+    withVariables choices [ choices.Pick [ TSet item; TSeq item; TMap(item, TInt) ] ] schema
 
 /// STAKE, and a trigger that counts by it, since claims may only use the weights that a NODE or FAULTS does.
 let private withWeights (choices: Choices) (schema: Schema) : Schema =

@@ -141,6 +141,14 @@ and private at (program: Program) (level: int) (e: Expr) : string =
                   [ {
                         Node = MapComprehension({ Node = Local _ }, { Node = SeqLiteral keys }, [ Generate g ])
                     } ]) -> "(SORT " + generators [ g ] + " BY " + all keys + ")"
+    | BuiltinCall(Builtin.Position, [ _; principal ]) -> at program level principal
+    | Mommie.Core.Model.MapMinus.Written(map, keys) ->
+        at
+            program
+            level
+            { e with
+                Node = Binary(BinaryOp.Minus, map, keys)
+            }
     | BuiltinCall(Builtin.Restarting, _) -> builtinName Builtin.Restarting
     | BuiltinCall(b, es) -> builtinName b + "(" + all es + ")"
     | Unary(UnaryOp.Not, a) -> "!" + tight a

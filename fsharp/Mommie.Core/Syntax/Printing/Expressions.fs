@@ -39,7 +39,7 @@ let private isOpenEnded (e: Expr) =
     | OverStatements _
     | Choose _
     | Closure _
-    | Linearizable _
+    | Linearizable(_, _, _, [])
     | Let _
     | IfThenElse _
     | Always _
@@ -84,7 +84,7 @@ let rec private endsWithBarePattern (e: Expr) : bool =
     | OverStatements(_, _, last)
     | Choose(_, last)
     | Closure(_, _, last)
-    | Linearizable(_, _, last)
+    | Linearizable(_, _, last, [])
     | Let(_, _, last)
     | IfThenElse(_, _, last)
     | Always last
@@ -179,9 +179,15 @@ and private openEnded (e: Expr) : Doc =
             e
     | Choose(g, e) -> body (Concat [ Text "CHOOSE "; generator g; Text " :" ]) e
     | Closure(g, start, step) -> body (Concat [ traversal "CLOSURE" g "FROM"; expr start; Text " :" ]) step
-    | Linearizable(operations, key, initial) ->
+    | Linearizable(operations, key, initial, unanswered) ->
         let operation (o: Operation) : Doc =
             Text $"{o.Input.Text} TO {o.Output.Text} BY {o.Specification.Text}"
+
+        let first =
+            if unanswered.IsEmpty then
+                expr initial
+            else
+                beforeWord (operand 1 false) initial
 
         Group(
             Concat
@@ -195,7 +201,10 @@ and private openEnded (e: Expr) : Doc =
                                     yield! [ Line; Text $"KEY {k.Text}" ]
                             ]
                     )
-                    nest (Concat [ Line; Text "FROM "; expr initial ])
+                    nest (Concat [ Line; Text "FROM "; first ])
+                    for kind, outputs in unanswered do
+                        let names = outputs |> List.map _.Text |> String.concat ", "
+                        nest (Concat [ Line; Text $"{unansweredName kind} {names}" ])
                 ]
         )
     | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (expr value); Text " :"; Line; expr e ])
@@ -256,13 +265,13 @@ and private atom (e: Expr) : Doc =
     | Known p -> Concat [ Text "KNOWN "; pattern p ]
     | Published p -> Concat [ Text "PUBLISHED "; pattern p ]
     | Sort _ -> parens (closed e)
+    | Linearizable _ -> parens (formula e)
     | Binary _
     | Unary _
     | Quantified _
     | OverStatements _
     | Choose _
     | Closure _
-    | Linearizable _
     | Let _
     | IfThenElse _
     | Always _
@@ -289,6 +298,10 @@ and closed (e: Expr) : Doc =
     match e.Node with
     | Sort(g, keys) -> Group(Concat [ traversal "SORT" g "BY"; nest (commas (List.map expr keys)) ])
     | _ -> expr e
+
+/// The formula of a claim. Only there can an UNKNOWN or a REFUSED do without parentheses, since its list takes any comma that follows.
+and formula (e: Expr) : Doc =
+    if e.Node.IsLinearizable then openEnded e else expr e
 
 /// An expression of the slots of patterns and of generators.
 and setExpr (e: Expr) : Doc = operand setPrecedence false e

@@ -356,7 +356,7 @@ let private extern' kind (result: TypeExpr option) (n: Name) ps : Doc =
     Concat [ Text("EXTERN " + word + result + n.Text); parameters ps; Text ";" ]
 
 let claim (head: string) (e: Expr) : Doc =
-    Group(Concat [ Text(head + " :"); nest (Concat [ Line; expr e ]) ])
+    Group(Concat [ Text(head + " :"); nest (Concat [ Line; formula e ]) ])
 
 let private scenarioItem (item: ScenarioItem) : Doc =
     match item with

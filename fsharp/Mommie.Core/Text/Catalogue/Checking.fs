@@ -262,6 +262,14 @@ let entries: CatalogueEntry list =
             "WHERE COUNT({ p | KNOWN [p V == 1, ME, NOONE] Vote(x) }) >= 3   instead of   WHERE KNOWN [V >= 3, ME, NOONE] Vote(x)"
             "model-checking.md, State explosion"
         entry
+            "MOM4038"
+            "an OUTPUT seems to end a call of a LINEARIZABLE"
+            "A node emits an OUTPUT that the claim does not list, and then calls again while its earlier call is still open. \
+             If that OUTPUT reports a timeout, list it after UNKNOWN: the call may then take effect later, or never. If it \
+             says that the call had no effect, list it after REFUSED. The proposed clause has been tried in the same MODEL."
+            "INVARIANT Atomic : LINEARIZABLE call TO answer BY register FROM 0  // and a timeout does EMIT failed();"
+            "claims.md, Calls without an answer"
+        entry
             "MOM4040"
             "unsupported feature"
             "The program uses a feature that this check or generator cannot handle, so it gives no result instead of a \

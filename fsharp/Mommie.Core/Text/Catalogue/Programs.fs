@@ -149,7 +149,8 @@ let private properties =
             "invalid LINEARIZABLE",
             "LINEARIZABLE is the whole formula of an INVARIANT. It pairs each INPUT with an OUTPUT of the same NODE, whose \
              role must not be Byzantine, and with a FUNCTION. That takes the abstract state and the call's arguments, and \
-             returns the next state and the result.",
+             returns the next state and the result. An OUTPUT that ends a call without a result is listed once, after UNKNOWN if \
+             the call may still take effect, or after REFUSED if it has had none.",
             "PROGRAM P\nROLE Node N;\nINVARIANT I : LINEARIZABLE call TO answer BY register FROM 0"
         ]
 

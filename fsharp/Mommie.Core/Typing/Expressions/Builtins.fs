@@ -87,6 +87,7 @@ let builtin
                 unexpected weights "a MAP to Int" "WEIGHT(S, w) adds w[x] for the members x of the set S."
         | S.Builtin.Closure
         | S.Builtin.Sort
+        | S.Builtin.Position
         | S.Builtin.Universe
         | S.Builtin.Old
         | S.Builtin.Restarting
@@ -142,6 +143,12 @@ let builtin
             match s.Type with
             | TSeq _ -> made s.Type (s :: bounds)
             | _ -> unexpected s "a SEQ" "SLICE(s, from, to) is the part of the sequence s with from <= index < to."
+        | S.Builtin.Tail ->
+            let s = infer scope hint args.Head
+
+            match s.Type with
+            | TSeq _ -> made s.Type [ s ]
+            | _ -> unexpected s "a SEQ" "TAIL(s) is the sequence s without its first element."
         | S.Builtin.Get ->
             let m = infer scope None args.Head
 

@@ -60,6 +60,19 @@ let contextualBuiltin (ctx: Context) (scope: Scope) (name: S.Name) : S.Builtin o
     Mommie.Core.Syntax.Spelling.contextualBuiltins.TryFind name.Text
     |> Option.filter (fun _ -> meansBuiltin ctx scope name)
 
+/// What to do about a call of a name that is not declared. Other languages have functions for some of our operators.
+let private undeclared (name: string) : string =
+    match name.ToUpperInvariant() with
+    | "HEAD"
+    | "REST" -> "Write s[0] for the first element of a sequence, and TAIL(s) for the others."
+    | "REMOVE"
+    | "DELETE"
+    | "WITHOUT"
+    | "MAPREMOVE" -> "Write S MINUS { x } for a set, and m MINUS { k } for a map."
+    | "ID"
+    | "RANK" -> "To break a tie, compare principals of one role directly: p < q."
+    | _ -> $"Declare it: FUNCTION T {name}(...) = ...;"
+
 /// Calls of FUNCTIONs, EXTERNs and record constructors.
 let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args: S.Expr list) : M.Expr =
     let made t node = made span t node
@@ -211,7 +224,7 @@ let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args:
                 name.Span
                 $"there is no FUNCTION, EXTERN or RECORD '{name.Text}'"
                 (mendWord builtins name.Text (fun () ->
-                    mendName ctx.Reporter (callable ()) name.Text $"Declare it: FUNCTION T {name.Text}(...) = ...;"))
+                    mendName ctx.Reporter (callable ()) name.Text (undeclared name.Text)))
 
             loose ()
 

@@ -52,6 +52,10 @@ let private mend parents (want: Type) (found: Type) =
     | w, TOption t when isSubtype parents t w -> "Unwrap it: VALUE(...), if it is known not to be NIL."
     | TRole _, TPrincipal -> "A PRINCIPAL can have any role. Take the value from the expected role's set."
     | TSeq _, TSet t when isPrincipal t -> "ORDER(S) turns a role's set into a sequence."
+    | TInt, TMap _ -> "To remove keys from a map, write m MINUS { k }. To read a value, write m[k]."
+    | TInt, TRole _ -> "A principal is not a number, but those of one role are ordered: write p < q."
+    | TSet TInt, TSet(TRole _) ->
+        "The principals of one role are ordered. The least is CHOOSE p IN S : FORALL q IN S : p <= q."
     | TSet TInt, TInt -> "Write a .. b for the integers from a to b."
     | _, TPart(r, _) ->
         $"If a pattern has a '*' field, its binder holds only the fields on which all issuers agree. Use those fields one by one, or match {r} without '*'."

@@ -33,6 +33,11 @@ let private shadowingGenerator (ctx: Context) (scope: Scope) (g: S.Generator) : 
         |> Diagnostic.withRelated at $"'{name.Text}' is introduced here"
         |> report ctx
 
+let private isRange (e: S.Expr) : bool =
+    match e.Node with
+    | S.Binary(S.BinaryOp.Range, _, _) -> true
+    | _ -> false
+
 /// Types an expression. `hint` is what the context would like; it is no check.
 let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.Expr =
     let span = e.Span
@@ -182,6 +187,17 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
         | TMap(k, v) ->
             let key = expectAs ctx infer' inner k " as the key" key
             made v (M.MapAt(target, key))
+        | TSeq _ when isRange key ->
+            infer' inner None key |> ignore
+
+            error
+                ctx
+                "MOM2101"
+                key.Span
+                "expected Int as the index, found a range"
+                "Write SLICE(s, from, to) for a part of a sequence, or TAIL(s) for all but its first element."
+
+            wrong span
         | TSeq t ->
             let key = expectAs ctx infer' inner TInt " as the index" key
             made t (M.SeqAt(target, key))
@@ -376,7 +392,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
     | S.BinaryOp.Less
     | S.BinaryOp.LessEqual
     | S.BinaryOp.Greater
-    | S.BinaryOp.GreaterEqual -> both inner TInt TBool " to compare by order"
+    | S.BinaryOp.GreaterEqual -> made TBool (Ordering.operands ctx infer' inner span a b ||> node)
     | S.BinaryOp.In ->
         let a, b =
             if needsContext a then
@@ -440,18 +456,42 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
 
         made (TSet(if isSubtype parents tb ta then tb else ta)) (node a b)
     | S.BinaryOp.Minus ->
-        let a, b = pair infer' inner setHint a b
-        let ta, tb = set a, set b
+        let a, b =
+            match hint, a.Node with
+            | Some(TMap _), _
+            | _, S.MapLiteral _ -> infer' inner hint a, infer' inner None b
+            | _ -> pair infer' inner setHint a b
 
-        if not (comparable parents ta tb) then
+        let requireCommon (left: Type) (members: string) (mend: string) : unit =
+            if not (comparable parents left (set b)) then
+                error
+                    ctx
+                    "MOM2102"
+                    span
+                    $"MINUS has no effect: {show b.Type} and {members} can never have a member in common"
+                    mend
+
+        match a.Type with
+        | TMap(key, value) ->
+            if b.Type.IsTMap then
+                error ctx "MOM2101" b.Span $"expected a SET, found {show b.Type}" "Write m MINUS DOMAIN(other)."
+            else
+                requireCommon key $"the keys of {show a.Type}" "m MINUS S is the map m without the keys in the set S."
+
+            Mommie.Core.Model.MapMinus.lower span (key, value) a b
+        | TSeq _ ->
             error
                 ctx
-                "MOM2102"
-                span
-                $"MINUS has no effect: {show b.Type} and {show a.Type} can never have a member in common"
-                "Use sets with the same element type."
+                "MOM2101"
+                a.Span
+                $"expected a SET or a MAP, found {show a.Type}"
+                "TAIL(s) drops the first element of a sequence, and SLICE(s, from, to) keeps a range."
 
-        made (TSet ta) (node a b)
+            wrong span
+        | _ ->
+            let item = set a
+            requireCommon item (show a.Type) "Use sets with the same element type."
+            made (TSet item) (node a b)
     | S.BinaryOp.Range -> both inner TInt (TSet TInt) " beside '..'"
     | S.BinaryOp.Add -> both inner TInt TInt " beside '+'"
     | S.BinaryOp.Subtract -> both inner TInt TInt " beside '-'"

@@ -162,7 +162,10 @@ let private nodeVariable (ctx: Context) (scope: Scope) span (node: M.Expr) (role
         span
         $"reading a node's variable with '.{x.Text}'"
         scope.Global
-        "A node learns about others only from their statements. Use a pattern instead."
+        (if x.Text = "id" then
+             "To break a tie by identity, compare principals of one role directly: p < q."
+         else
+             "A node learns about others only from their statements. Use a pattern instead.")
 
     match nodeOfRole ctx.Symbols role with
     | None ->
@@ -303,6 +306,7 @@ let fieldOf (ctx: Context) (scope: Scope) span (target: M.Expr) (x: S.Name) : M.
             | TOption _ -> "Write VALUE(...) around it, if it is known not to be NIL."
             | TTuple _ -> "The members of a tuple are .1, .2, ..."
             | TMap _ -> "Write m[k] for the value of a key."
+            | TSeq _ -> "Write s[0] for its first element, TAIL(s) for the others, and LEN(s) for its length."
             | TSet _ -> "Range over its members: { x.f | x IN S }."
             | _ -> "Only records have fields."
 

@@ -1,4 +1,4 @@
-/// `LINEARIZABLE call TO answer BY f, ... KEY k FROM e`.
+/// `LINEARIZABLE call TO answer BY f, ... KEY k FROM e UNKNOWN failed REFUSED busy`.
 module internal Mommie.Core.Typing.Linearizability
 
 open Mommie.Core.Text
@@ -9,6 +9,8 @@ open Mommie.Core.Typing.Symbols
 
 module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
+module Printer = Mommie.Core.Syntax.Printer
+module Spelling = Mommie.Core.Syntax.Spelling
 
 let private refuse (ctx: Context) (at: S.Name) (message: string) (fix: string) : 'a option =
     error ctx "MOM2505" at.Span message fix
@@ -25,6 +27,22 @@ let private ports
                 for signature in Option.toList (pick meaning) -> name, (node, signature)
     ]
 
+let private missing (ctx: Context) (what: string) (known: string list) (name: S.Name) : 'a option =
+    misnamed
+        ctx
+        "MOM2505"
+        name.Span
+        $"expected {what}, found '{name.Text}'"
+        (mendName ctx.Reporter known name.Text $"Name {what}.")
+
+    None
+
+let private allOf (items: 'a option list) : 'a list option =
+    if List.forall Option.isSome items then
+        Some(List.choose id items)
+    else
+        None
+
 let private find
     (ctx: Context)
     (what: string)
@@ -35,15 +53,7 @@ let private find
     | [ _, (node, signature) ] ->
         referNode ctx.Reporter node name
         Some(node, signature)
-    | [] ->
-        misnamed
-            ctx
-            "MOM2505"
-            name.Span
-            $"expected {what}, found '{name.Text}'"
-            (mendName ctx.Reporter (List.map fst all) name.Text $"Name {what}.")
-
-        None
+    | [] -> missing ctx what (List.map fst all) name
     | _ -> refuse ctx name $"several NODEs have an INPUT '{name.Text}'" "Give each its own name, and list them all."
 
 let private inputOf (ctx: Context) : S.Name -> (NodeSymbols * Signature) option =
@@ -54,13 +64,13 @@ let private inputOf (ctx: Context) : S.Name -> (NodeSymbols * Signature) option 
         ctx.Symbols.Nodes
     |> find ctx "an INPUT"
 
-let private outputOf (ctx: Context) (node: NodeSymbols) : S.Name -> (NodeSymbols * Signature) option =
-    ports
-        (function
+let private outputsOf: NodeSymbols list -> (string * (NodeSymbols * Signature)) list =
+    ports (function
         | OutputName signature -> Some signature
         | _ -> None)
-        [ node ]
-    |> find ctx $"an OUTPUT of NODE {node.Role}"
+
+let private outputOf (ctx: Context) (node: NodeSymbols) : S.Name -> (NodeSymbols * Signature) option =
+    outputsOf [ node ] |> find ctx $"an OUTPUT of NODE {node.Role}"
 
 /// The type of the key, and the other parameters.
 let private keyed
@@ -180,32 +190,96 @@ let private operation
             |> Option.flatten)
     | None -> None
 
-/// None if there are errors. `mayLie` says whether a principal of a type may be Byzantine.
-let monitor
+/// The OUTPUT of this name in each calling NODE that has one, with the type of its key. None if there are errors.
+let private dismissals
     (ctx: Context)
-    (mayLie: Type -> bool)
-    (written: S.Operation list, key: S.Name option, initial: S.Expr)
-    : M.Monitor option =
-    let typed = List.choose (operation ctx mayLie key) written
+    (operations: M.Operation list, key: S.Name option)
+    (means: S.Unanswered, name: S.Name)
+    : (M.Dismissal * Type option) list option =
+    let outputs =
+        ctx.Symbols.Nodes
+        |> List.filter (fun node -> operations |> List.exists (fun o -> o.Caller = node.Role))
+        |> outputsOf
 
-    let repeated =
-        written |> List.groupBy _.Input.Text |> List.collect (snd >> List.tail)
+    let typed (node: NodeSymbols, signature: Signature) : (M.Dismissal * Type option) option =
+        referNode ctx.Reporter node name
+
+        if
+            operations
+            |> List.exists (fun o -> o.Caller = node.Role && o.Output = name.Text)
+        then
+            refuse
+                ctx
+                name
+                $"{name.Text} answers a call, so it cannot also be {Spelling.unansweredName means}"
+                "Declare another OUTPUT for the calls that get no answer."
+        else
+            let made: M.Dismissal =
+                {
+                    EmittedBy = node.Role
+                    Port = name.Text
+                    Means = means
+                }
+
+            keyed ctx key name signature |> Option.map (fun (own, _) -> made, own)
+
+    match outputs |> List.filter (fst >> (=) name.Text) with
+    | [] -> missing ctx "an OUTPUT of a NODE that makes the calls" (List.map fst outputs) name
+    | found -> found |> List.map (snd >> typed) |> allOf
+
+/// The first item whose name an earlier one has.
+let private repeated (nameOf: 'a -> S.Name) (items: 'a list) : 'a option =
+    items |> List.groupBy (nameOf >> _.Text) |> List.tryPick (snd >> List.tryItem 1)
+
+/// The parts of a claim as it is written.
+type Written = S.Operation list * S.Name option * S.Expr * (S.Unanswered * S.Name list) list
+
+/// Reports a second OUTPUT for one INPUT, which is how a timeout is written by someone who does not know UNKNOWN.
+let private listedTwice (ctx: Context) (span: Span) (written: Written) (second: S.Operation) : unit =
+    let operations, key, initial, unanswered = written
+
+    let others =
+        operations |> List.filter (LanguagePrimitives.PhysicalEquality second >> not)
+
+    let output = second.Output.Text
+
+    let general: Mending =
+        {
+            Sentence =
+                "Give each INPUT one OUTPUT, which can carry an OPTION. List an OUTPUT that gives no result after UNKNOWN or REFUSED."
+            Fix = None
+        }
+
+    let mended: S.Expr =
+        {
+            Node = S.Linearizable(others, key, initial, unanswered @ [ S.Unanswered.Unknown, [ second.Output ] ])
+            Span = span
+        }
+
+    Diagnostic.error "MOM2505" second.Input.Span $"{second.Input.Text} is listed twice"
+    |> Diagnostic.withMend
+        $"If {output} gives up on the call, end the claim with `UNKNOWN {output}` instead, or with `REFUSED {output}` if the call has had no effect."
+    |> Diagnostic.withFix $"write UNKNOWN {output}" span (Printer.printExpression mended)
+    |> Diagnostic.orElse general
+    |> report ctx
+
+let private assemble
+    (ctx: Context)
+    (written: Written)
+    (typed: (M.Operation * Type * Type option list) list)
+    (dismissed: (M.Dismissal * Type option) list)
+    : M.Monitor option =
+    let operations, key, initial, _ = written
 
     match
         List.distinct [ for _, state, _ in typed -> state ],
-        List.distinct (List.collect (fun (_, _, keys) -> keys) typed)
+        List.distinct (List.collect (fun (_, _, keys) -> keys) typed @ List.map snd dismissed)
     with
-    | _ when typed.Length < written.Length -> None
-    | _ when not repeated.IsEmpty ->
-        refuse
-            ctx
-            repeated.Head.Input
-            $"{repeated.Head.Input.Text} is listed twice"
-            "Give each INPUT one OUTPUT, which can carry an OPTION."
     | [ state ], [ _ ] ->
         Some
             {
                 Operations = [ for made, _, _ in typed -> made ]
+                Dismissals = List.map fst dismissed
                 Key = key |> Option.map _.Text
                 State = state
                 Initial =
@@ -223,6 +297,32 @@ let monitor
     | _ ->
         refuse
             ctx
-            (List.last written).Specification
+            (List.last operations).Specification
             "the FUNCTIONs disagree on the type of the abstract state"
             "Give their first parameters one type."
+
+/// None if there are errors. `mayLie` says whether a principal of a type may be Byzantine.
+let monitor (ctx: Context) (mayLie: Type -> bool) (span: Span) (written: Written) : M.Monitor option =
+    let operations, key, _, unanswered = written
+
+    let listed =
+        [
+            for means, names in unanswered do
+                for name in names -> means, name
+        ]
+
+    match repeated (fun (o: S.Operation) -> o.Input) operations, repeated snd listed with
+    | Some second, _ ->
+        listedTwice ctx span written second
+        None
+    | None, Some(_, name) ->
+        refuse ctx name $"{name.Text} is listed twice" "List each OUTPUT once, after UNKNOWN or after REFUSED."
+    | None, None ->
+        operations
+        |> List.map (operation ctx mayLie key)
+        |> allOf
+        |> Option.bind (fun typed ->
+            listed
+            |> List.map (dismissals ctx ([ for made, _, _ in typed -> made ], key))
+            |> allOf
+            |> Option.bind (List.concat >> assemble ctx written typed))

@@ -163,9 +163,9 @@ let property (ctx: Context) (byzantine: string list) (d: S.Declaration) : M.Prop
     | S.Invariant(name, e, doc, span) ->
         let typed, monitor =
             match e.Node with
-            | S.Linearizable(operations, key, initial) ->
+            | S.Linearizable(operations, key, initial, unanswered) ->
                 References.made e.Span TBool (M.BoolLiteral true),
-                Linearizability.monitor ctx (mayLie ctx byzantine) (operations, key, initial)
+                Linearizability.monitor ctx (mayLie ctx byzantine) e.Span (operations, key, initial, unanswered)
             | _ -> formula false "an INVARIANT" e, None
 
         Some

@@ -398,6 +398,13 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     | Builtin.Concat, [ s; t ] -> sequences "Concat" [ translate env own s; translate env own t ]
     | Builtin.Slice, [ s; from; until ] ->
         sequences "Slice" [ translate env own s; translate env TInt from; translate env TInt until ]
+    | Builtin.Tail, [ s ] -> sequences "Tail" [ translate env own s ]
+    | Builtin.Position,
+      [ {
+            Node = BuiltinCall(Builtin.Order, [ role ])
+        }
+        principal ] when env.Runs -> call (sub role) "PositionOf" [ sub principal ]
+    | Builtin.Position, [ order; principal ] -> call (sub order) "PositionOf" [ sub principal ]
     | Builtin.Get, [ { Type = TMap(keys, values) } as m; key; fallback ] ->
         call (borrowed env m.Type m) "GetValueOrDefault" [ translate env keys key; translate env values fallback ]
         |> convert env e.Type own
@@ -430,7 +437,7 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     | Builtin.Honest, _ -> cx.Unsupported(e.Span, "HONEST")
     | Builtin.Correct, _ -> cx.Unsupported(e.Span, "CORRECT")
     // No wildcard, so that the compiler asks for the translation of a new built-in function.
-    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort),
+    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort),
       _ -> cx.Unsupported(e.Span, "a built-in function with " + string args.Length + " arguments")
 
 /// A CLOSURE of the type `set`.

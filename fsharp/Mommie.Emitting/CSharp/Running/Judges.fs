@@ -61,11 +61,29 @@ let private monitoring (env: Env) (claim: Property) (monitor: Monitor) : CsState
     let cx = env.Context
     let state, arguments = cx.Fresh("state", 0), cx.Fresh("arguments", 0)
 
+    let keyIndex (port: Port) : CsExpr =
+        Word(string<int>(defaultArg (fst (Monitors.splitKey monitor port [ 0 .. port.Parameters.Length - 1 ])) -1))
+
+    let dismissal (d: Dismissal) : CsStatement =
+        let method =
+            match d.Means with
+            | Unanswered.Unknown -> "Abandons"
+            | Unanswered.Refused -> "Refuses"
+
+        Do(
+            Invoke(
+                Word method,
+                [],
+                [
+                    Word(quote d.EmittedBy)
+                    Word(quote d.Port)
+                    keyIndex (Monitors.portOf cx.Program d)
+                ]
+            )
+        )
+
     let operation (o: Operation) : CsStatement =
         let input, output = Monitors.portsOf cx.Program o
-
-        let keyIndex (port: Port) : CsExpr =
-            Word(string<int>(defaultArg (fst (Monitors.splitKey monitor port [ 0 .. port.Parameters.Length - 1 ])) -1))
 
         let parameters =
             List.indexed (snd (Monitors.splitKey monitor input input.Parameters))
@@ -137,6 +155,7 @@ let private monitoring (env: Env) (claim: Property) (monitor: Monitor) : CsState
         )
     )
     :: List.map operation monitor.Operations
+    @ List.map dismissal monitor.Dismissals
 
 /// The class. An INVARIANT that has no C# is told by its name.
 let declaration (cx: Context) : CsDeclaration =

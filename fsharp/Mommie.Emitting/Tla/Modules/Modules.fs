@@ -165,6 +165,8 @@ let private operatorSections
                 "quotient"
                 "remainder"
                 "slice"
+                "rest"
+                "position"
                 "get"
                 "strict"
                 "product"

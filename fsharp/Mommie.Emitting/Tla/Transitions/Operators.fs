@@ -77,6 +77,12 @@ let values (e: Emission) (l: Letters) (words: string array) : Definition option 
 
         define name [ s; m; n ] (Apply("SubSeq", [ Name s; first; If(Infix(">", Name n, length), length, Name n) ]))
         |> commented [ "The elements of S with m <= index < n, counting from 0." ]
+    | "rest" ->
+        define name [ s ] (Apply("SubSeq", [ Name s; Int 2L; Apply("Len", [ Name s ]) ]))
+        |> commented [ "S without its first element. Unlike Tail, it is defined if S is empty." ]
+    | "position" ->
+        define name [ s; x ] (Choose(bound n (Prefix("DOMAIN", Name s)), equal (At(Name s, Name n)) (Name x)))
+        |> commented [ "The index of x in S, by which principals are compared." ]
     | "get" ->
         define name [ m; x; y ] (At(Infix("@@", Name m, Infix(":>", Name x, Name y)), Name x))
         |> commented [ "m[x], or y if x is no key of m. y is evaluated in both cases." ]

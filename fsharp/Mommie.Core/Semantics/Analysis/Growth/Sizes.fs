@@ -184,6 +184,7 @@ let rec private truncates (variable: string) (e: Expr) : bool =
 
     match e, e.Node with
     | _, BuiltinCall(Builtin.Slice, [ source; from; _ ]) -> reads source && from.Node <> IntLiteral 0L
+    | _, BuiltinCall(Builtin.Tail, [ source ]) -> reads source
     | _, IfThenElse(_, a, b) -> truncates variable a || truncates variable b
     | Filter(g, conditions, _), _ ->
         reads g.Source

@@ -184,6 +184,10 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
     | Builtin.Slice ->
         let from, until = args[1], args[2]
         fun ctx -> slice (a ctx) (from ctx).Number (until ctx).Number
+    | Builtin.Tail -> fun ctx -> slice (a ctx) 1L System.Int64.MaxValue
+    | Builtin.Position ->
+        let principal = args[1]
+        fun ctx -> ofInt (int64 (System.Array.IndexOf((a ctx).Items, principal ctx)))
     | Builtin.Get ->
         let key, fallback = args[1], args[2]
 

@@ -72,6 +72,11 @@ let private prefixForm: P<ExprNode> =
                 Specification = specification
             })
 
+    let unanswered: P<Unanswered * Name list> =
+        (word "UNKNOWN" >>% Unanswered.Unknown)
+        <|> (word "REFUSED" >>% Unanswered.Refused)
+        .>>. commas1 name
+
     choice
         [
             quantified "FORALL" Quantifier.Forall
@@ -80,7 +85,11 @@ let private prefixForm: P<ExprNode> =
             tuple3 (word "CLOSURE" >>. generator) (word "FROM" >>. inner) (colon >>. inner)
             |>> Closure
             word "SORT" >>. generator .>> word "BY" .>>. commas1 inner |>> Sort
-            tuple3 (word "LINEARIZABLE" >>. commas1 operation) (opt (word "KEY" >>. name)) (word "FROM" >>. inner)
+            tuple4
+                (word "LINEARIZABLE" >>. commas1 operation)
+                (opt (word "KEY" >>. name))
+                (word "FROM" >>. inner)
+                (many unanswered)
             |>> Linearizable
             pipe3 (keyword "LET" >>. name) (defines '=' >>. inner) (colon >>. inner) (fun n v e -> Let(n, v, e))
             pipe3 (keyword "IF" >>. inner) (keyword "THEN" >>. inner) (keyword "ELSE" >>. inner) (fun c a b ->
@@ -355,6 +364,16 @@ let private method': P<Name> =
                 | "union" -> "Write `S UNION T`."
                 | "intersect" -> "Write `S INTERSECT T`."
                 | "exclude" -> "Write `S MINUS T`."
+                | "remove"
+                | "delete"
+                | "erase"
+                | "without" -> "Write `S MINUS { x }` for a set, `m MINUS { k }` for a map."
+                | "tail"
+                | "rest"
+                | "shift"
+                | "popleft"
+                | "dequeue" -> "Write `TAIL(s)` for the sequence without its first element, which is `s[0]`."
+                | "compareto" -> "Write `a < b`, for integers or for principals of one role."
                 | "forall" -> "Write `FORALL x IN S : ...`."
                 | "exists" -> "Write `EXISTS x IN S : ...`."
                 | "map" -> "Write `{ ... | x IN S }`."
