@@ -41,6 +41,26 @@ public sealed class SmallFormTests : IDisposable
         Assert.Contains($"`{claim}` is false", Verify(claim, ExitCode.Refuted));
 
     [Fact]
+    public void The_cost_of_a_MINUS_on_a_map_is_explained_as_written()
+    {
+        var program = scratch.Write(
+            "Forms.mommie",
+            """
+            PROGRAM Forms
+            ROLE A P;
+            NODE A IN P {
+              VAR MAP<Int, Int> m <- MAP{};
+              INPUT put(Int k);
+              TRANSITION Put ON put(k) @@{ m[k] <- k; m <- m MINUS { k - 1 } MINUS { k + 1 }; @@}
+            }
+            """
+        );
+        var explained = Tool.Run("generate", program, "--explain").Output;
+        Assert.Matches(@"m MINUS \{k - 1\} +SCAN.*visits m", explained);
+        Assert.DoesNotContain("minus ", explained);
+    }
+
+    [Fact]
     public void Comparing_principals_turns_their_symmetry_off() =>
         Assert.All(
             ["p < q => (p.moved => q.moved)", "p < q => (q.moved => p.moved)"],

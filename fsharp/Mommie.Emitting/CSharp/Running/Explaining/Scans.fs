@@ -223,6 +223,7 @@ let rec ofExpr (scope: Scope) (e: Expr) : Entry list =
         match Chains.traversal scope.Context.Program args with
         | Some found -> ofTraversal scope found
         | None -> inside ()
+    | MapMinus.Written(map, keys) -> ofExpr scope map @ ofExpr scope keys @ linear scope e map "visits" None
     | SetComprehension(item, qs) -> ofQualifiers scope qs [ item ]
     | MapComprehension(key, value, qs) -> ofQualifiers scope qs [ key; value ]
     | Let(b, value, body) -> ofExpr scope value @ ofExpr (bind scope b.Name value) body
