@@ -212,6 +212,13 @@ let private explored
         else
             []
 
+    // A blocked link may be why an invariant holds, or why a PROPERTY does not.
+    let blocked =
+        if options.SafetyOnly || verdict.IsViolated && answers.IsEmpty then
+            []
+        else
+            Recurrence.BlockedLinks.find allowance plan options.Cancel (List.map snd e.Sample)
+
     let sampled =
         if verdict.IsHolds && not options.SafetyOnly then
             Omissions.unpassed model lies
@@ -327,6 +334,7 @@ let private explored
                    else
                        [])
                 @ sampled
+                @ blocked
             )
     }
 

@@ -151,6 +151,7 @@ type private Replayer(started: Started, recording: Recording) =
     // The machine reports only new statements. The pool is a set, so a step may also list one that it has already.
     let isRepeated (state: State) (node: string) (s: Statement) : bool =
         match world.PublishedAt.TryGetValue s.Record with
+        | _ when Mommie.Core.Model.Links.isLinked world.Program s.Record -> false
         | true, place -> s.Issuer = node && contains state[place] (telling.Statement s)
         | _ -> false
 
@@ -285,6 +286,21 @@ type private Replayer(started: Started, recording: Recording) =
         else
             matching move frontier s
 
+    // A message of a node that the trace tells of is in its queue already. That of another is believed, and a lie stays available.
+    let receive (next: State) (s: Step) (u: Statement) : unit =
+        let statement, node = telling.Statement u, telling.Principal s.Node
+        let message = Pool.record statement
+
+        let incoming: LinkQueue[] = (Queues.by _.To world u.Record)[int node.Number]
+
+        match incoming |> Array.tryFind (fun q -> Value.Same(q.From, Pool.issuer statement)) with
+        | _ when isByzantine next (Pool.issuer statement) ->
+            let lie = Pool.statement (Pool.issuer statement) (set [ node ]) emptySet message
+            next[world.PublishedAt[u.Record]] <- add next[world.PublishedAt[u.Record]] lie
+        | Some queue when not (isTold u.Issuer) -> next[queue.Contents] <- Queues.append queue next[queue.Contents] message
+        | Some queue when Array.contains message (Queues.messages queue next[queue.Contents]) -> ()
+        | _ -> wrong $"{show u.Value} is not on its way from {u.Issuer} to {s.Node}"
+
     let takeIn (frontier: State list) (s: Step) : State list =
         let node = telling.Principal s.Node
 
@@ -297,11 +313,15 @@ type private Replayer(started: Started, recording: Recording) =
                         yield! ImpliedRecords.companions world u (telling.Value (TRecord u.Record) u.Value)
             ]
 
+        let messages, statements =
+            received |> List.partition (_.Record >> Mommie.Core.Model.Links.isLinked world.Program)
+
         frontier
         |> List.map (fun state ->
             let next = Array.copy state
+            List.iter (receive next s) messages
 
-            for u in received do
+            for u in statements do
                 let statement = telling.Statement u
                 let lies = isByzantine state (Pool.issuer statement)
 

@@ -40,6 +40,7 @@ let private moves (machine: Step.Machine) (s: Trace.Step) : Firing.StepId list =
         | StepKind.Crash, StepKind.Crash
         | StepKind.Restart, StepKind.Restart
         | StepKind.Amnesia, StepKind.Amnesia
+        | StepKind.Loss, StepKind.Loss
         | (StepKind.Deliver | StepKind.Call), StepKind.Deliver -> here ()
         | StepKind.Lie, StepKind.Lie -> true
         | _ -> false)

@@ -150,6 +150,9 @@ let private signs: (string * Text.RegularExpressions.Regex) list =
         "GOSSIP", "GOSSIP"
         "DEADLINE", "DEADLINE"
         "LOSSES", "LOSSES"
+        "LINK", "LINK"
+        "UNORDERED", "UNORDERED"
+        "REPEATS", "REPEATS"
         "any feature", @"DIGEST|CLOSURE|SORT|WEIGHT|BY STAKE|\] \(\w \||RELAY|GOSSIP"
     ]
     |> List.map (fun (name, pattern) -> name, Text.RegularExpressions.Regex pattern)

@@ -19,6 +19,7 @@ let private programsPerPair: int = 2_500
 let internal kindOf (seed: int) : int =
     [
         Random.Programs.firstBounded
+        Random.Programs.firstLinked
         Random.Programs.firstTimed
         Random.Programs.firstFeatured
     ]
@@ -41,6 +42,8 @@ let private mustReach (first: int) (areMany: bool) (oracle: Subject.Oracle) : bo
     if first >= Random.Programs.firstBounded then
         oracle.Name = "TLC"
         || BoundedLies.own |> List.exists (fun own -> own.Name = oracle.Name)
+    elif first >= Random.Programs.firstLinked then
+        oracle.Name = "TLC" || Numbers.oracles |> List.exists (fun own -> own.Name = oracle.Name)
     elif first >= Random.Programs.firstTimed then
         areMany && Time.oracles |> List.exists (fun own -> own.Name = oracle.Name)
     // One program in twenty reaches it, and the quick sample has twelve.
@@ -150,6 +153,24 @@ let timeTests: Test =
             }
             oracleTest Campaigns.Invariants Tier.integration "prove agrees" {
                 withProver (fun oracles -> agree oracles 1 (first, 4))
+            }
+        ]
+
+[<Tests>]
+let linkTests: Test =
+    let first = Random.Programs.firstLinked
+
+    testList
+        "generated programs with links"
+        [
+            oracleTest Campaigns.Soundness Tier.quick "the checker agrees with itself, and with numbers" {
+                agree (Numbers.oracles @ embedded @ Time.oracles) Environment.ProcessorCount (first, 40)
+            }
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees" {
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, 4))
+            }
+            oracleTest Campaigns.Invariants Tier.integration "prove agrees" {
+                withProver (fun oracles -> agree oracles 1 (first, 8))
             }
         ]
 

@@ -364,6 +364,7 @@ let private trackEverything (p: Program) : Program =
             Delay = None
             Body = []
             BodyProgram = None
+            Recurrence = Recurrence.Once
             Passes = None
             Doc = []
             Span = Span.none
@@ -439,7 +440,7 @@ let private callIrrelevant (p: Program) : Program =
     let orderDependent: Set<int * int> =
         set
             [
-                for loop in List.collect LoopOrder.interfering p.Nodes do
+                for loop in List.collect (LoopOrder.interfering p) p.Nodes do
                     yield! Walk.statements [ loop ] |> Seq.map startOf |> Seq.filter ((<>) (startOf loop))
             ]
 

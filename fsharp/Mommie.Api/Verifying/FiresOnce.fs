@@ -133,6 +133,22 @@ let private repeating (source: SourceText) (t: Transition) : Edit option =
             Text = "EVERY"
         })
 
+/// Adds REPEATS before the body, to a transition without a timer.
+let private recurring (source: SourceText) (t: Transition) : Edit option =
+    let start = offset source.Text t.Span.StartLine t.Span.StartColumn
+    let finish = offset source.Text t.Span.EndLine t.Span.EndColumn
+
+    match source.Text.IndexOf("@@{", start, finish - start, System.StringComparison.Ordinal) with
+    | at when at >= 0 && t.Delay.IsNone ->
+        Some
+            {
+                Title = "Let it fire whenever it is enabled: add REPEATS before its body"
+                From = at
+                To = at
+                Text = "REPEATS "
+            }
+    | _ -> None
+
 /// Adds a FOR clause; for a counter also its increment and declaration.
 let private picking (text: string) (t: Transition) (by: OneShots.Discriminator) : Edit option =
     let start = offset text t.Span.StartLine t.Span.StartColumn
@@ -263,7 +279,21 @@ let warnings
         let file =
             source.FileNamed t.Span.File |> Option.ofObj |> Option.defaultValue source
 
-        let picks = OneShots.discriminators node t |> List.choose (picking file.Text t)
+        // A counter makes it fire whenever it is enabled, which REPEATS says in one word.
+        let picks =
+            [
+                for by in OneShots.discriminators node t do
+                    if by.IsCounter then
+                        yield! Option.toList (recurring file t)
+
+                    yield! Option.toList (picking file.Text t by)
+            ]
+
+        let linking =
+            match s.Cause, shownBy with
+            | (Result.SpentCause.Record record | Result.SpentCause.Issuer record), Some search ->
+                LinkHints.counting source search record (_.Spent >> mentions s)
+            | _ -> None
 
         match
             List.choose id [ naming file.Text program t s.Cause; repeating file t ] @ picks
@@ -273,4 +303,5 @@ let warnings
             warning
             |> Diagnostic.withMend (e.Title + " (tried).")
             |> Diagnostic.withFix e.Title (place file.Path file.Text e.From e.To) e.Text
-        | None -> warning |> Diagnostic.withMend (advice s.Cause))
+        | None -> warning |> Diagnostic.withMend (advice s.Cause)
+        |> LinkHints.extend linking)

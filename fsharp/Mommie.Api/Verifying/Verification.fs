@@ -176,6 +176,16 @@ type Verification
             let checks = declaredModels |> List.map _.Value
             let models = checks |> List.map _.Report
 
+            let withLinkHints =
+                [
+                    for d in onceEach (checks |> List.collect _.Diagnostics) do
+                        match checks |> List.tryFind (_.Diagnostics >> List.contains d) with
+                        | Some check -> LinkHints.forRepeats source program (request, check.Result) d
+                        | None -> d
+                    for check in checks do
+                        yield! LinkHints.forViolation source searched (request, check.Result)
+                ]
+
             let firesOnce =
                 if searched.Proof.IsSome then
                     []
@@ -204,7 +214,7 @@ type Verification
                     Induction = induction
                     Vacuous = Vacuous.among request (checks |> List.map _.Result)
                     Diagnostics =
-                        onceEach (checks |> List.collect _.Diagnostics)
+                        withLinkHints
                         @ firesOnce
                         @ OpenCalls.warnings source program request (checks |> List.map _.Result)
                         @ List.concat remarks

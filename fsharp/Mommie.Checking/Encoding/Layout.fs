@@ -2,7 +2,7 @@
 ///
 /// What belongs to one principal (the components of its nodes, and what it has published) is one group: a firing changes the group of
 /// its node and, rarely, one that belongs to nobody. The other groups are what is chosen before the first step, who has crashed, the
-/// answers of EXTERNs, and the counts of restarts and duplicates.
+/// answers of EXTERNs, the counts of restarts and duplicates, and each queue of a link.
 module internal Mommie.Checking.Encoding.Layout
 
 open Mommie.Core.Semantics
@@ -87,6 +87,9 @@ type Layout(world: World) =
             // A move reads this counter before it writes it. Since it is a whole group, the move's memo then covers all that it changes.
             if lies.IsPresent then
                 yield [| lies.At |]
+            // Likewise each queue. A node's moves then depend on its own queues alone.
+            for queue in world.LinkQueues do
+                yield [| queue.Contents |]
         |]
 
     let groups =
@@ -147,6 +150,15 @@ type Layout(world: World) =
 
         table
 
+    let firstQueue: int = shared.Length - world.LinkQueues.Length
+
+    let groupOfQueue: Map<string * int64 * int64, int> =
+        Map
+            [
+                for index, queue in Array.indexed world.LinkQueues ->
+                    (queue.Link.Carries.Head, queue.From.Number, queue.To.Number), firstQueue + index
+            ]
+
     // What a component that has no group must be.
     let missing (state: State) =
         [| Place.crashed; Place.oracle |]
@@ -178,6 +190,17 @@ type Layout(world: World) =
 
     /// The group of a principal.
     member _.OwnerOf(principal: Value) = groupOfPrincipal[int principal.Number]
+
+    /// The queue that the group consists of, if it is one.
+    member _.Queue(g: Group) : LinkQueue option =
+        Array.tryItem (g.Index - firstQueue) world.LinkQueues
+
+    /// The group that takes the place of `g` when principals are replaced by their images.
+    member this.Image(g: Group, image: Value -> Value) : int =
+        match this.Queue g with
+        | Some queue -> groupOfQueue[queue.Link.Carries.Head, (image queue.From).Number, (image queue.To).Number]
+        | None when g.Publishes && this.OwnerOf(image (this.Owner g)) >= 0 -> this.OwnerOf(image (this.Owner g))
+        | None -> g.Index
 
     /// The index in a group's value of what its principal has published at the place.
     member _.PublishedSlot(g: Group, place: int) = g.Places.Length + publishedIndex[place]

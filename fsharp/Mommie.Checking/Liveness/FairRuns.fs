@@ -18,6 +18,13 @@ let onFairRuns (plan: Plan) (graph: Graph) : bool[] =
     else
         Array.create graph.States.Length true
 
+/// Whether work that never ends can keep a TIMELY timeout from expiring. The runs in which it does are not fair, so nothing would be
+/// checked of them. Without LINK and REPEATS, every run becomes idle.
+let starvesTimeout (plan: Plan) (graph: Graph) (world: World) (isFair: bool[]) : bool =
+    plan.Model.Timely.IsSome
+    && plan.Program.Nodes |> List.collect _.Transitions |> List.exists (fun t -> not t.Recurrence.IsOnce)
+    && graph.States |> Array.indexed |> Array.exists (fun (k, state) -> not (isFair[k] || isInOpening world state))
+
 /// What is missing if a machine has no fair run.
 let lack (model: Model) : string =
     match model.Opening with

@@ -547,6 +547,7 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
         let mutable due = firstWalks
         let mutable turn = 0L
         let mutable hasFairRun = false
+        let mutable starves = false
         let mutable dropped: string list = []
         let mutable fired = Map.empty
 
@@ -600,6 +601,7 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                                 |> Array.map snd
 
                             hasFairRun <- hasFairRun || fair.Length > 0
+                            starves <- starves || FairRuns.starvesTimeout plan graph started.World isFair
                             dropped <- dropped @ FairRuns.dropped started.World graph isFair
                             fired <- addFirings (Map.toList graph.Fired) fired
                             untested <- Vacuity.remaining started (graph, fair) untested
@@ -639,6 +641,12 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                }
            | None, None when states = 0L ->
                answer (Verdict.Undecided "no initial state is within BOUND") None states [ how ]
+           | None, None when cut && (Mommie.Core.Model.Links.limitIn plan.Model).IsSome ->
+               let why = "a BOUND or the length of a queue cut off some runs, so how they continue is not known"
+
+               { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
+                   Fix = Some "Let a sender's timer wait for an idle system with TIMELY, or raise LINK AT MOST."
+               }
            | None, None when cut ->
                answer
                    (Verdict.Undecided(
@@ -651,6 +659,12 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
            | None, None when not hasFairRun ->
                { answer (Verdict.Undecided $"{live.Property.Name}: {FairRuns.lack plan.Model}") None states [ how ] with
                    Fix = Some(FairRuns.fix plan.Model)
+               }
+           | None, None when starves ->
+               let why = "in some runs the system is never idle again, so a TIMELY timeout that is FAIR never expires"
+
+               { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
+                   Fix = Some "Take that duration out of TIMELY or FAIR, or let the endless exchange wait for a timer."
                }
            | None, None ->
                { answer Verdict.Holds None states (dropped @ [ how ]) with

@@ -354,7 +354,8 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 match move.Kind with
                 | Trace.StepKind.Crash -> [ Place.crashed ]
                 | Trace.StepKind.Restart
-                | Trace.StepKind.Amnesia -> counters
+                | Trace.StepKind.Amnesia
+                | Trace.StepKind.Loss -> counters
                 | Trace.StepKind.Transition when
                     world.Counters.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Duplicates
                     ->

@@ -163,7 +163,8 @@ let private inTransition (observers: HashSet<Statement>) (t: Transition) : Chang
         | Unless(p, _) -> yield! inPattern true p
         | Immediate
         | After _
-        | Every _ -> ()
+        | Every _
+        | Repeats -> ()
 
         yield! inBody observers (defaultArg t.Body [])
     ]

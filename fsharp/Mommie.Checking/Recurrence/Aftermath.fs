@@ -55,7 +55,7 @@ let isOpen (field: FieldConstraint) : bool =
 /// Whether nothing tells one round of the transition from the next: it has one instance, or one for each issuer or member of a constant set.
 let isOneShot (t: Transition) : bool =
     t.On.IsNone
-    && not (isPeriodic t)
+    && not (recurs t)
     && t.Picks
        |> List.forall (fun g -> isConstant g.Source && g.Binder.Type <> TInt || g.Binder.Type = TBool)
     && t.When

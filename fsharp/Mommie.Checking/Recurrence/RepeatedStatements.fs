@@ -62,7 +62,14 @@ type private Stepper(plan: Plan.Plan) =
 
         let issuer, content = Pool.issuer statement, Pool.record statement
 
-        for earlier in Seq.append ctx.Before[ctx.World.PublishedAt[site.RecordType]].Items inBody do
+        // Equal messages count.
+        let earlierOnes =
+            if Mommie.Core.Model.Links.isLinked plan.Program site.RecordType then
+                Seq.empty
+            else
+                Seq.append ctx.Before[ctx.World.PublishedAt[site.RecordType]].Items inBody
+
+        for earlier in earlierOnes do
             if
                 Value.Same(Pool.issuer earlier, issuer)
                 && Value.Same(Pool.record earlier, content)

@@ -42,7 +42,7 @@ let private isDeferrable (world: World) (role: string) (t: Transition) : bool =
         && Seq.exists (StepClaims.isChangedBy role claim) (Walk.statements t.Body)
 
     t.On.IsNone
-    && not (isPeriodic t)
+    && not (recurs t)
     && not (List.exists isSeen world.Plan.Invariants)
     && Seq.forall (grows world) (Walk.statements t.Body)
 

@@ -129,8 +129,16 @@ type Renamer(store: Store, members: Value[]) =
         layout.Groups
         |> Array.map (fun g -> if g.Publishes then indexOf (layout.Owner g) else -1)
 
+    let queues: Mommie.Core.Semantics.World.LinkQueue option[] = Array.map layout.Queue layout.Groups
+
+    // By group: the issuer and verifier of the queue that it is, which are permuted with its value.
+    let ends: Value[][] =
+        queues |> Array.map (Option.fold (fun _ queue -> [| queue.From; queue.To |]) [||])
+
     let target (group: int) (permutation: int[]) : int =
         match owners[group] with
+        | -1 when queues[group].IsSome ->
+            layout.Image(layout.Groups[group], fun p -> if indexOf p < 0 then p else members[permutation[indexOf p]])
         | -1 -> group
         | owner -> layout.OwnerOf members[permutation[owner]]
 
@@ -143,6 +151,7 @@ type Renamer(store: Store, members: Value[]) =
                 Array.iter visit v.Items
 
         Array.iter visit (store.Interner(group).Value number)
+        Array.iter visit ends[group]
         found.Remove -1 |> ignore
         Array.ofSeq found
 
@@ -193,13 +202,13 @@ type Renamer(store: Store, members: Value[]) =
             | -1 -> ()
             | m -> shares[m] <- shares[m] + context
 
-        let value = store.Interner(group).Value number
+        let value = Array.append (store.Interner(group).Value number) ends[group]
 
         let salt =
-            if owner < 0 then
-                layout.Groups[group].Salt
-            else
-                leaf members[owner]
+            match queues[group] with
+            | Some queue -> (ofString queue.Link.Carries.Head).Hash
+            | None when owner < 0 -> layout.Groups[group].Salt
+            | None -> leaf members[owner]
 
         let whole = value |> Array.fold (fun h v -> combine h (colouredHash leaf v)) salt
 

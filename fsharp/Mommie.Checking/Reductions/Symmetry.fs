@@ -189,14 +189,7 @@ type Exchange(store: Store, moved: Dictionary<Value, Value>) =
 
     // Where a group goes.
     let images =
-        layout.Groups
-        |> Array.map (fun g ->
-            if g.Publishes then
-                match layout.OwnerOf(exchange moved (layout.Owner g)) with
-                | -1 -> g.Index
-                | image -> image
-            else
-                g.Index)
+        layout.Groups |> Array.map (fun g -> layout.Image(g, exchange moved))
 
     // By group, by number: the number of the image plus 1. A lost write is found again.
     let numbers: int[][] = layout.Groups |> Array.map (fun _ -> [||])

@@ -162,13 +162,33 @@ let changes (world: World) (before: State) (after: State) : Change list =
                     }
     ]
 
+/// The queues that a restart has cut. What other steps do to a queue shows in the statements that they publish and use.
+let private cutQueues (world: World) (before: State) (after: State) : Change list =
+    [
+        for queue in world.LinkQueues do
+            let shown (state: State) : Datum =
+                data world (ofSeq (Queues.messages queue state[queue.Contents]))
+
+            if not (Value.Same(before[queue.Contents], after[queue.Contents])) then
+                {
+                    Node = queue.To.Text
+                    Name = $"queue from {queue.From.Text}"
+                    Before = shown before
+                    After = shown after
+                }
+    ]
+
 let private newStatements (world: World) (before: State) (after: State) =
+    let isMessage: string -> bool = Mommie.Core.Model.Links.isLinked world.Program
+
     [
         for r in world.Program.Records do
             match world.PublishedAt.TryGetValue r.Name with
             | true, place ->
                 for s in (minus after[place] before[place]).Items do
-                    yield published world after r.Name s
+                    // A firing lists its messages itself, since equal ones count.
+                    if not (isMessage r.Name) || isByzantine after (Pool.issuer s) then
+                        yield published world after r.Name s
             | _ -> ()
     ]
 
@@ -205,6 +225,7 @@ let step (world: World) (number: int) (id: StepId) (details: Details) (before: S
             details
         else
             { details with
+                Sent = []
                 Emitted = []
                 Answers = []
             }
@@ -237,12 +258,16 @@ let step (world: World) (number: int) (id: StepId) (details: Details) (before: S
         Arguments = []
         Span = span
         Bindings = details.Bindings |> List.map (fun (n, v) -> { Name = n; Value = data world v })
-        Changes = (if after.Length = 0 then [] else changes world before after)
+        Changes =
+            if after.Length = 0 then []
+            elif StepCheck.isRestart id.Kind then changes world before after @ cutQueues world before after
+            else changes world before after
         Published =
             (if after.Length = 0 then
                  []
              else
-                 newStatements world before after)
+                 newStatements world before after
+                 @ [ for s in details.Sent -> published world after (Pool.record s).Text s ])
         Used = List.map (used world node) details.Used
         Emitted =
             details.Emitted

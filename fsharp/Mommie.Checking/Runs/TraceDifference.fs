@@ -42,6 +42,33 @@ let private sets<'a when 'a: comparison> what (render: 'a -> string) (told: 'a l
             $"the program {what} {text (a - b)}, the trace does not say so"
     ]
 
+/// What a step appends to each queue, by the link's name and the verifier.
+let private messages (world: World) (step: Trace.Step) : Map<string * string, Datum list> =
+    [
+        for s in step.Published do
+            for link in Option.toList (Mommie.Core.Model.Links.tryFind world.Program s.Record) do
+                for verifier in s.Verifiers do
+                    (link, verifier), normal s.Value
+    ]
+    |> List.groupBy (fun ((link, verifier), _) -> Mommie.Core.Model.Links.name link, verifier)
+    |> List.map (fun (queue, sent) ->
+        let (link, _), _ = sent.Head
+        queue, (if link.IsOrdered then id else List.sort) (List.map snd sent))
+    |> Map
+
+/// The queues to which two tellings append the same messages, but in another order or number.
+let private sequences (world: World) (actual: Trace.Step) (expected: Trace.Step) : string list =
+    let text: Datum list -> string = List.map (shown world) >> String.concat ", "
+    let said = messages world expected
+
+    [
+        for KeyValue((_, verifier) as queue, sent) in messages world actual do
+            match said.TryFind queue with
+            | Some other when other <> sent && Set.ofList other = Set.ofList sent ->
+                $"the program sends {text sent} to {verifier}, the trace says {text other}"
+            | _ -> ()
+    ]
+
 /// What of two tellings of a step differs, in words; empty where nothing does.
 let internal differences (world: World) (state: State) (actual: Trace.Step) (expected: Trace.Step) : string list =
     let show: Datum -> string = shown world
@@ -116,6 +143,7 @@ let internal differences (world: World) (state: State) (actual: Trace.Step) (exp
         (fun (s: Statement) -> show s.Value + " to " + String.concat ", " s.Verifiers)
         (List.map statement actual.Published)
         (List.map statement expected.Published)
+    @ sequences world actual expected
     @ sets "emits" (fun (f, args) -> callText f args) (List.map call actual.Emitted) (List.map call expected.Emitted)
     @ sets
         "is answered"

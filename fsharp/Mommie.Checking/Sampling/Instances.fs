@@ -388,11 +388,13 @@ type Synthesiser(program: Program) =
                     ExternFree = number % 2 = 1
                 }))
 
-    /// The written MODELs that satisfy the ASSUMEs and the standing assumptions of a proof, which include that there are no duplicates.
+    /// The written MODELs that satisfy the ASSUMEs and the standing assumptions of a proof, which include that no statement is
+    /// duplicated, and no message lost.
     member val Written: Model list =
         program.Models
         |> List.filter (fun m -> conflicts m = Some 0)
         |> List.map (Budgets.without RunBudget.Duplicates)
+        |> List.map (if program.Links.IsEmpty then id else Budgets.without RunBudget.Losses)
 
     /// `Written`, with every placement of faults, several calls of each input, any number of lies, and no BOUND.
     member this.Widened: Model list =

@@ -309,9 +309,21 @@ let private quickWithin
     refuter.Conclude()
     refuter.Refuted, samples
 
+/// Runs refute on the queues of links. Samples must have the positions and counters that the prover has, so they take a second search.
+let private withNumberedSamples
+    (search: Program -> Refuted list * Sample list)
+    (program: Program)
+    : Refuted list * Sample list =
+    let numbered = Lowering.numbered program
+
+    if obj.ReferenceEquals(numbered, program) then
+        search program
+    else
+        fst (search program), snd (search numbered)
+
 /// A short search of the written MODELs, then the walks of `Sampling.collect`, whose samples are returned too.
 let quick (cancel: CancellationToken) (program: Program) (goals: Goal list) : Refuted list * Sample list =
-    quickWithin quickLimit 100 cancel program goals
+    withNumberedSamples (fun each -> quickWithin quickLimit 100 cancel each goals) program
 
 /// As `quick`, with a percentage of its walks and samples. Only work limits it, so a busy machine gives the same result.
 let quickScaled
@@ -320,7 +332,7 @@ let quickScaled
     (program: Program)
     (goals: Goal list)
     : Refuted list * Sample list =
-    quickWithin (TimeSpan.FromHours 1.0) percent cancel program goals
+    withNumberedSamples (fun each -> quickWithin (TimeSpan.FromHours 1.0) percent cancel each goals) program
 
 /// Walks through the widened MODELs and one new synthesised MODEL of each shape, longer in each round.
 let private walkRound (refuter: Refuter) (program: Program) (cancel: CancellationToken) (round: int) : unit =

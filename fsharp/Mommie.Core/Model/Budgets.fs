@@ -24,6 +24,10 @@ let applies (program: Program) (model: Model) (budget: RunBudget) : bool =
         model.Budgets.ContainsKey budget
         && program.Faults |> List.exists _.Kind.IsByzantine
 
+/// Whether the invariants' machine has the budget's step too. A message that is lost lets those behind it pass.
+let concernsInvariants (program: Program) (budget: RunBudget) : bool =
+    not (RunBudgets.row budget).IsForProperties || not program.Links.IsEmpty
+
 /// The MODEL without its item for the budget.
 let without (budget: RunBudget) (model: Model) : Model =
     { model with

@@ -10,7 +10,7 @@ let rec ancestry (program: Program) (role: string) : string list =
     role :: (Option.toList parent |> List.collect (ancestry program))
 
 /// Whether the roles may have a member in common. SUBSET roles of one parent may overlap.
-let private mayOverlap (program: Program) (one: string) (other: string) : bool =
+let mayOverlap (program: Program) (one: string) (other: string) : bool =
     List.last (ancestry program one) = List.last (ancestry program other)
 
 /// The clauses that may name a member of the role.

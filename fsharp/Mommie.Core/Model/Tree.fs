@@ -279,6 +279,15 @@ type Delay =
         IsPeriodic: bool
     }
 
+/// How often an instance may fire, apart from what ON and EVERY allow.
+[<RequireQualifiedAccess>]
+type Recurrence =
+    | Once
+    /// `REPEATS`
+    | Repeats
+    /// once for each message: the trigger has a pattern on a linked type (see `Links`)
+    | PerMessage
+
 /// A transition. An instance is its values of `instanceBinders`.
 type Transition =
     {
@@ -293,6 +302,7 @@ type Transition =
         Where: Expr option
         Unless: Pattern option
         Delay: Delay option
+        Recurrence: Recurrence
         Body: Statement list
         BodyProgram: string option
         /// The DEADLINE that this transition lets pass. The type checker derives it, and time fires it (see `Deadlines`).
@@ -301,9 +311,12 @@ type Transition =
         Span: Span
     }
 
-/// Whether an instance may fire more than once. An ON transition consumes its call, even under EVERY.
+/// Whether an instance fires again after each delay. An ON transition consumes its call, even under EVERY.
 let isPeriodic (t: Transition) : bool =
     t.On.IsNone && t.Delay |> Option.exists _.IsPeriodic
+
+/// Whether refraction does not apply, so that the transition can keep a run from coming to rest.
+let recurs (t: Transition) : bool = isPeriodic t || not t.Recurrence.IsOnce
 
 /// The start of the name that a pass gives to the issuer of a `_`. No program can spell it.
 let hiddenIssuer: string = "issuer'"
@@ -417,6 +430,18 @@ type Record =
         Origin: Origin
         Doc: string list
         Span: Span
+    }
+
+/// `LINK X, Y;`: the statements of these record types are messages, which share a queue for each issuer and verifier.
+type Link =
+    {
+        Carries: string list
+        IsOrdered: bool
+        /// the types whose messages a machine also keeps in `published`, once `Links.record` has found that something reads them
+        Recorded: Set<string>
+        /// whether `Numbering` has given each message its position
+        IsNumbered: bool
+        DeclaredAt: Span
     }
 
 /// `ENUM T { A, B }`
@@ -746,6 +771,7 @@ type Program =
         Enums: Enum list
         Externs: Extern list
         Records: Record list
+        Links: Link list
         Durations: string list
         Clock: Clock
         Functions: Function list

@@ -9,7 +9,7 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Features
 
-/// The formulas whose reads of OUTPUTs must have a value.
+/// The formulas whose reads of OUTPUTs and of messages must have a value.
 [<RequireQualifiedAccess>]
 type private Observed =
     | Formulas of Expr list
@@ -21,6 +21,8 @@ type private Passes =
     {
         /// whether patterns over several types match companions (docs/adr/0078-views.md)
         AddsCompanions: bool
+        /// what becomes of the patterns and PUBLISHes of linked types
+        Links: Program -> Program
         OrdersDeadlines: bool
         DefersIssuerSets: bool
         /// the MODEL whose Byzantine nodes use what honest ones record
@@ -65,12 +67,17 @@ let private run (passes: Passes) (written: Program) : Program * Set<string * str
 
     let observing (program: Program) : Program =
         match passes.Observes with
-        | Observed.Formulas formulas -> Outputs.record formulas program
-        | Observed.EveryFormula -> Outputs.recordAll program
+        | Observed.Formulas formulas ->
+            let reads = lazy Reads.inProgram program formulas
+
+            Outputs.record formulas program
+            |> Links.record (fun record -> reads.Value.Contains(Reads.Source.Published record))
+        | Observed.EveryFormula -> Outputs.recordAll program |> Links.record (fun _ -> true)
 
     let program =
         written
         |> onlyIf passes.AddsCompanions Mommie.Core.Typing.Companions.add
+        |> passes.Links
         |> onlyIf passes.OrdersDeadlines Deadlines.ordered
         |> onlyIf passes.DefersIssuerSets IssuerSets.inProgram
         |> forModel passes.RecordsForLies (fun (model, adversary) program ->
@@ -162,9 +169,16 @@ let forMachine
             written.Properties
             |> List.filter (fun p -> p.IsInvariant && List.contains p.Name model.Check)
 
+    // A Byzantine node may repeat a message that it has seen. Ghost code and the claims about a real run may read any.
+    let keepsMessages =
+        adversary.IsNone
+        || written.Proof.IsSome
+        || written.Faults |> List.exists _.Kind.IsByzantine
+
     let passes: Passes =
         {
             AddsCompanions = false
+            Links = Links.naming >> Links.record (fun _ -> keepsMessages)
             OrdersDeadlines = true
             DefersIssuerSets = defers
             RecordsForLies = adversary |> Option.map (fun sizes -> own, sizes)
@@ -203,6 +217,7 @@ let forProver (written: Program) : Lowered<ForProver> =
     let passes: Passes =
         {
             AddsCompanions = true
+            Links = Numbering.add
             OrdersDeadlines = true
             DefersIssuerSets = false
             RecordsForLies = None
@@ -219,6 +234,7 @@ let forDeployment (written: Program) : Lowered<ForDeployment> =
     let passes: Passes =
         {
             AddsCompanions = false
+            Links = id
             OrdersDeadlines = false
             DefersIssuerSets = false
             RecordsForLies = None
@@ -236,6 +252,7 @@ let private inCSharp (simulates: bool) (written: Program) : Passes =
 
     {
         AddsCompanions = false
+        Links = id
         OrdersDeadlines = false
         DefersIssuerSets = true
         RecordsForLies = None
@@ -267,6 +284,7 @@ let private early (ordersDeadlines: bool) (observes: Observed) (written: Program
     let passes: Passes =
         {
             AddsCompanions = false
+            Links = id
             OrdersDeadlines = ordersDeadlines
             DefersIssuerSets = false
             RecordsForLies = None
@@ -283,12 +301,15 @@ let private early (ordersDeadlines: bool) (observes: Observed) (written: Program
 let observingAll (written: Program) : Program =
     early false Observed.EveryFormula written
 
+/// The program whose sampled states have the positions and counters that the prover has.
+let numbered (written: Program) : Program = Numbering.add written
+
 /// The program whose machines have the monitor of this claim, even those that give no verdict of their own.
 let monitoring (claim: string) (written: Program) : Program = Monitors.install [ claim ] written
 
-/// A program that is being combined with its proof file. `complete` sees the ghosts that order deadlines, since lemmas read them.
+/// A program that is being combined with its proof file. `complete` sees the ghosts that order deadlines and the positions of messages, since lemmas read them.
 /// The OUTPUTs that `ghostCode` reads are then kept, because it runs in every check.
 let withProof (complete: Program -> Program) (ghostCode: Expr list) (combined: Program) : Program =
-    early true (Observed.Formulas []) combined
+    early true (Observed.Formulas []) (Numbering.add combined)
     |> complete
     |> early false (Observed.Formulas ghostCode)

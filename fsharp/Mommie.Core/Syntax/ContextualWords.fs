@@ -32,9 +32,9 @@ type Place =
 let private table: (Place * string) list =
     [
         Place.Header, "MODULE"
-        Place.Declaration, "REACHABLE SCENARIO IMPORT OVERRIDE"
+        Place.Declaration, "REACHABLE SCENARIO IMPORT OVERRIDE LINK"
         Place.Member, "STABLE GOSSIP DEADLINE OVERRIDE"
-        Place.Clause, "EVERY"
+        Place.Clause, "EVERY REPEATS"
         Place.Statement, "RELAY"
         Place.Expression, "CLOSURE SORT PASSED OLD RESTARTING LINEARIZABLE"
         Place.Infix, "EXTENDS FROM BY TO KEY UNKNOWN REFUSED"
@@ -42,8 +42,8 @@ let private table: (Place * string) list =
         // LIES is reserved.
         for budget in RunBudgets.all |> List.filter (fun budget -> not budget.IsUsedLies) do
             Place.ModelItem, (RunBudgets.row budget).Keyword
-        Place.ModelItem, "START"
-        Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS"
+        Place.ModelItem, "START LINK"
+        Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS UNORDERED"
         Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP OUTLASTS RUNNING"
         Place.Deployment, "DEPLOYMENT TRUSTED MECHANISM CLASS KEY HELD BY TOKEN MADE CHECKED COVERS TO CHANNEL"
         Place.Deployment, "TRUSTS BUT ATTESTED HASH TAKES"

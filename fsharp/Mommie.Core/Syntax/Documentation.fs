@@ -32,6 +32,7 @@ let rec ofDeclaration (d: Declaration) : string list * Declaration =
     | Enum(name, members, doc, span) -> doc, Enum(name, members, [], span)
     | Extern(kind, result, name, ps, doc, span) -> doc, Extern(kind, result, name, ps, [], span)
     | Record(name, fields, doc, span) -> doc, Record(name, fields, [], span)
+    | Link(records, isOrdered, doc, span) -> doc, Link(records, isOrdered, [], span)
     | FunctionDeclaration f -> f.Doc, FunctionDeclaration { f with Doc = [] }
     | Node n -> n.Doc, Node { n with Doc = [] }
     | Invariant(name, e, doc, span) -> doc, Invariant(name, e, [], span)

@@ -382,6 +382,8 @@ type Timing =
     | After of Delay
     /// `EVERY d`
     | Every of Delay
+    /// `REPEATS`
+    | Repeats
 
 /// `FOR T x IN e`
 type Pick =
@@ -515,6 +517,8 @@ type ModelItem =
     | InputAtMost of Name * Expr * only: Expr option
     /// `SEQ AT MOST n;`
     | SeqAtMost of Expr * Span
+    /// `LINK AT MOST n;`
+    | LinkAtMost of Expr * Span
     /// `RESTARTS AT MOST n;`, and likewise for the other budgets
     | BudgetAtMost of RunBudget * Expr * Span
     /// `START s;`
@@ -582,6 +586,8 @@ type Declaration =
     | Extern of ExternKind * TypeExpr option * Name * Parameter list * doc: string list * Span
     /// `RECORD X { T f; }`
     | Record of Name * Parameter list * doc: string list * Span
+    /// `LINK X, Y;`, `LINK X UNORDERED;`
+    | Link of records: Name list * isOrdered: bool * doc: string list * Span
     | FunctionDeclaration of Function
     | Node of NodeDeclaration
     /// `INVARIANT n : e`

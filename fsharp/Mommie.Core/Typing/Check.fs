@@ -287,10 +287,13 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
         |> List.filter (fun f -> f.Kind = S.FaultKind.Byzantine)
         |> List.map _.Role
 
+    let links = Linking.declared ctx p
+
     let nodes =
         nodes
         |> List.map (fun (n, symbols) -> Nodes.node ctx n symbols)
         |> Expansion.nodes ctx
+        |> List.map (Linking.mark links)
 
     ctx.Proving.Nodes <- nodes
     let properties = each (Properties.property ctx byzantine)
@@ -304,6 +307,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             Faults = faults
             Functions = functions |> List.map (fun f -> f.Name, f) |> Map.ofList
             Nodes = nodes
+            Links = links
             Properties = properties
             Reachables = reachables
         }
@@ -332,6 +336,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             Enums = enums @ Option.toList ctx.Derived.DeadlineStates
             Externs = externs
             Records = records
+            Links = links
             Durations =
                 each (fun d ->
                     match d with
@@ -360,6 +365,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             List.iter (Walk.model v) whole.Models
 
         Expansion.checkClaims ctx whole walk
+        Linking.check ctx whole
         let invariants, temporal = whole.Properties |> List.partition _.IsInvariant
         invariants |> List.iter (StepForms.check ctx whole)
 

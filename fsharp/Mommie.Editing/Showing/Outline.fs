@@ -136,6 +136,7 @@ let rec private declaration (d: Declaration) : Symbol list =
         [ symbol NameKind.Role detail span t [] ]
     | Const(t, name, _, span) -> [ symbol NameKind.Constant (typeText t) span name [] ]
     | OpaqueType(name, _, span) -> [ symbol NameKind.OpaqueType "" span name [] ]
+    | Link _ -> []
     | Duration(name, _, span) -> [ symbol NameKind.Duration "" span name [] ]
     | Enum(name, members, _, span) ->
         [
@@ -248,6 +249,7 @@ let documentation (p: Program) : (Span * string list) list =
         | Scenario(name, _, _, doc, _)
         | Property(name, _, _, _, doc, _)
         | Model(name, _, doc, _) -> [ name.Span, doc ]
+        | Link _ -> []
         | FunctionDeclaration f -> [ f.Name.Span, f.Doc ]
         | Node n -> (n.Role.Span, n.Doc) :: List.collect ofMember n.Members
         | Import _

@@ -49,7 +49,7 @@ let private limits (plan: Plan.Plan) : int64 list =
         for budget in Mommie.Core.Syntax.RunBudgets.all do
             if
                 plan.Live.IsSome
-                || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties
+                || Budgets.concernsInvariants plan.Program budget
             then
                 Plan.limitOf plan budget
     ]
@@ -73,7 +73,7 @@ let private shape (plan: Plan.Plan) =
              | Plan.Answer.Choice -> 4))
 
     (plan.LeftOut, Outputs.recorded plan.Program, Proofs.monitored plan.Program |> List.map _.Name),
-    plan.Crashes,
+    (plan.Crashes, plan.Published),
     (plan.Model.Opening |> Option.map (fun _ -> plan.Model.Name)),
     Plan.countedBudgets plan,
     (plan.Model.Timely |> Option.filter (fun _ -> plan.Live.IsSome)),

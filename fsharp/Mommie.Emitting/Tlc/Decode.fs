@@ -223,6 +223,24 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
         for ghost in Mommie.Core.Model.Proofs.shared program do
             s[world.SharedAt[ghost.Name]] <- decode ghost.Type (find ghost.Name)
 
+        for queue in world.LinkQueues do
+            let isEnd (principal: Value) (v: TlcValue) : bool = Value.Same(principalOf v, principal)
+
+            let message (v: TlcValue) : Value =
+                match seqItems v with
+                | [ Text record; value ] -> decode (TRecord record) value
+                | _ -> strange v "a message"
+
+            for ends, contents in pairsOf (find (Mommie.Core.Tla.Channels.key queue.Link)) do
+                if List.forall2 isEnd [ queue.From; queue.To ] (seqItems ends) then
+                    s[queue.Contents] <-
+                        (if queue.Link.IsOrdered then
+                             seqItems contents
+                         else
+                             setItems contents |> List.map (seqItems >> List.head))
+                        |> List.map message
+                        |> List.fold (Mommie.Core.Semantics.Queues.append queue) (Mommie.Core.Semantics.Queues.empty queue)
+
         let answers =
             program.Externs
             |> List.collect (fun x ->

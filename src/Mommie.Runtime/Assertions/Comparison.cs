@@ -79,8 +79,8 @@ internal static class Comparison
         List<Difference> differences
     )
     {
-        var expected = spec.Publications.DistinctBy(p => p.AsStatement(spec.Me)).ToList();
-        var actual = body.Publications.DistinctBy(p => p.AsStatement(body.Me)).ToList();
+        CompareMessages(spec, body, line, differences);
+        var (expected, actual) = (WithoutMessages(spec), WithoutMessages(body));
         var missing = expected.ExceptBy(body.Published, p => p.AsStatement(spec.Me)).ToList();
         var extra = actual.ExceptBy(spec.Published, p => p.AsStatement(body.Me)).ToList();
         foreach (var lost in missing)
@@ -119,6 +119,28 @@ internal static class Comparison
         }
 
         CheckCitations(body, line, differences);
+    }
+
+    // A message with auditors is no message of the program, so it is an extra statement.
+    private static List<RecordedPublication> WithoutMessages(NodeRecorder run) =>
+        [
+            .. run
+                .Publications.Where(p => p.What.Record is not IMessage || p.What.Auditors != Auditors.NoOne)
+                .DistinctBy(p => p.AsStatement(run.Me)),
+        ];
+
+    private static void CompareMessages(
+        NodeRecorder spec,
+        NodeRecorder body,
+        SourceLine line,
+        List<Difference> differences
+    )
+    {
+        var expected = spec.Publications.Select(p => p.AsStatement(spec.Me));
+        if (SentMessages.FirstDifference(expected, body.Publications.Select(p => p.AsStatement(body.Me))) is { } found)
+        {
+            differences.Add(new(DifferenceKind.WrongMessages, found.Queue, found.Expected, found.Actual, line));
+        }
     }
 
     private static DifferenceKind KindOf(RecordedPublication lost, RecordedPublication? instead) =>

@@ -38,6 +38,9 @@ public enum DifferenceKind
 
     /// <summary>A RELAY or GOSSIP matches a statement that the body does not forward to all its targets.</summary>
     MissingRelay,
+
+    /// <summary>A verifier gets other messages of a LINK, or gets them in another order.</summary>
+    WrongMessages,
 }
 
 /// <summary>One difference between what a body did and what its body spec allows.</summary>
@@ -67,6 +70,7 @@ public sealed record Difference(DifferenceKind Kind, string Subject, string Expe
             DifferenceKind.WrongAuditors => $"wrong auditors of {Subject}",
             DifferenceKind.Citation => $"evidence cited with {Subject}",
             DifferenceKind.MissingRelay => $"missing RELAY of {Subject}",
+            DifferenceKind.WrongMessages => $"messages of LINK {Subject}",
             DifferenceKind.Output => $"output {Subject}",
             DifferenceKind.ExternCall => $"call of {Subject}",
             DifferenceKind.Assert => "ASSERT is false",

@@ -67,7 +67,7 @@ public sealed class RunTrace : ITraceSink, IDisposable
         {
             if (nodes.Contains(node))
             {
-                Add("deliver", node, "", json => lines.WriteStatements(json, "used", [statement]));
+                Add("deliver", node, (statement.Record as IMessage)?.LinkName ?? "", json => lines.WriteStatements(json, "used", [statement]));
             }
         }
     }
@@ -162,7 +162,6 @@ public sealed class RunTrace : ITraceSink, IDisposable
             step.Emitted
         );
 
-        // A statement published again is the one that is there.
-        lines.WriteFiring(json, firing, firing.Published.Where(published.Add));
+        lines.WriteFiring(json, firing, published);
     }
 }

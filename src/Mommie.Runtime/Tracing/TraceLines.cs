@@ -121,8 +121,8 @@ internal sealed class TraceLines(Func<object?, string> text)
         json.WriteEndObject();
     }
 
-    /// <summary>What a transition did; <paramref name="published"/> are the statements that are new.</summary>
-    internal void WriteFiring(Utf8JsonWriter json, NodeFiring firing, IEnumerable<Statement> published)
+    /// <summary>What a transition did; <paramref name="published"/> collects the statements that the trace has shown.</summary>
+    internal void WriteFiring(Utf8JsonWriter json, NodeFiring firing, HashSet<Statement> published)
     {
         WriteList(
             json,
@@ -150,7 +150,9 @@ internal sealed class TraceLines(Func<object?, string> text)
                 j.WriteEndObject();
             }
         );
-        WriteStatements(json, "published", published);
+
+        // A statement published again is the one that is there. Each message is a new one.
+        WriteStatements(json, "published", firing.Published.Where(s => s.Record is IMessage || published.Add(s)));
         WriteCalls(json, "outputs", firing.Outputs);
     }
 

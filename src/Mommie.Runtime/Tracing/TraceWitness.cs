@@ -39,8 +39,7 @@ public abstract class TraceWitness : INodeWitness
                         Lines.WriteAnswers(json, answers);
                     }
 
-                    // A statement published again is the one that is there.
-                    Lines.WriteFiring(json, firing, firing.Published.Where(published.Add));
+                    Lines.WriteFiring(json, firing, published);
                 }
             );
         }
@@ -50,7 +49,7 @@ public abstract class TraceWitness : INodeWitness
     public void Held(Principal node, Statement statement)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        Add("deliver", node, "", json => Lines.WriteStatements(json, "used", [statement]));
+        Add("deliver", node, (statement.Record as IMessage)?.LinkName ?? "", json => Lines.WriteStatements(json, "used", [statement]));
     }
 
     /// <inheritdoc/>

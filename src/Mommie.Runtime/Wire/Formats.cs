@@ -246,4 +246,13 @@ public static class Formats
         where T6 : notnull
         where T7 : notnull =>
         new TupleFormat<T1, T2, T3, T4, T5, T6, T7>(first, second, third, fourth, fifth, sixth, seventh);
+
+    /// <summary>The statements of a type that is on a LINK: each record is followed by a sequence number.</summary>
+    /// <typeparam name="T">The type.</typeparam>
+    /// <param name="record">How its values are written.</param>
+    /// <param name="link">The name of the link.</param>
+    /// <param name="isOrdered">False if the LINK is UNORDERED.</param>
+    /// <returns>The format.</returns>
+    public static Format<T> Message<T>(Format<T> record, string link, bool isOrdered)
+        where T : notnull => new Nodes.Links.MessageFormat<T>(record, link, isOrdered);
 }

@@ -1,4 +1,5 @@
 using Mommie.Runtime;
+using Mommie.Runtime.Nodes.Links;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Simulation;
@@ -6,9 +7,12 @@ namespace Mommie.Simulation;
 /// <summary>Records of one type, as bytes and as the language writes them.</summary>
 internal abstract class RecordText
 {
+    /// <summary>Whether the type is on a LINK, so that its bytes end with a sequence number.</summary>
+    internal bool IsMessage { get; private init; }
+
     /// <summary>For a type whose format is known.</summary>
     internal static RecordText Of<TRecord>(Format<TRecord> format, PrincipalTable principals)
-        where TRecord : class, IRecord => new Typed<TRecord>(format, principals);
+        where TRecord : class, IRecord => new Typed<TRecord>(format, principals) { IsMessage = format is MessageFormat<TRecord> };
 
     /// <summary>The text of a record.</summary>
     internal abstract string? Show(ReadOnlySpan<byte> bytes);

@@ -1,5 +1,6 @@
 using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Links;
 
 namespace Mommie.Simulation;
 
@@ -136,7 +137,7 @@ internal sealed class Lies
         var type = types.Index().First(t => t.Item == like.Record.RecordName).Index;
         var text = Show.Text(like.Record);
         return (dice.Next(4) == 0 ? records[type].TryParse(text) : Altered(type, text)) is { } bytes
-            ? new(me, like.Verifiers, like.Auditors, type, bytes)
+            ? new(me, like.Verifiers, like.Auditors, type, Numbered(type, bytes, like: null))
             : null;
     }
 
@@ -176,7 +177,7 @@ internal sealed class Lies
             exchange is var (before, after)
             && text.Contains(before, StringComparison.Ordinal)
             && format.TryParse(text.Replace(before, after, StringComparison.Ordinal)) is { } bytes
-            ? new(me, statement.Verifiers, statement.Auditors, statement.RecordType, bytes)
+            ? new(me, statement.Verifiers, statement.Auditors, statement.RecordType, Numbered(statement.RecordType, bytes, statement))
             : null;
     }
 
@@ -185,8 +186,14 @@ internal sealed class Lies
         statement.RecordType < records.Count
         && records[statement.RecordType].Show(statement.Record.Span) is { } text
         && Altered(statement.RecordType, text) is { } bytes
-            ? new(me, statement.Verifiers, statement.Auditors, statement.RecordType, bytes)
+            ? new(me, statement.Verifiers, statement.Auditors, statement.RecordType, Numbered(statement.RecordType, bytes, statement))
             : null;
+
+    // An altered message mostly takes the place of the original. Other numbers are small, so that some are next and others leave gaps.
+    private byte[] Numbered(int type, byte[] bytes, WireStatement? like) =>
+        !records[type].IsMessage ? bytes
+        : like is not null && dice.Next(4) > 0 ? SequenceNumber.With(bytes, SequenceNumber.Of(like.Record.Span))
+        : SequenceNumber.With(bytes, dice.Next(8));
 
     private byte[]? Altered(int type, string text)
     {

@@ -49,6 +49,9 @@ let name: Gen<Name> =
             "DEADLINE"
             "IMPORT"
             "LOSSES"
+            "LINK"
+            "UNORDERED"
+            "REPEATS"
             "MODULE"
             "OVERRIDE"
             "PASSED"
@@ -446,6 +449,7 @@ let private transition: Gen<Transition> =
                     Gen.map2 (fun p d -> Unless(p, d)) (pattern 1) delay
                     Gen.map After delay
                     Gen.map Every delay
+                    Gen.constant Repeats
                 ]
 
         let! body = optional body
@@ -529,6 +533,7 @@ let private modelItem: Gen<ModelItem> =
             expr 2 |> Gen.map (fun e -> Faulty(e, at))
             Gen.map3 (fun n e only -> InputAtMost(n, e, only)) name (expr 1) (optional (expr 1))
             expr 1 |> Gen.map (fun e -> SeqAtMost(e, at))
+            expr 1 |> Gen.map (fun e -> LinkAtMost(e, at))
             Gen.map2
                 (fun budget e -> BudgetAtMost(budget, e, at))
                 (Gen.elements Mommie.Core.Syntax.RunBudgets.all)
@@ -592,6 +597,7 @@ let private plainDeclaration: Gen<Declaration> =
                 return Extern(kind, result, n, ps, doc, at)
             }
             Gen.map3 (fun n fs doc -> Record(n, fs, doc, at)) name parameters doc
+            Gen.map3 (fun types isOrdered doc -> Link(types, isOrdered, doc, at)) (listOf 1 3 name) flag doc
             func |> Gen.map FunctionDeclaration
             gen {
                 let! role = name

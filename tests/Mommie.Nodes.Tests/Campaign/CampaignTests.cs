@@ -42,6 +42,11 @@ public sealed class CampaignTests
         Assert.InRange(tally["deadlines set while running"], Count / 2, int.MaxValue);
     }
 
+    [Fact]
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
+    public void So_they_do_with_links() => Run(15, Programs.firstLinked);
+
     private void Run(int count, int first)
     {
         foreach (var seeds in Seeds.Draw(count, first).Chunk(Seeded.BatchSize))
@@ -51,7 +56,7 @@ public sealed class CampaignTests
         tally.Conclude();
         if (!Seeds.AreFixed)
             return;
-        Assert.InRange(tally["programs"], count * 3 / 4, count);
+        Assert.InRange(tally["programs"], count * (first == Programs.firstLinked ? 2 : 3) / 4, count);
         Assert.InRange(tally["mutants that assertions reject"], count, int.MaxValue);
     }
 

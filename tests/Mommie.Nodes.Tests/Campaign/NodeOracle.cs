@@ -103,6 +103,8 @@ internal static class NodeOracle
             && (factor == Replays.undefined || factor > MaxFactor)
         )
             return "a delay is undefined, or longer than the clock's range";
+        if (transition.Recurrence.IsPerMessage && program.Faults.Any(f => f.Kind.IsByzantine))
+            return "a lie stays available after a node has taken it";
         var retired = Retired(node).ToList();
         if (Reads.known(Reads.atNode(node, Walk.triggerExprs(transition))).Intersect(retired).Any())
             return "a KNOWN may find a retired statement";

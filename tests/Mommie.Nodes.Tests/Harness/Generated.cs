@@ -5,6 +5,7 @@ using Mommie.Api;
 using Mommie.Cluster.Programs;
 using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
+using Mommie.Runtime.Nodes.Links;
 using Mommie.Runtime.Wire;
 using Mommie.Testing;
 using Xunit;
@@ -175,8 +176,11 @@ internal sealed class Generated
             wire.Issuer,
             wire.Verifiers,
             wire.Auditors,
-            (IRecord)BytesOf(Program.RecordTypes[wire.RecordType]).Read(wire.Record)
+            (IRecord)BytesOf(Program.RecordTypes[wire.RecordType]).Read(wire.Record[..^(IsMessage(wire) ? SequenceNumber.Size : 0)])
         );
+
+    /// <summary>Whether its type is on a LINK.</summary>
+    internal bool IsMessage(WireStatement wire) => BytesOf(Program.RecordTypes[wire.RecordType]).IsMessage;
 
     private static (Modelled, Generated) Alone(string text)
     {
@@ -222,7 +226,7 @@ internal sealed class Generated
         TrySay(issuer, verifiers, record, auditors) ?? throw new ArgumentException($"there is no record {record}");
 
     /// <summary>The same; null where the text is no record of the program.</summary>
-    internal WireStatement? TrySay(string issuer, string verifiers, string record, string auditors = "")
+    internal WireStatement? TrySay(string issuer, string verifiers, string record, string auditors = "", Func<long>? number = null)
     {
         var name = record[..record.IndexOf('(')];
         return BytesOf(name).TryParse(record) is { } bytes
@@ -231,7 +235,7 @@ internal sealed class Generated
                 Names(verifiers).ToValueSet(),
                 Names(auditors).ToValueSet(),
                 Program.RecordTypes.ToList().IndexOf(name),
-                bytes
+                BytesOf(name).IsMessage ? SequenceNumber.With([.. bytes, .. new byte[SequenceNumber.Size]], number?.Invoke() ?? 0) : bytes
             )
             : null;
     }

@@ -14,6 +14,9 @@ internal abstract class RecordBytes
                 writer
             )!;
 
+    /// <summary>Whether the type is on a LINK. In a statement, a sequence number then follows these bytes.</summary>
+    internal abstract bool IsMessage { get; }
+
     internal abstract object Read(ReadOnlyMemory<byte> bytes);
 
     /// <summary>The bytes; null for a value that no reader would take.</summary>
@@ -25,6 +28,8 @@ internal abstract class RecordBytes
     private sealed class Typed<T>(Format<T> format, WireWriter writer) : RecordBytes
         where T : notnull
     {
+        internal override bool IsMessage => typeof(T).IsAssignableTo(typeof(IMessage));
+
         internal override object Read(ReadOnlyMemory<byte> bytes) =>
             format.TryReadWhole(bytes.Span, writer.Principals, out var value, out var error)
                 ? value

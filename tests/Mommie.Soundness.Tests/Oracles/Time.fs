@@ -101,6 +101,8 @@ let private ifLossy (compare: Subject -> Outcome) (subject: Subject) : Outcome =
 
 let private sameInvariants (subject: Subject) : Outcome =
     match spaceOf (withLosses None subject).Program with
+    | Some space when not subject.Program.Links.IsEmpty ->
+        Safety.isIncluded ("the program without LOSSES", space) ("the one with them", subject.Space)
     | Some space when space.Ending.IsExhausted && space.States <> subject.Space.States ->
         Outcome.Differs $"{subject.Space.States} states with LOSSES, {space.States} without"
     | Some space -> Safety.areSame ("the program", subject.Space) ("the one without LOSSES", space)

@@ -228,6 +228,7 @@ let rec private statement (scope: Scope) (nesting: int) (form: StatementForm) : 
 
         $"FOREACH ({name} IN {source}) {{ {block (bind [ name, t ] (enter Position.Loop scope)) (nesting + 1)} }}",
         scope
+    | StatementForm.Publish when Messages.chance scope 60 -> Messages.send scope, scope
     | StatementForm.Publish -> publish scope (choices.Pick scope.Schema.Records), scope
     | StatementForm.Emit when
         choices.OrdersOutputs
@@ -311,7 +312,8 @@ let private progress (scope: Scope) : string * string =
         $"!({k} IN DOMAIN({name}))", $"{name}[{k}] <- {expr scope item 0};"
     | _ -> $"{name} == {given t}", $"{name} <- {given t};"
 
-let private trigger (scope: Scope) (input: Signature option) : string list * Scope =
+/// `message`: the pattern of a linked type that the trigger has, with the scope of its names.
+let private trigger (scope: Scope) (input: Signature option) (message: (string * Scope) option) : string list * Scope =
     let choices = scope.Choices
 
     let add (word: string) (clauses: string list, current: Scope) : string list * Scope =
@@ -321,12 +323,19 @@ let private trigger (scope: Scope) (input: Signature option) : string list * Sco
         clauses @ [ $"{word} {text}" ], inner
 
     let first =
-        match input with
-        | Some port ->
+        match input, message with
+        | Some port, _ ->
             let arguments = [ for _, t in port.Parameters -> choices.Fresh "a", t ]
-            [ "ON " + call port.Name (List.map fst arguments) ], bind arguments scope
-        | None when choices.Awaits [ Position.Trigger ] || choices.Chance 65 -> add "WHEN" ([], scope)
-        | None -> [], scope
+
+            [
+                "ON " + call port.Name (List.map fst arguments)
+                for pattern, _ in Option.toList message do
+                    "ANDWHEN " + pattern
+            ],
+            bind arguments (message |> Option.fold (fun _ (_, inner) -> inner) scope)
+        | None, Some(pattern, inner) -> [ "WHEN " + pattern ], inner
+        | None, None when choices.Awaits [ Position.Trigger ] || choices.Chance 65 -> add "WHEN" ([], scope)
+        | None, None -> [], scope
 
     let clauses, matched =
         if not (fst first).IsEmpty && choices.Chance 15 then
@@ -346,7 +355,7 @@ let private trigger (scope: Scope) (input: Signature option) : string list * Sco
     else
         clauses, matched
 
-let private timer (scope: Scope) : string list =
+let private timer (scope: Scope) (takesMessage: bool) : string list =
     let choices = scope.Choices
 
     let duration () : string =
@@ -359,7 +368,9 @@ let private timer (scope: Scope) : string list =
         [
             $"UNLESS {fst (rootPattern (enter Position.Unless scope) (choices.Below 2))} WITHIN {duration ()}"
         ]
-    elif choices.Fancies(10, "EVERY") then
+    elif not takesMessage && Messages.chance scope 25 then
+        [ "REPEATS" ]
+    elif not takesMessage && choices.Fancies(10, "EVERY") then
         [ $"EVERY {duration ()}" ]
     elif choices.Chance 6 then
         [ $"AFTER {duration ()}" ]
@@ -377,7 +388,15 @@ let private stores (scope: Scope) : string list =
 
 let private transition (scope: Scope) (procedures: Signature list) (input: Signature option) (flag: string option) =
     let choices = scope.Choices
-    let clauses, inner = trigger scope input
+
+    let message =
+        if Messages.chance scope (if input.IsSome then 25 else 70) then
+            Some(Messages.take scope)
+        else
+            None
+
+    let clauses, inner =
+        trigger scope input (message |> Option.map (fun (pattern, names, _) -> pattern, names))
 
     let guard, update =
         if choices.Chance 30 then
@@ -388,18 +407,20 @@ let private transition (scope: Scope) (procedures: Signature list) (input: Signa
 
     let conjuncts =
         [
-            if choices.Awaits [ Position.Where ] || choices.Chance 45 then
+            if choices.Awaits [ Position.Where ] || choices.Chance(if message.IsSome then 20 else 45) then
                 root (enter Position.Where inner) TBool (1 + choices.Below 3)
             yield! guard
             yield! Timing.guards inner
         ]
 
-    let delay = timer inner
+    let delay = timer inner message.IsSome
     let body = enter Position.Body inner
 
     let statements =
         [
             yield! update
+            for _, _, recording in Option.toList message do
+                recording
             for name in Option.toList flag do
                 $"{name} <- TRUE;"
             yield!
@@ -413,6 +434,8 @@ let private transition (scope: Scope) (procedures: Signature list) (input: Signa
                 if choices.Chance 60 then
                     call p.Name [ for _, t in p.Parameters -> hinted body t 1 ] + ";"
             yield! stores body
+            if Messages.chance body (if message.IsSome then 10 else 50) then
+                Messages.send body
         ]
 
     [
@@ -517,6 +540,9 @@ let node (outer: Scope) (role: string) (published: Signature list) (transitions:
                      Timing.settings inner 95 70)
             for r in published do
                 publish inner r
+            for percent in [ 90; 65; 25 ] do
+                if Messages.chance inner percent then
+                    Messages.send inner
             if isWanted scope Position.Init 8 then
                 block inner 0
         ]
@@ -527,6 +553,8 @@ let node (outer: Scope) (role: string) (published: Signature list) (transitions:
             let isGhost = not (List.contains (name, t) scope.Variables) && choices.Chance 30
             $"""{(if isGhost then "GHOST " else "")}VAR {show t} {name} <- {initial (name, t)};"""
         yield! Timing.members scope
+        if not scope.Schema.Extras.Links.IsEmpty then
+            $"VAR Int {Messages.trail} <- 0;"
         "OUTPUT notify(Bool what);"
         if hasInput then
             $"INPUT {call input.Name (parameters input.Parameters)};"

@@ -16,10 +16,13 @@ let private goalsPerProgram: int = 4
 /// The programs from this seed up to `firstTimed` have features. Those of smaller seeds have none.
 let firstFeatured: int = 100_000_000
 
-/// The programs from this seed up to `firstBounded` have deadlines, losses or both. Those of smaller seeds have neither.
+/// The programs from this seed up to `firstLinked` have deadlines, losses or both. Those of smaller seeds have neither.
 let firstTimed: int = 200_000_000
 
-/// The programs of this seed and of all greater ones are programs of the three kinds above, with LIES AT MOST and no PROPERTY to check.
+/// The programs from this seed up to `firstBounded` have LINKs, and some have REPEATS. One in seven has deadlines or losses too.
+let firstLinked: int = 600_000_000
+
+/// The programs of this seed and of all greater ones are programs of the first three kinds, with LIES AT MOST and no PROPERTY to check.
 let firstBounded: int = 1_000_000_000
 
 /// About a quarter of the programs with deadlines or losses have features too.
@@ -106,7 +109,7 @@ let private focusOn (choices: Choices) (construct: Construct, position: Position
 let private needs (choices: Choices) (forms: Form list) : bool =
     choices.Pending.Exists(fun focus -> forms |> List.exists (Construct.Expression >> (=) focus.Construct))
 
-let private roles (choices: Choices) (features: Set<Feature>) (isTimed: bool) : Role list =
+let private roles (choices: Choices) (features: Set<Feature>) (isSmall: bool) : Role list =
     let role (name: string) (set: string) (count: int) (parent: string option) : Role =
         {
             Name = name
@@ -121,7 +124,7 @@ let private roles (choices: Choices) (features: Set<Feature>) (isTimed: bool) : 
     let sizes =
         if features.Contains Feature.Weights then
             [ 1, 1; 10, 2; 3, 3 ]
-        elif isTimed then
+        elif isSmall then
             [ 4, 1; 1, 2 ]
         else
             [ 8, 1; 10, 2; 1, 3 ]
@@ -176,8 +179,8 @@ let private variables (choices: Choices) (favoured: Type list) (types: Type list
         for _ in 0 .. choices.Below 2 -> choices.Fresh "done", TBool
     ]
 
-let private schemaOf (choices: Choices) (features: Set<Feature>) (isTimed: bool) (favoured: Type list) : Schema =
-    let declared = roles choices features isTimed
+let private schemaOf (choices: Choices) (features: Set<Feature>) (isSmall: bool) (favoured: Type list) : Schema =
+    let declared = roles choices features isSmall
 
     let rare =
         [
@@ -269,7 +272,7 @@ let private faults (choices: Choices) (schema: Schema) : string list * string li
 
     let percent =
         if List.contains digest schema.Favoured then 85
-        elif schema.IsTimed then 22
+        elif schema.IsTimed || not schema.Extras.Links.IsEmpty then 22
         elif schema.Extras.Features.IsEmpty then 45
         else 65
 
@@ -368,6 +371,7 @@ let private nodes (scope: Scope) : string list =
                 |> List.filter (fun _ ->
                     choices.Chance(
                         if not isLast then 10
+                        elif not schema.Extras.Links.IsEmpty then 25
                         elif schema.IsTimed then 60
                         else 85
                     ))
@@ -377,6 +381,7 @@ let private nodes (scope: Scope) : string list =
             // Features bring variables and statements of their own.
             let transitions =
                 if isCrowded || schema.Extras.Exchange.IsSome then 1
+                elif not schema.Extras.Links.IsEmpty then 2
                 elif schema.IsTimed then 3 - schema.Nodes.Length
                 elif schema.Extras.Features.IsEmpty then 2 + choices.Below 2
                 else 2
@@ -407,7 +412,7 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
         || choices.Chance(
             if schema.Extras.Loses then 100
             elif schema.Has Feature.Relays then 80
-            elif schema.IsTimed then 50
+            elif schema.IsTimed || not schema.Extras.Links.IsEmpty then 50
             else 35
         )
 
@@ -442,6 +447,7 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
         "PROGRAM T"
         yield! declarations schema
         yield! Timing.declarations choices schema
+        yield! Messages.declarations schema
         yield! faultModel
         yield! helpers
         if choices.Awaits [ Position.Assume ] then
@@ -451,7 +457,8 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
         if isLive then
             Properties.temporal scope inputs
         let restrictions = Properties.restrictions scope inputs definesReads
-        yield! model scope (faulty @ restrictions @ Timing.items choices schema restrictions)
+        let timing = Timing.items choices schema restrictions
+        yield! model scope (faulty @ restrictions @ timing @ Messages.items choices schema)
 
         if choices.Chance 25 then
             Properties.reachable scope
@@ -475,7 +482,8 @@ let private unbounded (seed: int) : string =
         else
             Set.empty
 
-    let isTimed = seed >= firstTimed
+    let isLinked = seed >= firstLinked
+    let isTimed = seed >= firstTimed && (not isLinked || seed % 7 = 0)
 
     let favoured =
         [
@@ -486,10 +494,11 @@ let private unbounded (seed: int) : string =
         ]
 
     let schema =
-        schemaOf choices features isTimed favoured
+        schemaOf choices features (isTimed || isLinked && seed % 3 > 0) favoured
         |> (if usesHashes then Hashes.declare themes else id)
         |> Features.declare choices
         |> (if isTimed then Timing.declare choices else id)
+        |> (if isLinked then Messages.declare choices else id)
 
     let text, scope = write choices schema
 

@@ -59,6 +59,9 @@ let private facts (scope: Scope) (percent: int) : string list =
 
             if name.StartsWith 'n' then
                 yield! passedAt scope.Schema (name, t)
+
+                if scope.Schema.Nodes |> List.exists (fst >> TRole >> (=) t) then
+                    yield! Messages.observations scope.Schema name
     ]
 
 /// A condition, or sometimes the call of a FUNCTION that names it, with the declaration.
@@ -92,6 +95,9 @@ let probes (outer: Scope) : string =
             if scope.Schema.Extras.Chain.IsSome && choices.Chance 70 then
                 yield! List.init 2 (fun _ -> condition scope (Form.Binary BinaryOp.Extends))
             for r in scope.Schema.Records do
+                if choices.Chance 10 then
+                    $"(PUBLISHED [{fst scope.Locals.Head}, _, _] {r.Name})"
+            for r in Messages.typesOf scope.Schema do
                 if choices.Chance 10 then
                     $"(PUBLISHED [{fst scope.Locals.Head}, _, _] {r.Name})"
         ]

@@ -66,6 +66,8 @@ type Provisions =
         Exchange: Exchange option
         /// whether the MODEL has LOSSES
         Loses: bool
+        /// the types of each LINK, and whether it is ordered
+        Links: (Signature list * bool) list
     }
 
 /// Those of a program without features.
@@ -82,6 +84,7 @@ let noExtras: Provisions =
         Ladder = []
         Exchange = None
         Loses = false
+        Links = []
     }
 
 /// What the program declares.

@@ -151,6 +151,7 @@ let private simplerDeclarations (p: Program) : Program seq =
         for externs in omissions p.Externs -> { p with Externs = externs }
         for records in omissions p.Records -> { p with Records = records }
         for enums in omissions p.Enums -> { p with Enums = enums }
+        for links in omissions p.Links -> { p with Links = links }
 
         for i, f in List.indexed p.Faults ->
             { p with

@@ -85,6 +85,7 @@ let private clauses (program: Program) (t: Transition) : string list =
         match t.Unless, t.Delay with
         | Some p, Some d -> $"UNLESS {Show.pattern program p} WITHIN {duration d}"
         | _, Some d -> (if d.IsPeriodic then "EVERY " else "AFTER ") + duration d
+        | _, None when t.Recurrence.IsRepeats -> "REPEATS"
         | _, None -> ()
     ]
 
@@ -159,7 +160,10 @@ let private model (program: Program) (m: Model) : string =
         for o in Option.toList m.Opening -> $"START {o.Scenario.Title};"
         for KeyValue(budget, e) in m.Budgets -> Mommie.Core.Syntax.RunBudgets.item budget (show e)
         for e in Option.toList m.Deepest -> $"DEPTH {show e};"
-        for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds -> $"BOUND {show e};"
+        for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds do
+            match Links.limitIn { m with GlobalBounds = [ e ] } with
+            | Some most -> yield $"LINK AT MOST {show most};"
+            | None -> yield $"BOUND {show e};"
         for l in m.Lies do
             let conditions =
                 l.Conditions |> List.map (fun e -> $"WHERE {show e};") |> String.concat " "
@@ -305,6 +309,7 @@ let private write (extracts: bool) (typed: Program) : string =
         yield! List.map externOf program.Externs
         for r in program.Records |> List.filter (fun r -> not r.Origin.IsUnion) do
             yield $"""RECORD {r.Name} {{ {r.Fields |> List.map (fun f -> declared f + "; ") |> String.concat ""}}}"""
+        for link in program.Links -> $"""LINK {commas link.Carries}{(if link.IsOrdered then "" else " UNORDERED")};"""
         yield! List.map (func program) program.Functions
         yield! List.collect (node program extracts) program.Nodes
         yield! List.map (property program) program.Properties

@@ -81,7 +81,7 @@ let rec private isInfinite (program: Program) (path: string list) (t: Type) : bo
 /// Whether the transition can fire any number of times. One that counts a vote of each member cannot.
 let private isRepeatable (program: Program) (t: Transition) : bool =
     t.On.IsSome
-    || isPeriodic t
+    || recurs t
     || instanceBinders t |> List.exists (_.Type >> isInfinite program [])
 
 /// Whether the variable counts without a bound: a repeatable transition increments it, and none resets it.

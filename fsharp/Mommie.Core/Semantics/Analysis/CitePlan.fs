@@ -65,7 +65,7 @@ let private sitesOf (node: Node) : Site list =
     let init = [ for body in Option.toList node.Init -> body, false ]
 
     [
-        for body, repeats in init @ [ for t in node.Transitions -> t.Body, isPeriodic t ] do
+        for body, repeats in init @ [ for t in node.Transitions -> t.Body, recurs t ] do
             for p in publishesIn (Walk.statements body) do
                 for citation in p.Citing do
                     {

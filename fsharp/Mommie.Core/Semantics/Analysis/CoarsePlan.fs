@@ -24,12 +24,12 @@ let private readNonPositively (node: Node) : Set<string> =
 
 /// The abstraction of a temporal property's plan. Its states have the same components.
 let make (exact: Plan) : Plan =
-    // With EVERY, promises can alternate forever, and only arrival steps show that none has to be kept.
+    // With EVERY or REPEATS, promises can alternate forever, and only arrival steps show that none has to be kept.
     // A deadline passes only once for each time that it is set.
     let cycles =
         exact.Program.Nodes
         |> List.collect _.Transitions
-        |> List.exists (fun t -> isPeriodic t && t.Passes.IsNone)
+        |> List.exists (fun t -> recurs t && t.Passes.IsNone)
 
     let coarsen (node: NodePlan) : NodePlan =
         { node with

@@ -10,7 +10,7 @@ let mostPermuted: int = 5
 
 /// Whether the iterations commute, judging by the text: none reads what another writes, and each writes only by adding
 /// to sets or at a key of its own. Calls of EXTERNs, and what CITING and RETIRE do, are left to the caller.
-let isIndependent (node: Node) (item: Binder) (body: Statement list) : bool =
+let isIndependent (program: Program) (node: Node) (item: Binder) (body: Statement list) : bool =
     let all = Walk.statements body |> List.ofSeq
 
     let targets: (string * Expr option) list =
@@ -45,6 +45,11 @@ let isIndependent (node: Node) (item: Binder) (body: Statement list) : bool =
                  }) -> w = v && isClean [ added ]
         | Assign _ -> false
         | AssignAt(_, key, e) -> isOwnKey key && isClean [ key; e ]
+        // Two iterations must not append to one ordered queue.
+        | PublishStatement p when Links.tryFind program p.RecordType |> Option.exists _.IsOrdered ->
+            match p.Verifiers.Node with
+            | SetLiteral [ { Node = Local name } ] -> name = item.Name && isClean (Walk.statementExprs s)
+            | _ -> false
         | LocalValue _
         | LocalExtern _
         | CallExtern _
@@ -61,15 +66,15 @@ let isIndependent (node: Node) (item: Binder) (body: Statement list) : bool =
     && List.forall commutes all
 
 /// The node's loops over sets whose iterations may not commute.
-let interfering (node: Node) : Statement list =
+let interfering (program: Program) (node: Node) : Statement list =
     Walk.nodeStatements node
     |> List.filter (fun s ->
         match s.Node with
-        | ForEach(item, source, body) -> source.Type.IsTSet && not (isIndependent node item body)
+        | ForEach(item, source, body) -> source.Type.IsTSet && not (isIndependent program node item body)
         | _ -> false)
 
 /// Those, and the loops over sets that call an EXTERN which the MODEL does not define: its results may follow the order of the calls.
-let orderSensitive (model: Model) (node: Node) : Statement list =
+let orderSensitive (program: Program) (model: Model) (node: Node) : Statement list =
     let isOpenCall (s: Statement) : bool =
         match s.Node with
         | LocalExtern(_, name, _)
@@ -81,4 +86,4 @@ let orderSensitive (model: Model) (node: Node) : Statement list =
         | ForEach(_, source, body) -> source.Type.IsTSet && Seq.exists isOpenCall (Walk.statements body)
         | _ -> false
 
-    interfering node @ List.filter calls (Walk.nodeStatements node)
+    interfering program node @ List.filter calls (Walk.nodeStatements node)

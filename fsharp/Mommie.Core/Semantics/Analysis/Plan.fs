@@ -277,8 +277,7 @@ let countedBudgets (plan: Plan) : RunBudget list =
     Mommie.Core.Syntax.RunBudgets.all
     |> List.filter (fun budget ->
         Budgets.applies plan.Program plan.Model budget
-        && (plan.Live.IsSome
-            || not (Mommie.Core.Syntax.RunBudgets.row budget).IsForProperties))
+        && (plan.Live.IsSome || Budgets.concernsInvariants plan.Program budget))
 
 /// The limit of a budget.
 let limitOf (plan: Plan) (budget: RunBudget) : int64 =
@@ -290,9 +289,9 @@ let mayDuplicate (plan: Plan) (t: TransitionPlan) : bool =
     && t.Memory.IsKept
     && not t.Transition.When.IsEmpty
 
-/// Whether the machine has loss steps.
+/// Whether the machine loses statements that are not messages. To an invariant, that is just a delay.
 let hasLosses (plan: Plan) : bool =
-    List.contains RunBudget.Losses (countedBudgets plan)
+    plan.Live.IsSome && List.contains RunBudget.Losses (countedBudgets plan)
 
 /// Whether firings pay for the lies that they use.
 let countsLies (plan: Plan) : bool =

@@ -75,7 +75,7 @@ let private times (e: Expr) =
 let private perRun (program: Program) (model: Model) (budget: RunBudget) : Limit =
     let row = Mommie.Core.Syntax.RunBudgets.row budget
     let count = Show.expr program (Budgets.most model budget)
-    let scope = if row.IsForProperties then "for PROPERTYs, " else ""
+    let scope = if Budgets.concernsInvariants program budget then "" else "for PROPERTYs, "
 
     {
         Text = $"""{scope}a run has at most {count} {row.Noun}{(if count = "1" then "" else "s")}"""
@@ -153,6 +153,11 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
         for budget in Mommie.Core.Syntax.RunBudgets.all do
             if Budgets.applies program model budget then
                 perRun program model budget
+        for most in Option.toList (Links.limitIn model) do
+            {
+                Text = $"a run ends when a queue is longer than {Show.expr program most}"
+                Widen = "LINK AT MOST n;"
+            }
     ]
 
 /// What a verdict assumes about time: a sentence for each pair of DURATIONs that orders deadlines.

@@ -204,7 +204,7 @@ let private neverDue (node: Node, record: string) : (string * string) list =
 let private isPublishedPeriodically (program: Program) (record: string) : bool =
     program.Nodes
     |> List.collect _.Transitions
-    |> List.exists (fun t -> isPeriodic t && publishes record (Walk.statements t.Body))
+    |> List.exists (fun t -> recurs t && publishes record (Walk.statements t.Body))
 
 let private endedByRestart (program: Program) : (Node * string) list =
     [

@@ -43,7 +43,7 @@ let private ofLoops (program: Program) (model: Model) (node: Node) : string list
         | _ -> true
 
     [
-        if List.exists mayBeLong (LoopOrder.interfering node) then
+        if List.exists mayBeLong (LoopOrder.interfering program node) then
             $"a FOREACH over more than {LoopOrder.mostPermuted} members is run in some orders only"
     ]
 

@@ -33,6 +33,9 @@ let checker: Respondent =
         | Feature.Monitors -> Supported "the monitor is ghost code, and its ghosts are part of the state"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "a firing pays for the lies that it needs; a PROPERTY is refused"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "queues are components of the state"
 
     { Name = "the model checker"; On = on }
 
@@ -65,6 +68,9 @@ let tla: Respondent =
         | Feature.Monitors -> Supported "the monitor's ghosts are variables"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "an action chooses the Byzantine nodes that it hears; a PROPERTY is refused"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "each link is a variable"
 
     { Name = "TLA+"; On = on }
 
@@ -95,6 +101,9 @@ let prover: Respondent =
         | Feature.StepClaims -> Supported "each step has an obligation, which may assume the invariants"
         | Feature.Monitors -> Supported "the claim is undecided, and changes no run"
         | Feature.PerRun RunBudget.UsedLies -> Supported "a proof covers all runs, and so those that a MODEL selects"
+        | Feature.Links -> Supported "each message has a position, and both ends count"
+        | Feature.LinkFaults -> Off "a proof may use that each message arrives exactly once"
+        | Feature.RestartingLinks -> Refused "numbers would promise delivery without gaps, which a restart breaks"
 
     { Name = "`prove`"; On = on }
 
@@ -127,6 +136,9 @@ let deployments: Respondent =
         | Feature.StepClaims -> Off "a deployment preserves claims, and checks none"
         | Feature.Monitors -> Off "a deployment preserves claims, and checks none"
         | Feature.PerRun RunBudget.UsedLies -> Off "only a MODEL has it"
+        | Feature.Links -> Supported "a message is a statement with one verifier; it cannot have stages"
+        | Feature.LinkFaults -> Off "only a MODEL has it"
+        | Feature.RestartingLinks -> Refused "numbers would promise delivery without gaps, which a restart breaks"
 
     { Name = "deployments"; On = on }
 
@@ -158,6 +170,9 @@ let nodes: Respondent =
         | Feature.StepClaims -> Supported "a simulation compares the variables before and after each step"
         | Feature.Monitors -> Supported "a simulation monitors the calls and answers"
         | Feature.PerRun RunBudget.UsedLies -> Off "only a MODEL has it"
+        | Feature.Links -> Supported "the core numbers its messages, and matches them in order"
+        | Feature.LinkFaults -> Off "only a MODEL has it"
+        | Feature.RestartingLinks -> Refused "numbers would promise delivery without gaps, which a restart breaks"
 
     { Name = "generated nodes"; On = on }
 
@@ -188,6 +203,9 @@ let assertions: Respondent =
         | Feature.StepClaims -> Off "one node cannot judge a claim"
         | Feature.Monitors -> Off "one node cannot judge a claim"
         | Feature.PerRun RunBudget.UsedLies -> Off "only a MODEL has it"
+        | Feature.Links -> Supported "the messages of a body are compared in order, and equal ones count"
+        | Feature.LinkFaults -> Off "only a MODEL has it"
+        | Feature.RestartingLinks -> Supported "an assertion judges one firing, from the state before it"
 
     { Name = "assertions"; On = on }
 

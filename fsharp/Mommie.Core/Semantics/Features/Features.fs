@@ -21,6 +21,9 @@ type Feature =
     | Weights
     | Retirement
     | Periodic
+    | Links
+    | LinkFaults
+    | RestartingLinks
     | Deadlines
     | DeadlineOrder
     | ChosenResults
@@ -56,7 +59,10 @@ let describe (feature: Feature) : string * string =
     | Feature.Relays -> "relays", "a NODE has RELAY or GOSSIP"
     | Feature.Weights -> "weights", "a quorum or a clause of FAULTS has BY"
     | Feature.Retirement -> "retirement", "a body has RETIRE"
-    | Feature.Periodic -> "periodic transitions", "a transition has EVERY"
+    | Feature.Periodic -> "periodic transitions", "a transition has EVERY or REPEATS"
+    | Feature.Links -> "links", "the program has a LINK"
+    | Feature.LinkFaults -> "lost or duplicated messages", "the program has a LINK, and the MODEL LOSSES or DUPLICATES"
+    | Feature.RestartingLinks -> "links that restart", "a NODE under RESTART or AMNESIA sends or receives on a LINK"
     | Feature.Deadlines -> "deadlines", "a NODE has a DEADLINE"
     | Feature.DeadlineOrder -> "ordered deadlines", "an ASSUME orders the durations of DEADLINEs"
     | Feature.ChosenResults -> "chosen results", "the MODEL leaves the result of an EXTERN open"
@@ -149,7 +155,15 @@ let uses (subject: Subject) (feature: Feature) : bool =
     | Feature.Periodic ->
         program.Nodes
         |> List.collect _.Transitions
-        |> List.exists (fun t -> isPeriodic t && t.Passes.IsNone)
+        |> List.exists (fun t -> isPeriodic t && t.Passes.IsNone || t.Recurrence.IsRepeats)
+    | Feature.Links -> not program.Links.IsEmpty
+    | Feature.LinkFaults ->
+        not program.Links.IsEmpty
+        && inModel (fun model -> List.exists (Budgets.applies program model) [ RunBudget.Losses; RunBudget.Duplicates ])
+    | Feature.RestartingLinks ->
+        Links.inUse program
+        |> List.collect (fun link -> Links.senders program link @ Links.receivers program link)
+        |> List.exists (_.Role >> Restarts.mayRestart program)
     | Feature.Deadlines -> not program.Clock.Deadlines.IsEmpty
     | Feature.DeadlineOrder -> not (Deadlines.orders program.Clock).IsEmpty
     | Feature.ChosenResults ->

@@ -39,6 +39,9 @@ let placements: Respondent =
         | Feature.Monitors -> Off "its argument covers claims about honest nodes, not shared ghosts"
         | Feature.PerRun RunBudget.UsedLies ->
             Off "the statements of a node that turns Byzantine would be counted as lies"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Off "a lie can be used again, but an honest message cannot"
 
     {
         Name = "the reduction placements"
@@ -75,6 +78,9 @@ let symmetry: Respondent =
         | Feature.Monitors -> Supported "the monitor only compares principals, and is permuted with the state"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "the cost of a firing is a minimum over all Byzantine nodes, and names none"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "a queue is permuted with its two ends and its messages"
 
     {
         Name = "the reduction symmetry"
@@ -111,6 +117,9 @@ let deferral: Respondent =
         | Feature.Monitors -> Off "the order of calls and answers at different nodes matters"
         | Feature.PerRun RunBudget.UsedLies ->
             Off "several nodes change one counter, so their steps are not independent"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Off "its argument needs a pool that only grows"
 
     { Name = "the reduction lazy"; On = on }
 
@@ -146,6 +155,9 @@ let dead: Respondent =
         | Feature.Monitors -> Supported "a rule reads no ghost"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "an instance that can never be enabled is not enabled with fewer lies either"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "a rule reads no queue, and a transition that takes a message has no `fired`"
 
     { Name = "the reduction dead"; On = on }
 
@@ -179,5 +191,8 @@ let coarse: Respondent =
         | Feature.StepClaims -> Supported "the machine of a PROPERTY checks no INVARIANT"
         | Feature.Monitors -> Supported "the machine of a PROPERTY has no monitor"
         | Feature.PerRun RunBudget.UsedLies -> Off "a PROPERTY is refused"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Off "it has not been argued for queues"
 
     { Name = "the coarse machine"; On = on }

@@ -36,6 +36,9 @@ let deliver: Respondent =
         | Feature.Monitors -> Supported "a call counts from its firing, not from its arrival"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "a firing pays for the lies that arrive in it; the count is defined only with this reduction"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "no node holds a message, with or without it"
 
     {
         Name = "the reduction deliver"
@@ -73,6 +76,9 @@ let lies: Respondent =
         | Feature.Monitors -> Supported "callers are honest, and only their firings concern the monitor"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "a lie is paid for when it is used; the count is defined only with this reduction"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "a Byzantine issuer has no queue, so its lies are never used up"
 
     { Name = "the reduction lies"; On = on }
 
@@ -108,6 +114,9 @@ let refraction: Respondent =
         | Feature.Monitors -> Supported "a body that calls or answers has ghost code, and so is not idempotent"
         | Feature.PerRun RunBudget.UsedLies ->
             Supported "an idempotent transition keeps `fired`, or it would pay for its lies again"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "a transition that takes a message has no `fired`, and a body that sends one is not idempotent"
 
     {
         Name = "the reduction refraction"
@@ -142,6 +151,9 @@ let crash: Respondent =
         | Feature.StepClaims -> Supported "a crash changes nothing that a claim reads"
         | Feature.Monitors -> Supported "the open call of a crashed node stays open, like that of a slow one"
         | Feature.PerRun RunBudget.UsedLies -> Supported "a crash uses no lie"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "crashes are steps if a queue's length is cut, since only a slow node's queues fill"
 
     {
         Name = "the reduction crash"
@@ -180,6 +192,9 @@ let sinks: Respondent =
         | Feature.Monitors -> Supported "a transition that calls or answers is always kept"
         | Feature.PerRun RunBudget.UsedLies ->
             Off "an omitted transition may decide which lies a node holds, and so what later firings cost"
+        | Feature.Links
+        | Feature.LinkFaults
+        | Feature.RestartingLinks -> Supported "every transition that sends or takes a message is kept"
 
     {
         Name = "the reduction sinks"

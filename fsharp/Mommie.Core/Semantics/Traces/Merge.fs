@@ -14,6 +14,23 @@ let private keysOf (fieldsOf: string -> string list) (s: Statement) : Key list =
             s.Issuer, List.sort s.Verifiers, List.sort s.Auditors, show value
     ]
 
+/// The receipt of a message names its link in place of a transition.
+let private isMessage (step: Step) : bool =
+    step.Kind = StepKind.Deliver && step.Transition <> ""
+
+/// For each receipt of a message, by trace and index: how many equal ones its node has had by then, and what identifies their sends.
+let private receipts (keysOf: Statement -> Key list) (traces: Step[][]) : Dictionary<int * int, int * Key> =
+    let counts, found = Dictionary<Key, int>(), Dictionary<int * int, int * Key>()
+
+    for i, trace in Array.indexed traces do
+        for k, step in Array.indexed trace do
+            for message in (if isMessage step then step.Used else []) do
+                let key = List.last (keysOf { message with Verifiers = [ step.Node ] })
+                counts[key] <- counts.GetValueOrDefault(key, 0) + 1
+                found[(i, k)] <- counts[key], key
+
+    found
+
 /// An order of all steps, each as the index of its trace and its index there.
 ///
 /// Where every trace waits for a statement, one of them goes on all the same, so that a replay refuses that step. It is one that waits for what no trace
@@ -26,14 +43,27 @@ let private order (keysOf: Statement -> Key list) (traces: Step[][]) (isTold: st
     let next = Array.zeroCreate<int> traces.Length
     let merged = List()
 
+    // Equal messages count: the n-th receipt follows the n-th send to its node.
+    let awaited = receipts keysOf traces
+    let sends = Dictionary<Key, int>()
+
     let lacks (among: HashSet<_>) i =
         let step = traces[i][next[i]]
 
+        let isMissing (u: Statement) : bool =
+            match awaited.TryGetValue((i, next[i])) with
+            | true, (count, key) -> sends.GetValueOrDefault(key, 0) < count
+            | _ -> not (List.exists among.Contains (keysOf u))
+
         step.Kind = StepKind.Deliver
-        && step.Used
-           |> List.exists (fun u -> isTold u.Issuer && not (List.exists among.Contains (keysOf u)))
+        && step.Used |> List.exists (fun u -> isTold u.Issuer && isMissing u)
 
     let take i =
+        for s in (if awaited.Count > 0 then traces[i].[next[i]].Published else []) do
+            for verifier in s.Verifiers do
+                let key = List.last (keysOf { s with Verifiers = [ verifier ] })
+                sends[key] <- sends.GetValueOrDefault(key, 0) + 1
+
         published.UnionWith(traces[i].[next[i]].Published |> List.collect keysOf)
         merged.Add((i, next[i]))
         next[i] <- next[i] + 1

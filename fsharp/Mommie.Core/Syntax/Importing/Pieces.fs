@@ -32,7 +32,7 @@ type Namespace =
     | Scenarios
     | Members of role: string
     | Transitions of role: string
-    /// ASSUME and FAULTS, or a NODE's INIT and GOSSIP, which go by their keyword
+    /// ASSUME, FAULTS and LINK, or a NODE's INIT and GOSSIP, which go by their keyword
     | Keywords of role: string option
 
 /// The pieces of one declaration of a file.
@@ -86,6 +86,7 @@ let private declarationKey (d: Declaration) : (Namespace * Name) option =
     | Scenario(name, _, _, _, _) -> Some(Namespace.Scenarios, name)
     | Assume(_, span) -> Some(Namespace.Keywords None, firstWord "ASSUME" span)
     | Faults(_, span) -> Some(Namespace.Keywords None, firstWord "FAULTS" span)
+    | Link(_, _, _, span) -> Some(Namespace.Keywords None, firstWord "LINK" span)
     | Node _
     | Import _
     | Override _ -> None

@@ -181,6 +181,7 @@ let private transition (t: Transition) : Doc =
             | Unless(p, d) -> Concat [ Text "UNLESS "; pattern p; Text " WITHIN "; delay d ]
             | After d -> Concat [ Text "AFTER "; delay d ]
             | Every d -> Concat [ Text "EVERY "; delay d ]
+            | Repeats -> Text "REPEATS"
             match t.Body with
             | Some statements -> body statements
             | None -> ()
@@ -299,6 +300,7 @@ let modelItem (item: ModelItem) : Doc =
                 Text ";"
             ]
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
+    | LinkAtMost(e, _) -> Concat [ Text "LINK AT MOST "; expr e; Text ";" ]
     | BudgetAtMost(budget, e, _) ->
         Concat
             [
@@ -420,6 +422,9 @@ let rec private declaration (d: Declaration) : Doc =
     | Assume(e, _) -> Concat [ Text "ASSUME "; nest (expr e); Text ";" ]
     | OpaqueType(n, doc, _) -> Text("TYPE " + n.Text + ";") |> documented doc
     | Duration(n, doc, _) -> Text("DURATION " + n.Text + ";") |> documented doc
+    | Link(records, isOrdered, doc, _) ->
+        Text("LINK " + names records + (if isOrdered then ";" else " UNORDERED;"))
+        |> documented doc
     | Faults(items, _) -> enclosed "FAULTS" (List.map fault items)
     | Enum(n, cases, doc, _) ->
         Group(
@@ -482,7 +487,8 @@ let rec private groupOf (d: Declaration) =
     | OpaqueType _
     | Enum _ -> 4
     | Extern _ -> 5
-    | Record _ -> 6
+    | Record _
+    | Link _ -> 6
     | Duration _ -> 7
     | FunctionDeclaration _ -> 8
     | Invariant _

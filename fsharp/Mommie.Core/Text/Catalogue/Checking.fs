@@ -292,6 +292,21 @@ let entries: CatalogueEntry list =
             "WHEN [leader, ME, _] Block b {{ height == 5; }}"
             "model-checking.md, What a MODEL leaves out"
         entry
+            "MOM4060"
+            "a message may block its link"
+            "A link offers only its oldest message. If no guard ever accepts that one, nothing behind it arrives, and a \
+             MODEL may hold for that reason alone. To ignore a message, take it in a transition that does nothing. The \
+             search for such cases is heuristic, and a MODEL's limit on calls can cause one."
+            "TRANSITION Take WHEN [_, ME, NOONE] Data d WHERE d.bit == expected @@{ ... @@}   (a retransmitted Data stays)"
+            "links.md, A message that nobody takes"
+        entry
+            "MOM4061"
+            "the counterexample needs statements to overtake each other"
+            "Statements arrive in any order. In this run, a node uses one before another that the same issuer sent it \
+             earlier, and the MODEL holds if those types are on a LINK. If the protocol assumes FIFO channels, declare one."
+            "PUBLISH [ME, F, NOONE] Proposal(z); PUBLISH [ME, F, NOONE] Commit(z);"
+            "links.md"
+        entry
             "MOM4101"
             "malformed trace"
             "A trace is JSON Lines: a header, then one line per step. This line is not JSON, or has a missing or \

@@ -264,6 +264,13 @@ let entries: CatalogueEntry list =
             "mommie keys P.mommie P.deploy --companions"
             "upgrading.md, Patterns over several types"
         entry
+            "MOM3043"
+            "stages for a linked type"
+            "Each message of a LINK is a statement with one verifier, and must arrive. So there is nobody to relay it, \
+             and no stage may end its delivery. Name the other record types in the line."
+            "[Dissemination]\nR -> R : OPTIMISTIC(leader) 50ms; FLOOD;"
+            "links.md, Running"
+        entry
             "MOM3101"
             "COVER is refuted"
             "No line covers a possible issuer-verifier pair or an auditor, or a trusted party is unreachable. The \

@@ -260,6 +260,31 @@ let private warnings =
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nNODE Node IN N {\n  INIT @@{ RELAY [_, _, N] X(1) TO N; @@}\n  TRANSITION T @@{ RETIRE [ME, _, _] X; @@}\n}"
         ]
 
+let private links: CatalogueEntry list =
+    section
+        "Links"
+        [
+            "MOM2920",
+            "type on two LINKs",
+            "A record type has one queue for each issuer and verifier, so only one LINK can name it.",
+            "PROGRAM P\nRECORD X { }\nLINK X;\nLINK X UNORDERED;"
+            "MOM2921",
+            "misplaced pattern on a linked type",
+            "A message is consumed by the firing that matches it. So a linked type stands only in one WHEN or ANDWHEN \
+             of a trigger, with one issuer, ME and NOONE. Keep what you need later in a variable.",
+            "PROGRAM P\nROLE Node N;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  WHEN [N >= 2, ME, NOONE] X @@{ @@}\n}"
+            "MOM2922",
+            "message with auditors, UNTIL or CITING",
+            "A message goes to its verifiers alone, and is retransmitted until they have it. Use a record that is \
+             not linked for evidence.",
+            "PROGRAM P\nROLE Node N;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  INIT @@{ PUBLISH [ME, N, N] X(); @@}\n}"
+            "MOM2923",
+            "two NODEs share an end of a LINK",
+            "Queues belong to principals. Two NODEs that one principal may run cannot both send on a LINK, or both \
+             receive.",
+            "PROGRAM P\nROLE Node N;\nROLE Head H SUBSET OF N;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nNODE Head IN H {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}"
+        ]
+
 /// In the order of their codes.
 let entries: CatalogueEntry list =
-    List.concat [ patterns; bodies; properties; models; warnings ]
+    List.concat [ patterns; bodies; properties; models; warnings; links ]

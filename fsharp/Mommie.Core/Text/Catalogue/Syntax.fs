@@ -217,6 +217,11 @@ let private style =
              record, and the VAR or DEADLINE after it is lost in a restart. Begin a new line with `STABLE VAR` or \
              `STABLE DEADLINE`.",
             "PROGRAM P\nROLE Node N;\nRECORD X { }\nNODE Node IN N {\n  WHEN [_, ME, NOONE] X STABLE VAR Int n <- 0;\n}"
+            "MOM1064",
+            "REPEATS read as a pattern's binder",
+            "REPEATS is not a reserved word. On the line of a pattern without a binder, it names the matched record. \
+             Begin a new line with it.",
+            "PROGRAM P\nROLE Node N;\nRECORD X { }\nNODE Node IN N {\n  WHEN [_, ME, NOONE] X REPEATS @@{ @@}\n}"
         ]
 
 let private deployments =

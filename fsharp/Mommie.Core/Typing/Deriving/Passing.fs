@@ -111,6 +111,7 @@ let private passing
                 }
             ]
         BodyProgram = None
+        Recurrence = Recurrence.Once
         Passes = Some v.Name
         Doc = []
         Span = v.Span

@@ -86,6 +86,7 @@ type Declared =
         Faults: M.Fault list
         Functions: Map<string, M.Function>
         Nodes: M.Node list
+        Links: M.Link list
         Properties: M.Property list
         Reachables: M.Reachable list
     }
@@ -323,6 +324,13 @@ let model
             | S.Bound(es, _) -> List.map (ModelItems.bound ctx names) es
             | _ -> [])
 
+    let queueLimit =
+        number "LINK" (function
+            | S.LinkAtMost(e, at) -> Some(e, at)
+            | _ -> None)
+        |> Option.orElse (Linking.defaultLimit d.Links d.Nodes |> Option.map integer)
+        |> Option.filter (fun _ -> not d.Links.IsEmpty)
+
     let restrictions =
         items
         |> List.choose (fun i ->
@@ -422,7 +430,7 @@ let model
                         for most in Option.toList stated -> budget, most
                 ]
         Bounds = List.collect fst bounds
-        GlobalBounds = List.collect snd bounds
+        GlobalBounds = List.collect snd bounds @ List.map Mommie.Core.Model.Links.cut (Option.toList queueLimit)
         Lies = List.map snd restrictions
         Externs = List.map snd definitions
         ExternFree = free.IsSome

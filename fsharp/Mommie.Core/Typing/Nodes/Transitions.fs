@@ -161,7 +161,8 @@ let transition (ctx: Context) (node: NodeSymbols) (name: string) (t: S.Transitio
 
     let unless, wait =
         match t.Timing with
-        | S.Immediate -> None, None
+        | S.Immediate
+        | S.Repeats -> None, None
         | S.Unless(p, d) ->
             let absent = fst (Patterns.single ctx infer PatternNames.Place.Node scope p)
             Declaring.refuseUnion ctx "UNLESS" absent
@@ -193,6 +194,7 @@ let transition (ctx: Context) (node: NodeSymbols) (name: string) (t: S.Transitio
         Where = where
         Unless = unless
         Delay = wait
+        Recurrence = if t.Timing.IsRepeats then M.Recurrence.Repeats else M.Recurrence.Once
         Body = Bodies.bodyOf ctx name { scope with Reads = Allowed } (Option.defaultValue [] t.Body)
         BodyProgram = t.BodyProgram
         Passes = None

@@ -210,6 +210,10 @@ let private hintsOf
 
     [ for hint in hints -> Option.map step hint.AtStep, List.map used hint.Used ]
 
+/// The lemmas that come with the program's links.
+let private ofLinks (program: M.Program) : string list =
+    Numbering.schemes program |> List.collect (Numbering.lemmas program) |> List.map _.Name
+
 /// A corollary may use only what precedes it, or a LEMMA. That keeps the corollaries from proving each other.
 let private lemmasOf (ctx: Context) (program: M.Program) (proof: ProofFile) : M.Lemma list =
     let written =
@@ -224,6 +228,7 @@ let private lemmasOf (ctx: Context) (program: M.Program) (proof: ProofFile) : M.
         for index, (isCorollary, name, hints) in List.indexed written ->
             let usable =
                 [
+                    yield! ofLinks program
                     for k, (other, used, _) in List.indexed written do
                         if not isCorollary || not other || k < index then
                             used
@@ -353,6 +358,22 @@ let private withViews (derived: Derived) (program: M.Program) (symbols: Symbols)
             |> List.fold declareUnion symbols.Globals
     }
 
+/// Lets a proof name the counters of links, and their messages with positions.
+let private withPositions (program: M.Program) (symbols: Symbols) : Symbols =
+    let declare (known: Symbols) (scheme: Numbering.Scheme) : Symbols =
+        let at = scheme.Of.DeclaredAt
+
+        [
+            for record in scheme.Positioned.Values do
+                addGlobal (record.Name, RecordName [ for f in record.Fields -> f.Name, f.Type ], at)
+            for side in [ scheme.Senders; scheme.Receivers ] do
+                for role in side.Roles do
+                    addToNode role (side.Counter.Name, VariableName(side.Counter.Type, true), at)
+        ]
+        |> List.fold (|>) known
+
+    List.fold declare symbols (Numbering.schemes program)
+
 let private combine (reporter: Reporter) (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program =
     // The program has been checked, so its own diagnostics are dropped.
     let symbols, declarations = Declarations.symbols (Reporter()) written
@@ -360,7 +381,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
     own.Derived.DeadlineStates <- program.Clock.States
     Check.functions own written |> ignore
 
-    let visible = withHistories symbols |> withViews own.Derived program
+    let visible = withHistories symbols |> withViews own.Derived program |> withPositions program
 
     let ctx =
         { own with
@@ -411,7 +432,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
             ctx,
             additions,
             isGhost,
-            hintsOf ctx (stepsOf program, parts.Lemmas |> List.map _.LemmaName)
+            hintsOf ctx (stepsOf program, ofLinks program @ List.map (fun (lemma: M.Lemma) -> lemma.LemmaName) parts.Lemmas)
         )
 
     own.Proving.CodeAt <- annotator.CodeAt
@@ -433,6 +454,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
                 }
         ]
         |> Expansion.nodes own
+        |> List.map (Linking.mark program.Links)
 
     annotator.ReportUnknownSites()
 

@@ -37,6 +37,7 @@ let private globalsOf (d: S.Declaration) : (S.Name * Global) list =
     | S.Override _
     | S.Assume _
     | S.Faults _
+    | S.Link _
     | S.Node _
     | S.Invariant _
     | S.Reachable _
@@ -100,6 +101,7 @@ let private typed (report: Reporter) (p: S.Program) (names: Map<string, Global *
         | S.Enum _
         | S.Assume _
         | S.Faults _
+        | S.Link _
         | S.Node _
         | S.Invariant _
         | S.Reachable _

@@ -129,6 +129,25 @@ let parameters (cx: Context) (bs: Binder list) =
 let private objectList (cx: Context) =
     cx.Runtime "IReadOnlyList" + "<object?>"
 
+/// The members of `IMessage`. They are implemented explicitly, so no field can clash with them.
+let private messageMembers (cx: Context) (link: Link) : CsMember list =
+    let message = cx.Runtime "IMessage"
+
+    [
+        Arrow([], $"string {message}.LinkName", Word(quote link.Carries.Head))
+        Arrow([], $"bool {message}.IsLinkOrdered", Word(if link.IsOrdered then "true" else "false"))
+    ]
+
+/// The format of a record type in statements.
+let statementFormat (cx: Context) (record: string) : string =
+    let plain = "formats." + cx.Members("formats").Member record
+
+    match Mommie.Core.Model.Links.tryFind cx.Program record with
+    | Some link ->
+        let isOrdered = if link.IsOrdered then "true" else "false"
+        $"""{cx.Runtime "Formats"}.Message({plain}, {quote link.Carries.Head}, isOrdered: {isOrdered})"""
+    | None -> plain
+
 /// `RecordName`, `FieldValues` and `ToString` of a record or of a part of one.
 let private recordMembers (cx: Context) (name: string) (fields: CsExpr list) =
     [
@@ -200,6 +219,8 @@ let private recordDeclaration (cx: Context) (r: Record) =
     let fields =
         r.Fields |> List.map (fun f -> cx.Type f.Type, cx.FieldName(r.Name, f.Name))
 
+    let link = Mommie.Core.Model.Links.tryFind cx.Program r.Name
+
     {
         Doc = doc cx r.Doc ("RECORD " + r.Name) r.Span
         Head =
@@ -210,9 +231,10 @@ let private recordDeclaration (cx: Context) (r: Record) =
                |> List.map (fun (t, n) -> Printer.printType t + " " + n)
                |> String.concat ", ")
             + ") : "
-            + cx.Runtime "IRecord"
+            + cx.Runtime(if link.IsSome then "IMessage" else "IRecord")
         Members =
             recordMembers cx r.Name (fields |> List.map (snd >> Word))
+            @ List.collect (messageMembers cx) (Option.toList link)
             @ equalityMembers cx (cx.TypeName r.Name) r.Name r.Fields
     }
 

@@ -264,6 +264,7 @@ let runtimeTypes =
         "ArgumentNullException"
         "Show"
         "IRecord"
+        "IMessage"
         "INode"
         "IKnowledge"
         "Auditors"

@@ -154,8 +154,8 @@ let private makeTable (cx: Context) (n: Node) (layout: Layout) (i: int, r: Recor
             + table cx r
             + "(this, "
             + string i
-            + ", formats."
-            + cx.Members("formats").Member r.Name
+            + ", "
+            + Records.statementFormat cx r.Name
             + ")"
             + (if List.isEmpty flags then
                    ""
@@ -179,7 +179,11 @@ let private recreation (cx: Context) (n: Node) (t: Transition) : CsStatement opt
 let private transitionFlags (cx: Context) (n: Node) (t: Transition) : string =
     let flags =
         [
-            if isPeriodic t then
+            if t.Recurrence.IsPerMessage then
+                "TakesMessage = true"
+            if t.Recurrence.IsRepeats then
+                "Repeats = true"
+            if isPeriodic t || t.Recurrence.IsRepeats then
                 "IsPeriodic = true"
             elif MatchPlans.hasOneInstance t then
                 "HasOneInstance = true"
@@ -231,7 +235,7 @@ let constructorBody (cx: Context) (n: Node) (layout: Layout) : CsStatement list 
                    + Names.quote t.Name
                    + ", "
                    + string t.Span.StartLine
-                   + (if t.Delay.IsSome then ", isDelayed: true)" else ")")
+                   + (if MatchPlans.isTimed t then ", isDelayed: true)" else ")")
                    + transitionFlags cx n t
                )
            )))

@@ -66,6 +66,7 @@ let private isEndless (n: Node) (t: Transition) : bool =
     t.On.IsNone
     && t.When.IsEmpty
     && t.Delay.IsNone
+    && t.Recurrence.IsOnce
     && t.Unless.IsNone
     && not renewed.IsEmpty
     && not (List.exists mayEndLoop (Option.toList t.Where @ (others |> List.map _.Source)))

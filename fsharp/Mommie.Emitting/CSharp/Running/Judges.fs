@@ -252,7 +252,7 @@ let declaration (cx: Context) : CsDeclaration =
             let intake =
                 Lambda([ cx.Fresh("said", 0); receiver ], Publishers.canBeSaid cx (Word receiver) r.Name)
 
-            Do(Invoke(Word "Says", [], [ Word("formats." + cx.Members("formats").Member r.Name); intake ])))
+            Do(Invoke(Word "Says", [], [ Word(statementFormat cx r.Name); intake ])))
 
     {
         Doc =

@@ -55,7 +55,7 @@ type private Lasting =
         Owed: Live.Step list
         /// for transitions with a duration named after TIMELY or EVENTUALLY TIMELY: the name of the transition, and it where it is in time
         Timely: (Transition * (string * Definition)) list
-        /// for periodic transitions with a FAIR duration: whether an instance can fire without effect
+        /// for recurring transitions that are fair: whether an instance can fire without effect
         Idle: Definition list
     }
 
@@ -79,7 +79,7 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
     | None ->
         {
             Node = n
-            Steps = []
+            Steps = Live.losses e all n
             Owed = []
             Timely = []
             Idle = []
@@ -97,8 +97,8 @@ let private lasting (e: Emission) all (n: Plan.NodePlan) (start: Definition list
                 match t.Transition.Delay with
                 // A deadline that passes always changes the state.
                 | _ when t.Transition.Passes.IsSome -> None
-                | Some d when t.Memory.IsPeriodic && List.contains d.Duration live.Property.Fair ->
-                    Some(Actions.idle e n t)
+                | Some d when not (List.contains d.Duration live.Property.Fair) -> None
+                | _ when Mommie.Core.Model.Links.mayIdle e.Program t.Transition -> Some(Actions.idle e n t)
                 | _ -> None)
 
         let fired =
@@ -188,7 +188,8 @@ let private crashAction (e: Emission) (all: string list) : Definition =
         Promises.sites e |> List.map (fun site -> site.Role, stateName e site.Key)
 
     let citations = Cited.all e |> List.collect _.Keys |> List.map (stateName e)
-    let others = List.except (crashed :: List.map snd promises @ citations) all
+    let queues = Channels.disconnected e (Name self)
+    let others = List.except (crashed :: List.map snd promises @ citations @ List.map fst queues) all
 
     let uncited (variable: string) : Expr =
         let isOfOther (via: Expr) : Expr =
@@ -214,7 +215,7 @@ let private crashAction (e: Emission) (all: string list) : Definition =
                   isIn (Name self) (Name(stateName e "mayCrash"))
                   Infix("\\notin", Name self, Name crashed)
                   equal (Prime(Name crashed)) (Infix("\\cup", Name crashed, Set [ Name self ]))
-                  conj (forgotten @ List.map uncited citations)
+                  conj (forgotten @ List.map uncited citations @ [ for name, rest in queues -> equal (Prime(Name name)) rest ])
                   Prefix("UNCHANGED", Tuple(others |> List.map Name))
               ]) with
         Comments = [ "A principal stops for good." ]

@@ -6,6 +6,7 @@
 /// against the definition (`Tlc`).
 module Mommie.Core.Tla.Live
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
@@ -79,11 +80,20 @@ let private due
 
         let clauses, _ =
             matched place plan (fun p ->
-                (if node.Explicit.Contains p.Record then
+                (if Links.isLinked e.Program p.Record then
+                     Available
+                 elif node.Explicit.Contains p.Record then
                      Holding(Sure.unshelved e node p.Record self place.Held[p.Record])
                  else
                      Holding(Sure.sure e role p.Record self)),
                 false)
+
+        // Only the message of an issuer that is still running is due.
+        let isPromised =
+            [
+                for p, _ in Option.toList (Links.takenBy e.Program t) do
+                    yield! running e (expr place (Links.issuerOf p)) |> List.map Guard
+            ]
 
         let call, waits =
             match t.On with
@@ -92,10 +102,10 @@ let private due
 
         let hasEffect =
             Option.toList idle
-            |> List.map (fun d -> Guard(negate (Apply(d.Name, [ self; instance e t ]))))
+            |> List.map (fun d -> Guard(negate (Apply(d.Name, [ self; instance place t ]))))
 
         let instances =
-            setOfClauses (instance e t) (call @ clauses @ notFired e role self plan @ guards place t late @ hasEffect)
+            setOfClauses (instance place t) (call @ clauses @ isPromised @ notFired e role self plan @ guards place t late @ hasEffect)
 
         let name, comment = heading (e.Names.Global(Key.transition role t.Name, t.Name))
 
@@ -236,12 +246,48 @@ let private loss (e: Emission) (all: string list) (node: Plan.NodePlan) (record:
         Once = false
     }
 
-/// A step for each record type that the node reads, if the MODEL has LOSSES.
+/// The step in which a node loses the head of one of its queues. The invariants' machine has it too.
+let private lostMessage (e: Emission) (all: string list) (node: Plan.NodePlan) (link: Link) : Step =
+    let role, budget = node.Node.Role, Mommie.Core.Syntax.Tree.RunBudget.Losses
+    e.Names.StartDefinition()
+    let selfName, by, message = e.Names.Fresh "self", e.Names.Fresh "by", e.Names.Fresh "message"
+    let self, queues, count = Name selfName, Channels.variable e link, stateName e (Counters.key budget)
+
+    let effects =
+        [
+            equal (Prime(Name queues)) (Channels.without e link (Name by) self (lazy Name message))
+            equal (Prime(Name count)) (Infix("+", Name count, Int 1L))
+            yield! unchanged all [ queues; count ]
+        ]
+
+    let some =
+        Exists(
+            [ bound by (Infix("\\", principals e, Set [ self ])) ],
+            Exists([ bound message (Channels.heads e link (Name by) self) ], conj effects)
+        )
+
+    let name = e.Names.Global($"lose {role} {Links.name link}", "Lose" + legal (Links.name link))
+
+    {
+        Role = role
+        Definition =
+            { define name [ selfName ] (conj (alive e node self true @ [ Counters.allows e budget; some ])) with
+                Comments = [ "One message to self is lost." ]
+            }
+        Owed = None
+        Once = false
+    }
+
+/// A step for each record type and each link that the node reads, if the machine has LOSSES.
 let losses (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =
-    if Plan.hasLosses e.Plan then
-        List.map (loss e all node) node.Tracked
-    else
-        []
+    [
+        if Plan.hasLosses e.Plan then
+            yield! List.map (loss e all node) node.Tracked
+        if List.contains Mommie.Core.Syntax.Tree.RunBudget.Losses (Plan.countedBudgets e.Plan) then
+            for link in Channels.links e do
+                if Links.receivers e.Program link |> List.exists (fun n -> n.Role = node.Node.Role) then
+                    lostMessage e all node link
+    ]
 
 /// Calls of FAIR inputs.
 let calls (e: Emission) (all: string list) (node: Plan.NodePlan) : Step list =
@@ -396,6 +442,18 @@ let init (e: Emission) (node: Plan.NodePlan) (start: Definition) : Step =
         Once = true
     }
 
+/// The actions of the other transitions that can consume a message of this one. They do its duty too.
+let private rivals (e: Emission) (step: Step) : string list =
+    let node = e.Program.FindNode step.Role
+
+    let action (t: Transition) : string =
+        e.Names.Global(Key.transition step.Role t.Name, t.Name)
+
+    node.Transitions
+    |> List.filter (fun t -> action t = step.Definition.Name)
+    |> List.collect (Links.rivals e.Program node)
+    |> List.map action
+
 /// Fairness of a step: for each node of its role, it is not for ever the same that is owed.
 let fairness (e: Emission) (step: Step) : Definition option =
     step.Owed
@@ -405,6 +463,7 @@ let fairness (e: Emission) (step: Step) : Definition option =
         let self = Name selfName
         let set = Apply(owed.Name, [ self ])
         let renewals = Clocks.renewals e step.Role step.Definition.Name
+        let taken = [ for action in step.Definition.Name :: rivals e step -> Apply(action, [ self ]) ]
 
         let formula =
             if step.Once then
@@ -418,7 +477,7 @@ let fairness (e: Emission) (step: Step) : Definition option =
                             Prefix(
                                 "<>",
                                 Angle(
-                                    Or [ Apply(step.Definition.Name, [ self ]); Infix("#", Prime set, set) ],
+                                    Or(taken @ [ Infix("#", Prime set, set) ]),
                                     Name "vars"
                                 )
                             )

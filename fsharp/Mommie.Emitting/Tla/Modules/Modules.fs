@@ -198,6 +198,7 @@ let private operatorSections
                 "citations"
                 "cited"
                 "sure"
+                "queue"
             ]
 
     let candidates = group [ "candidates" ]

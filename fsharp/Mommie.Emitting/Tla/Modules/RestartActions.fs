@@ -143,6 +143,8 @@ let action (e: Emission) (all: string list) (kind: FaultKind) : Definition =
             yield! promises e self
         ]
 
+    let queues = Channels.afterRestart e self
+
     let covered =
         [
             for clause in e.Program.Restarts do
@@ -159,7 +161,9 @@ let action (e: Emission) (all: string list) (kind: FaultKind) : Definition =
             yield! conditions
             for variable, value in changes do
                 equal (Prime(Name variable)) value
-            Prefix("UNCHANGED", Tuple(all |> List.except (List.map fst changes) |> List.map Name))
+            for variable, values in queues do
+                isIn (Prime(Name variable)) values
+            Prefix("UNCHANGED", Tuple(all |> List.except (List.map fst (changes @ queues)) |> List.map Name))
         ]
 
     { define name [ selfName ] (conj body) with

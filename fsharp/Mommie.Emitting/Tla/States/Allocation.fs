@@ -157,6 +157,9 @@ let allocate (e: Emission) =
         named e (Key.state ("published " + record)) ("published" + legal record)
         |> ignore
 
+    for link in Channels.links e do
+        named e (Key.state (Channels.key link)) ("queues" + legal (Links.name link)) |> ignore
+
     for record in Retires.records e do
         named e (Key.state (Retires.key record)) ("retired" + legal record) |> ignore
 

@@ -39,6 +39,7 @@ let private availability (e: Emission) (key: string) (name: string) : Definition
 
     let published =
         match published e record with
+        | _ when Mommie.Core.Model.Links.isLinked e.Program record -> Channels.shown e record (Name i) (Name n)
         | Some statements ->
             let conditions =
                 [

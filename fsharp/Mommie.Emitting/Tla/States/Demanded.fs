@@ -77,6 +77,7 @@ let generated (e: Emission) (key: string) : Definition option =
     |> Option.orElseWith (fun () -> Availability.definition e l key words)
     |> Option.orElseWith (fun () -> Sure.definition e l words)
     |> Option.orElseWith (fun () -> Cites.definition e l words)
+    |> Option.orElseWith (fun () -> Channels.definition e l.Name words)
     |> Option.orElseWith (fun () -> ranges e l key words)
 
 /// The constants that demands ask for, with the comments of their declarations.

@@ -230,6 +230,11 @@ let stateVariables (e: Emission) : StateVariable list =
             for kind, meaning in v.Kinds do
                 yield variable (v.Key kind) meaning (Set [])
 
+        for link in Channels.links e do
+            e.Names.StartDefinition()
+            let types = String.concat ", " link.Carries
+            yield variable (Channels.key link) $"the messages of LINK {types}, by issuer and verifier" (Channels.initial e link)
+
         for record in e.Plan.Published do
             yield variable ("published " + record) $"the {record} statements of honest issuers" (Set [])
         if e.Plan.Crashes then

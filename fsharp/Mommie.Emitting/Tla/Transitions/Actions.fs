@@ -81,6 +81,37 @@ let private heading (e: Emission) (role: string) (t: Transition) (form: Form) : 
         e.Names.Global("idle " + role + "." + t.Name, "Idle_" + plain),
         [ $"Whether this instance of {plain} can fire without changing the state." ]
 
+/// How a firing treats the message that it matches.
+type private Consumption =
+    {
+        /// chooses whether it is a duplicate
+        Clauses: Clause list
+        Counted: (string * Expr) list
+        Begin: Run -> Run
+    }
+
+let private consumption (place: Scope) (t: Transition) : Consumption =
+    let e, budget = place.Emission, RunBudget.Duplicates
+
+    match Mommie.Core.Model.Links.takenBy e.Program t with
+    | None -> { Clauses = []; Counted = []; Begin = id }
+    | Some(p, _) ->
+        let issuer = expr place (Mommie.Core.Model.Links.issuerOf p)
+        let isLie = [ if e.Plan.Byzantine then isIn issuer (byz e) ]
+        let take = Channels.take p.Record issuer (lazy local place p.Binder.Value.Name)
+
+        if List.contains budget (Plan.countedBudgets e.Plan) then
+            let again, count = e.Names.Fresh "again", stateName e (Counters.key budget)
+            let mayStay = conj (Counters.allows e budget :: List.map negate isLie)
+
+            {
+                Clauses = [ Bind(again, If(mayStay, Name "BOOLEAN", Set [ Bool false ])) ]
+                Counted = [ count, equal (Prime(Name count)) (If(Name again, Infix("+", Name count, Int 1L), Name count)) ]
+                Begin = take (Name again :: isLie)
+            }
+        else
+            { Clauses = []; Counted = []; Begin = take isLie }
+
 /// A transition as an action of `self`.
 let private action
     (e: Emission)
@@ -188,7 +219,7 @@ let private action
 
     let firedUpdate =
         if kept then
-            [ update firedName self (Infix("\\cup", Name "@", Set [ instance e t ])) ]
+            [ update firedName self (Infix("\\cup", Name "@", Set [ instance place t ])) ]
         else
             []
 
@@ -207,7 +238,7 @@ let private action
     let trigger =
         clauses
         @ refraction
-        @ (given |> List.map (fun name -> Guard(equal (instance e t) (Name name))))
+        @ (given |> List.map (fun name -> Guard(equal (instance place t) (Name name))))
         @ (heldAfter |> List.map (fun (_, name, value) -> Define(name, value)))
         @ guards (hearing after) t late
         |> LieCosts.charge
@@ -216,12 +247,14 @@ let private action
             (voices
              |> Option.map (fun v -> v, LieCosts.result e t [ for _, name, _ in heldAfter -> name ]))
 
-    let counted = duplicates @ trigger.Counted
+    let message = consumption place t
+    let counted = duplicates @ message.Counted @ trigger.Counted
 
     let all =
         call
         @ (intake |> List.collect (fun (_, clauses, _) -> clauses))
         @ trigger.Clauses
+        @ message.Clauses
         @ (if form = Form.Timely then guards inTime t late else [])
         @ (if form = Form.Idle then
                []
@@ -232,7 +265,7 @@ let private action
         (intake |> List.map (fun (r, _, held) -> r, held))
         @ (heldAfter |> List.map (fun (r, name, _) -> r, Name name))
 
-    let run = run t.Body (Retires.withHeld (start t.Body after))
+    let run = run t.Body (message.Begin(Retires.withHeld (start t.Body after)))
 
     let inner =
         finish
@@ -266,7 +299,7 @@ let transition e allVariables node plan =
 let timely e allVariables node plan =
     action e allVariables node plan Form.Timely
 
-/// Whether an instance of a periodic transition can fire at `self` without changing the state.
+/// Whether an instance of a recurring transition can fire at `self` without changing the state.
 let idle (e: Emission) (node: Plan.NodePlan) (plan: Plan.TransitionPlan) : Definition = action e [] node plan Form.Idle
 
 /// INIT of a node as an action of `self`.

@@ -98,9 +98,13 @@ and private step (s: Statement) (r: Run) : Run =
 
         let key = "published " + p.RecordType
 
-        { r with
-            Pool = Map.add key (Infix("\\cup", pool em r key, Set [ statement ])) r.Pool
-        }
+        (if Links.isPooled em.Program p.RecordType then
+             { r with
+                 Pool = Map.add key (Infix("\\cup", pool em r key, Set [ statement ])) r.Pool
+             }
+         else
+             r)
+        |> Channels.send p.RecordType values[0] values[2]
         |> promise p
         |> Retires.holdOwn p.RecordType statement
         |> Retires.publish p.RecordType statement

@@ -55,7 +55,7 @@ let renewals (e: Emission) (role: string) (action: string) : string list =
     [
         for deadline in transitions |> List.filter (actionOf >> (=) action) |> List.choose _.Passes do
             for t in transitions do
-                if isPeriodic t && sets deadline t then
+                if recurs t && sets deadline t then
                     actionOf t
     ]
 

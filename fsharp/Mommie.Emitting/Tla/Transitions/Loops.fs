@@ -31,7 +31,7 @@ let private callsOut (em: Emission) (body: Statement list) =
 
 /// Whether the order of the iterations cannot matter, seen from the text alone.
 let private orderFree (em: Emission) role (b: Binder) (body: Statement list) =
-    LoopOrder.isIndependent (Plan.nodeOf em.Plan role).Node b body
+    LoopOrder.isIndependent em.Program (Plan.nodeOf em.Plan role).Node b body
     && Walk.statements body
        |> Seq.forall (fun s ->
            match s.Node with

@@ -141,15 +141,19 @@ let guards (after: Scope) (t: Transition) (late: MExpr list) : Clause list =
                Guard(negate (existsClauses (matchPattern after (plainly source) p).Clauses))
            ])
 
-/// The values that make an instance of the transition.
-let instance (e: Emission) (t: Transition) =
-    Tuple(instanceBinders t |> List.map (fun b -> Name(e.Names.Local b.Name)))
+/// The values that make an instance of the transition. For fairness, that of a linked one is its message.
+let instance (place: Scope) (t: Transition) : Expr =
+    let local (b: Binder) : Expr = Name(place.Emission.Names.Local b.Name)
+
+    match Links.takenBy place.Emission.Program t with
+    | Some(p, _) -> Tuple(expr place (Links.issuerOf p) :: List.map local (Option.toList p.Binder))
+    | None -> Tuple(List.map local (instanceBinders t))
 
 /// Whether the instance has not fired, where that is remembered.
 let notFired (e: Emission) (role: string) (self: Expr) (plan: Plan.TransitionPlan) : Clause list =
     if plan.Memory = Refraction.Memory.Kept then
         let fired = stateName e ("fired " + role + "." + plan.Transition.Name)
-        [ Guard(Infix("\\notin", instance e plan.Transition, at fired self)) ]
+        [ Guard(Infix("\\notin", instance (outside e) plan.Transition, at fired self)) ]
     else
         []
 

@@ -58,6 +58,7 @@ let private declarations (program: Program) : Program =
         Restarts = []
         Properties = []
         Reachables = []
+        Links = []
         Proof = None
         Models = []
     }

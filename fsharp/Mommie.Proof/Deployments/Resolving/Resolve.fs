@@ -419,6 +419,7 @@ let resolve
                 let text = stages |> List.map (fun s -> useText s.Mechanism) |> String.concat "; "
 
                 line scope LineKind.Dissemination (k + 1) arrow text span
+                |> Option.filter (avoidsLinks scope program)
                 |> Option.bind (fun l ->
                     let resolved =
                         let last = stages.Length - 1

@@ -148,6 +148,20 @@ let private relay (scope: Scope) (program: Program) sites (l: Line) (stageName: 
             else
                 None
 
+/// Whether the line covers no linked type. Reports it otherwise.
+let avoidsLinks (scope: Scope) (program: Program) (l: Line) : bool =
+    match program.Links |> List.collect _.Carries |> List.tryFind (fun record -> Option.forall ((=) record) l.Record) with
+    | Some record ->
+        scope.Error(
+            "MOM3043",
+            l.Span,
+            $"this line gives stages to {record}, which is on a LINK",
+            "Write a line for each record type that is not linked. Messages go straight to their verifiers."
+        )
+
+        false
+    | None -> true
+
 /// A stage resolved; None where it has an error, which is reported.
 let stage
     (scope: Scope)

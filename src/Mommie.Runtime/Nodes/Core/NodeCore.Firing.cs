@@ -213,10 +213,12 @@ public abstract partial class NodeCore
         Collector.NoteFiring();
         if (Witness is not null)
         {
+            match?.Message?.Report();
             Report(match, before!);
         }
 
         match?.HasFired();
+        match?.Message?.Consume();
         effects.Carry();
         return true;
     }

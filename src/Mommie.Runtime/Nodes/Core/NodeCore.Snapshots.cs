@@ -114,7 +114,12 @@ public abstract partial class NodeCore
 
     /// <summary>Enables snapshots. The constructor then declares the node's state.</summary>
     /// <returns>Where the state is declared.</returns>
-    protected CoreState DeclareState() => state = new(this);
+    protected CoreState DeclareState()
+    {
+        state = new(this);
+        state.Variables.AddRange(links.Values);
+        return state;
+    }
 
     private static void ForgetDeadlines(CoreState declared) =>
         declared.Transitions.ForEach(part => part.Transition.ForgetDeadlines());
@@ -169,6 +174,7 @@ public abstract partial class NodeCore
     {
         var counters = Counters;
         ClearMatches();
+        declared.Transitions.ForEach(part => part.Transition.ForgetRepetitions());
         declared.Starters.ForEach(create => Consider(create()));
         foreach (var queue in calls.Values)
         {
@@ -194,6 +200,11 @@ public abstract partial class NodeCore
         foreach (var table in tables.Values)
         {
             table.Clear();
+        }
+
+        foreach (var link in links.Values)
+        {
+            link.Reset();
         }
     }
 

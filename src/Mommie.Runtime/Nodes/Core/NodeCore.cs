@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Mommie.Runtime.Nodes.Links;
 using Mommie.Runtime.Nodes.Matching;
 using Mommie.Runtime.Nodes.Promises;
 using Mommie.Runtime.Wire;
@@ -18,6 +19,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public const int MaxChoices = 10_000;
 
     private readonly Dictionary<Type, StatementTable> tables = [];
+    private readonly SortedDictionary<string, LinkEnd> links = new(StringComparer.Ordinal);
     private readonly WireWriter writer;
     private IReadOnlyDictionary<string, TimeSpan> durations;
     private (string? Name, TimeSpan Length) lastDuration;
@@ -277,6 +279,9 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     internal StatementTable<TRecord>? Table<TRecord>()
         where TRecord : class, IRecord =>
         tables.TryGetValue(typeof(TRecord), out var table) ? (StatementTable<TRecord>)table : null;
+
+    internal LinkEnd EndOf(string link, bool isOrdered) =>
+        links.TryGetValue(link, out var end) ? end : links[link] = new(this, link, isOrdered);
 
     internal void Release(WireStatement statement) => effects.Release(statement);
 

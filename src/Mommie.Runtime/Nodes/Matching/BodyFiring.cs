@@ -17,6 +17,10 @@ public sealed class BodyFiring
     private readonly List<WireStatement> order = [];
     private readonly HashSet<WireStatement> placed = [];
     private readonly List<Statement> derived = [];
+
+    // Equal messages count, and their order is the body's. So they stay apart from what the body spec places.
+    private readonly List<(WireStatement Statement, IRecord Record)> messages = [];
+    private readonly List<Statement> specified = [];
     private bool isLastPlaced;
     private int emitted;
     private bool differs;
@@ -30,6 +34,10 @@ public sealed class BodyFiring
             if (statement is null)
             {
                 outputs.Add((NodeCall)subject);
+            }
+            else if (subject is IMessage message)
+            {
+                messages.Add((statement, message));
             }
             else if (published.TryAdd(statement, ((IRecord)subject, citing!)))
             {
@@ -144,6 +152,12 @@ public sealed class BodyFiring
     {
         ArgumentNullException.ThrowIfNull(citing);
         ArgumentNullException.ThrowIfNull(companions);
+        if (record is IMessage)
+        {
+            specified.Add(new(core.Me, verifiers, auditors, record));
+            return isLastPlaced = true;
+        }
+
         if (
             published.Count > 0
             && core.WireOf(new(verifiers, auditors, record)) is var statement
@@ -273,12 +287,17 @@ public sealed class BodyFiring
         core.Effects.Truncate(start);
         placed.Clear();
         derived.Clear();
+        specified.Clear();
         (emitted, differs) = (0, false);
     }
+
+    private static Statement StatementOf((WireStatement Statement, IRecord Record) sent) =>
+        new(sent.Statement.Issuer, sent.Statement.Verifiers, sent.Statement.Auditors, sent.Record);
 
     private bool Agrees(NodeRecorder run) =>
         !differs
         && placed.Count == published.Count
+        && SentMessages.FirstDifference(specified, messages.Select(StatementOf)) is null
         && emitted == outputs.Count
         && !run.Calls.Unconsumed.Any()
         && run.DeadlinesSet.SetEquals(core.DeadlineTime?.JustSet ?? [])
@@ -308,6 +327,7 @@ public sealed class BodyFiring
             core.Effects.Reinsert(published[statement].Record, statement, published[statement].Citing);
         }
 
+        messages.ForEach(message => core.Effects.Reinsert(message.Record, message.Statement, []));
         foreach (var output in outputs.Skip(emitted))
         {
             core.Effects.Reinsert(output, null, null);

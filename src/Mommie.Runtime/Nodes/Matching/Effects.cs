@@ -127,10 +127,7 @@ internal sealed class Effects(NodeCore core, INodeHost host)
             switch (effect.Kind)
             {
                 case Kind.Publish:
-                    // What a node says to itself it holds before anything else fires.
-                    core.FindTable(effect.Statement!.RecordType)!
-                        .TakeOwn(effect.Statement, Unsafe.As<IRecord>(effect.Subject));
-                    host.Publish(effect.Statement, effect.Citing!);
+                    Send(effect.Statement!, Unsafe.As<IRecord>(effect.Subject), effect.Citing!);
                     break;
                 case Kind.Retire:
                     citesLater = i < lastCiting;
@@ -154,6 +151,31 @@ internal sealed class Effects(NodeCore core, INodeHost host)
         }
 
         Discard();
+    }
+
+    // What a node says to itself it holds before anything else fires. Messages get their numbers only here, so a firing that is
+    // undone leaves no gap.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private void Send(WireStatement statement, IRecord record, IReadOnlyList<WireStatement> citing)
+    {
+        var table = core.FindTable(statement.RecordType)!;
+        if (table.Link is { } link)
+        {
+            SendMessages(table, link.Number(statement), record);
+            return;
+        }
+
+        table.TakeOwn(statement, record);
+        host.Publish(statement, citing);
+    }
+
+    private void SendMessages(StatementTable table, IEnumerable<WireStatement> messages, IRecord record)
+    {
+        foreach (var message in messages)
+        {
+            table.TakeOwn(message, record);
+            host.Publish(message, []);
+        }
     }
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]

@@ -64,6 +64,23 @@ public abstract class Match
         }
     }
 
+    /// <summary>The element that a firing consumes, if the transition has a linked pattern.</summary>
+    internal IHeldMessage? Message
+    {
+        get
+        {
+            for (var i = 0; Transition.TakesMessage && i < ElementCount; i++)
+            {
+                if (ElementAt(i).AsMessage is { } message)
+                {
+                    return message;
+                }
+            }
+
+            return null;
+        }
+    }
+
     /// <summary>Whether a change or a timer will wake it.</summary>
     internal bool IsWaiting => places > 0 || HasDelays;
 
@@ -239,10 +256,15 @@ public abstract class Match<TInstance> : Match
         var chosen = State.Chosen!;
         delays?.Remove(chosen);
 
-        // A call is part of its instance, and never comes again.
-        if (State.Core.TakesCall)
+        // A call or a message is consumed, and never comes again.
+        if (State.Core.TakesCall || State.TakesMessage)
         {
             return;
+        }
+
+        if (State.Repeats)
+        {
+            State.CountRepetition();
         }
 
         if (State.IsPeriodic)
@@ -341,7 +363,10 @@ public abstract class Match<TInstance> : Match
         {
             due = Deadline(instance);
             delays.Add(instance, due);
-            State.Core.WakeAt(due, this);
+            if (!State.Repeats || due > State.Core.Now)
+            {
+                State.Core.WakeAt(due, this);
+            }
         }
 
         if (due > State.Core.Now)
@@ -365,7 +390,7 @@ public abstract class Match<TInstance> : Match
         }
 
         var delay = PlanTime.Saturate(Delay());
-        return State.Core.Now + (State.IsPeriodic && delay < MinPeriod ? MinPeriod : delay);
+        return State.Core.Now + (State.IsPeriodic && !State.MayRepeatAtOnce && delay < MinPeriod ? MinPeriod : delay);
     }
 
     // An instance fires once a period, however many matches enable it.

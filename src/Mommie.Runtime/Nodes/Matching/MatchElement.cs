@@ -34,6 +34,9 @@ public abstract class MatchElement
     /// <summary>Whether it is gone, and neither a citation nor a PUBLISH can revive it.</summary>
     internal virtual bool IsGoneForGood => IsGone;
 
+    /// <summary>Null unless it is a statement of a linked type.</summary>
+    internal virtual IHeldMessage? AsMessage => null;
+
     /// <summary>Frees the decoded record of a statement that is unlikely to be read soon.</summary>
     internal virtual void DropRecord() { }
 

@@ -6,6 +6,11 @@ namespace Mommie.Runtime.Nodes.Matching;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public abstract class TransitionState
 {
+    // After this many firings at one time, a REPEATS waits for the shortest period.
+    private const int MaxRepetitions = 100;
+
+    private (TimeSpan At, int Count) repetitions;
+
     private protected TransitionState(NodeCore core, string name, int line, bool isDelayed)
     {
         Core = core;
@@ -26,6 +31,15 @@ public abstract class TransitionState
     /// <summary>Whether it has EVERY: an instance is never marked as fired, and its timer restarts when it fires.</summary>
     public bool IsPeriodic { get; init; }
 
+    /// <summary>
+    /// Whether it has REPEATS. It is periodic with a period of zero, but pauses after a burst. The node then comes to rest, serves
+    /// its peers, and gives the other instances their turn.
+    /// </summary>
+    public bool Repeats { get; init; }
+
+    /// <summary>Whether it has a pattern on a linked type: a firing consumes that message, and no instance is marked as fired.</summary>
+    public bool TakesMessage { get; init; }
+
     /// <summary>Whether the elements of a match determine its one instance, so that no name is chosen for it.</summary>
     public bool HasOneInstance { get; init; }
 
@@ -43,6 +57,8 @@ public abstract class TransitionState
 
     internal bool IsDelayed { get; }
 
+    internal bool MayRepeatAtOnce => Repeats && (repetitions.At != Core.Now || repetitions.Count < MaxRepetitions);
+
     /// <summary>Lets the node drop a match that waits long, and make it anew when it is woken.</summary>
     /// <typeparam name="TRecord">The record type of the transition's one pattern.</typeparam>
     /// <param name="make">Makes the match of a statement.</param>
@@ -56,6 +72,11 @@ public abstract class TransitionState
     /// <returns>The same values.</returns>
     public IEnumerable<T> InAnyOrder<T>(int site, IEnumerable<T> values) =>
         Core.Shuffler?.Shuffle(values, site, Core.Now, Core.Firings) ?? values;
+
+    internal void CountRepetition() => repetitions = (Core.Now, repetitions.At == Core.Now ? repetitions.Count + 1 : 1);
+
+    /// <summary>A snapshot does not store the count, so the node that saves one forgets it too.</summary>
+    internal void ForgetRepetitions() => repetitions = default;
 
     /// <summary>A match has had its turn to fire.</summary>
     internal abstract void EndTurn();

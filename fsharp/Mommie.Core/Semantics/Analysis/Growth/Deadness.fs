@@ -159,7 +159,7 @@ let private changingCases (dead: Dead) : Dead =
     | _ -> if dependsOnState dead then dead else never
 
 /// Whether a node remembers the instances of a transition that have fired.
-let keepsInstances (t: Transition) : bool = t.On.IsNone && not (isPeriodic t)
+let keepsInstances (t: Transition) : bool = t.On.IsNone && not (recurs t)
 
 /// When an instance can never be enabled again, in terms of its names.
 let ofTrigger (firings: Firings) (t: Transition) : Dead =
@@ -212,8 +212,10 @@ let rules (firings: Firings) (accompanied: Firings option) : Rules =
     let statementsOf (meaning: Firings) : Map<string, Expr> =
         found
             [
-                for record, uses in Uses.ofNode meaning.Inliner |> List.groupBy _.Record ->
-                    record, ofStatement (List.map (ofUse meaning) uses)
+                for record, uses in Uses.ofNode meaning.Inliner |> List.groupBy _.Record do
+                    // A message that no guard takes must go on blocking its link.
+                    if not (Links.isLinked meaning.Inliner.Program record) then
+                        record, ofStatement (List.map (ofUse meaning) uses)
             ]
 
     let statements, withCompanions =

@@ -133,6 +133,10 @@ let private ofTransition (analysis: Analysis) (t: Transition) : Verdict =
 
     if t.On.IsSome then
         Bounded "its calls, which are consumed"
+    elif t.Recurrence.IsPerMessage then
+        Bounded "its messages, which are consumed"
+    elif t.Recurrence.IsRepeats then
+        Bounded "REPEATS, which remembers no firing"
     elif not (Deadness.keepsInstances t) then
         Bounded "EVERY, which remembers no firing"
     elif keepsUp analysis values still then
@@ -295,10 +299,15 @@ let private ofPublished (analysis: Analysis) (record: string) : Verdict =
 let private ofRecord (analysis: Analysis) (isRead: bool) (isPublished: bool) (record: string) : Verdict =
     let size = ofSize analysis (Sizes.Origin.Record record) |> Option.filter _.IsMayGrow
 
-    if Sizes.isFinite analysis.Program (TRecord record) then
+    let isMessage = Links.isLinked analysis.Program record
+
+    if Sizes.isFinite analysis.Program (TRecord record) && not isMessage then
         Bounded "its finitely many values"
     else
-        let received = if isRead then Some(ofReceived analysis record) else None
+        let received =
+            if not isRead then None
+            elif isMessage then Some(Bounded "its link, as long as each message is taken")
+            else Some(ofReceived analysis record)
 
         let own =
             if isPublished then

@@ -101,6 +101,7 @@ let private hasCrashSteps
     && (not (reductions.Contains Crash)
         || program.Proof.IsSome && isReadByGhosts ()
         || Openings.crashes model
+        || (Links.limitIn model).IsSome
         || (Reads.inProgram program conditions).Contains Reads.Source.Correct)
 
 /// The plan of a check. Only `ResolvedModel` calls this, and it sets the `Sizes`. It works on any program that typing accepted;
@@ -180,6 +181,7 @@ let plan (given: Given) (requested: Set<Reduction>) (check: Lowering.LoweredChec
         Published =
             publishes program
             |> List.map _.RecordType
+            |> List.filter (Links.isPooled program)
             |> Set.ofList
             |> NodePlans.inOrder program
         Looked = looked
@@ -214,6 +216,7 @@ let plan (given: Given) (requested: Set<Reduction>) (check: Lowering.LoweredChec
                    PlanProblems.uncountedLies model isLive reductions
                else
                    [])
+            @ PlanProblems.unnumbered program model features
             @ check.Lowered.Refusals
             @ [
                 for r in requested do

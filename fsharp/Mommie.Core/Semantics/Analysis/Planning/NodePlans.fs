@@ -33,6 +33,7 @@ let private explicit (inputs: Inputs) (looks: Polarity.Look list) (tracked: Set<
         looks
         |> List.filter (fun l -> not l.IsTrigger || live.Retire.Recurring.Contains l.Pattern.Record)
         |> recordsOf
+        |> Set.intersect tracked
     | None -> Set.empty
 
 let private intake (inputs: Inputs) (tracked: Set<string>) (own: Polarity.Look list) : Set<string> =
@@ -55,7 +56,7 @@ let private lieForms (looks: Polarity.Look list) (record: string) : LieForm list
     |> List.distinct
 
 let private memory (inputs: Inputs) (node: Node) (t: Transition) : Refraction.Memory =
-    if inputs.Reductions.Contains Refraction || t.On.IsSome || isPeriodic t then
+    if inputs.Reductions.Contains Refraction || t.On.IsSome || recurs t then
         match Refraction.memory (ExternPlans.isDefined inputs.Model) inputs.Program node t with
         // Firing again changes nothing, but it would be enabled for ever, match a step of a scenario, or pay for its lies again.
         | Refraction.Memory.Idempotent when
@@ -102,7 +103,7 @@ let make (inputs: Inputs) (node: Node) : Planned =
 
     let tracked =
         looks
-        |> List.filter (fun l -> not (inputs.TakesIn && l.Sense.IsPositive))
+        |> List.filter (fun l -> not (inputs.TakesIn && l.Sense.IsPositive || Links.isLinked program l.Pattern.Record))
         |> recordsOf
 
     let arriving = explicit inputs looks tracked

@@ -73,3 +73,17 @@ let uncountedLies (model: Model) (isLive: bool) (reductions: Set<Plan.Reduction>
                 "without the reductions deliver and lies: it counts a lie in the firing that uses it"
                 "Leave these two reductions on, or remove LIES AT MOST."
     ]
+
+/// A proof file's lemmas speak of the positions of messages, which mean nothing once one is lost or repeated.
+let unnumbered (program: Program) (model: Model) (features: Set<Features.Feature>) : Diagnostic list =
+    [
+        if
+            List.exists _.IsNumbered program.Links
+            && List.exists features.Contains [ Features.Feature.LinkFaults; Features.Feature.RestartingLinks ]
+        then
+            Diagnostic.error
+                Stances.RefusalCode
+                model.Span
+                $"lemmas cannot be tested in MODEL {model.Name}, whose links may lose or duplicate messages"
+            |> Diagnostic.withMend "Choose a MODEL without LOSSES, DUPLICATES and restarts, with --model."
+    ]

@@ -23,7 +23,7 @@ type Memory =
     | Kept
     /// a call is consumed by firing: the transition is an ON
     | Call
-    /// EVERY: an instance may fire again
+    /// EVERY, REPEATS or a linked pattern: an instance may fire again
     | Periodic
     /// rule (a); the sentence says why
     | Idempotent
@@ -379,11 +379,15 @@ let private falsifies (program: Program) (node: Node) (t: Transition) : string o
 /// Whether the body makes the trigger false for good, although evaluating it again may fail.
 let falsifiesItself (program: Program) (node: Node) (t: Transition) : bool = (falsifies program node t).IsSome
 
+/// Rule (a). To send a message again is to send another.
+let private changesNothingAgain (isDefined: string -> bool) (program: Program) (node: Node) (t: Transition) : bool =
+    not (Links.sendsIn program t.Body) && idempotent isDefined node t
+
 /// Whether the transition keeps `fired`. `isDefined f`: the MODEL defines the EXTERN f, so that calls leave no history.
 let memory (isDefined: string -> bool) (program: Program) (node: Node) (t: Transition) : Memory =
     if t.On.IsSome then
         Memory.Call
-    elif isPeriodic t then
+    elif recurs t then
         Memory.Periodic
     else
         let safe, isWhole = Reevaluation.safePart program node t
@@ -391,7 +395,7 @@ let memory (isDefined: string -> bool) (program: Program) (node: Node) (t: Trans
         // Under rule (b), a conjunct of the safe part is false or the patterns do not match, so nothing else is evaluated.
         match falsifies program node safe with
         | Some why -> Memory.FalsifiesItself why
-        | None when isWhole && idempotent isDefined node t -> Memory.Idempotent
+        | None when isWhole && changesNothingAgain isDefined program node t -> Memory.Idempotent
         | None -> Memory.Kept
 
 /// Whether the transition keeps `fired` only because its conditions may be undefined for an instance that has fired.
@@ -399,4 +403,4 @@ let isKeptForConditions (program: Program) (node: Node) (t: Transition) : bool =
     let noneDefined (_: string) : bool = false
 
     (memory noneDefined program node t).IsKept
-    && (falsifiesItself program node t || idempotent noneDefined node t)
+    && (falsifiesItself program node t || changesNothingAgain noneDefined program node t)

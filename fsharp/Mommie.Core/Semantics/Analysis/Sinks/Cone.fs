@@ -192,7 +192,7 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
     let inLoops =
         [
             for n in program.Nodes do
-                for loop in LoopOrder.orderSensitive model n do
+                for loop in LoopOrder.orderSensitive program model n do
                     for s in Walk.statements [ loop ] -> n.Role, s.Node
         ]
 
@@ -219,7 +219,12 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
         @ fromCitations
         @ assignedInLoops
     ),
-    Set.ofList (published @ publishedInLoops @ [ for _, carrier, _ in citations -> carrier ])
+    Set.ofList (
+        published
+        @ publishedInLoops
+        @ [ for _, carrier, _ in citations -> carrier ]
+        @ List.collect _.Carries program.Links
+    )
 
 let private grow (program: Program) (cone: Cone) : Cone =
     program.Nodes

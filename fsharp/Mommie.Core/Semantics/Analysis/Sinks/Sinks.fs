@@ -129,7 +129,8 @@ let prune (program: Program) (model: Model) (invariants: Property list) : Progra
                         [
                             for n in program.Nodes do
                                 for t in n.Transitions do
-                                    if Openings.mayFire model n.Role t.Name then
+                                    // To take a message is to uncover the next.
+                                    if Openings.mayFire model n.Role t.Name || t.Recurrence.IsPerMessage then
                                         n.Role, t.Name
                         ]
             }

@@ -114,6 +114,9 @@ type Context(world: World, liar: Universe.Liar) =
     /// Outputs emitted and answers given, for traces.
     member val Emitted = List<struct (string * Value[])>() with get
 
+    /// The messages sent, as statements. Unlike other statements, they do not show in the difference of two pools.
+    member val Sent = List<Value>() with get
+
     member val Answers = List<struct (string * Value[] * Value)>() with get
 
     /// Whether `Answers` also lists each RESTORES, with the result NIL. Traces leave those out, but an implementation's log has them.

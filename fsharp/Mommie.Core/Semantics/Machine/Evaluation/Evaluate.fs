@@ -499,6 +499,7 @@ type Compiler(world: World) =
                     else
                         v
             | _ -> fun ctx -> ctx.Frame[slot]
+        | Variable Links.Longest -> fun ctx -> ofInt (int64 (Queues.longest world ctx.State))
         | Variable name when world.SharedAt.ContainsKey name ->
             let place = world.SharedAt[name]
             fun ctx -> ctx.State[place]

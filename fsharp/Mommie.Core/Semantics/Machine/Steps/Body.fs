@@ -121,6 +121,34 @@ let private loopChecks
             | _ -> ()
     ]
 
+/// A PUBLISH of a linked type.
+let private send (compiler: Compiler) (scope: Scope) (p: Publish) : Action =
+    let world = compiler.World
+    let verifiers = compiler.Expr scope p.Verifiers
+    let record = compiler.Watcher.Published(p, compiler.Expr scope p.Record)
+    let outgoing = Queues.by _.From world p.RecordType
+    let observers = compiler.ObservePublish scope p
+
+    let pool =
+        if Links.isPooled world.Program p.RecordType then
+            world.PublishedAt[p.RecordType]
+        else
+            -1
+
+    fun ctx ->
+        let v = verifiers ctx
+        let statement = Pool.statement ctx.Me v emptySet (record ctx)
+        Queues.send ctx.State outgoing[int ctx.Me.Number] v (Pool.record statement)
+
+        if pool >= 0 then
+            ctx.State.Publish(pool, statement)
+
+        if ctx.Tracing then
+            ctx.Sent.Add statement
+
+        for observe in observers do
+            observe ctx statement
+
 /// Compiles the statements of one body.
 let rec compile (compiler: Compiler) (scope: Scope) (body: Statement list) : Action =
     let actions = body |> List.map (statement compiler scope) |> Array.ofList
@@ -294,7 +322,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
         let isOrdered = source.Type.IsTSeq
 
         let permuted =
-            if LoopOrder.isIndependent scope.Node.Value.Node b inner then
+            if LoopOrder.isIndependent world.Program scope.Node.Value.Node b inner then
                 2
             else
                 LoopOrder.mostPermuted
@@ -337,6 +365,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                     let result = ctx.State
                     let ownAfter = ctx.OwnHeld.ToArray()
                     let emittedAfter = ctx.Emitted.ToArray()
+                    let sent = ctx.Sent.Count
                     let answersAfter = ctx.Answers.ToArray()
 
                     for other in otherOrders permuted items do
@@ -355,12 +384,14 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                                     (other |> Array.map (Show.value world.Program) |> String.concat ", "))
 
                     ctx.State <- result
+                    ctx.Sent.RemoveRange(sent, ctx.Sent.Count - sent)
                     ctx.OwnHeld.RemoveRange(own, ctx.OwnHeld.Count - own)
                     ctx.OwnHeld.AddRange(Seq.skip own ownAfter)
                     ctx.Emitted.RemoveRange(emitted, ctx.Emitted.Count - emitted)
                     ctx.Emitted.AddRange(Seq.skip emitted emittedAfter)
                     ctx.Answers.RemoveRange(answers, ctx.Answers.Count - answers)
                     ctx.Answers.AddRange(Seq.skip answers answersAfter)
+    | PublishStatement p when Links.isLinked world.Program p.RecordType -> send compiler scope p
     | PublishStatement p ->
         let verifiers = expr p.Verifiers
         let auditors = expr p.Auditors

@@ -42,6 +42,8 @@ type Details =
     {
         Bindings: (string * Value) list
         Used: Used list
+        /// the messages sent, as statements, in order
+        Sent: Value list
         Emitted: (string * Value[]) list
         Answers: (string * Value[] * Value) list
     }
@@ -204,11 +206,40 @@ type Firing(started: Started) =
     let mutable duplicate: bool = false
 
     /// A duplicate is never due.
-    let mayRepeat (state: View) (t: Trigger) : bool =
+    let affordsDuplicate (state: View) : bool =
         duplicates.IsPresent
         && not ctx.AsksDue
-        && mayDuplicate world.Plan t.Plan
         && state[duplicates.At].Number < duplicates.Most
+
+    let mayRepeat (state: View) (t: Trigger) : bool =
+        duplicates.IsPresent && mayDuplicate world.Plan t.Plan && affordsDuplicate state
+
+    let countDuplicate (state: View) (next: View) : unit =
+        next[duplicates.At] <- ofInt (state[duplicates.At].Number + 1L)
+
+    let messageOf (record: string) : Used = ctx.Used.Find(fun u -> u.Record = record)
+
+    /// Fires with a message. A lie is not used up, and a duplicate leaves the message in its queue. Only a message whose issuer is
+    /// still running is due.
+    let consume (state: View) (message: Used, incoming: LinkQueue[]) (fire: (View -> unit) -> bool) : bool =
+        let fireAs (isDuplicate: bool) : bool =
+            duplicate <- isDuplicate
+            let queue = incoming |> Array.find (fun q -> Value.Same(q.From, message.Issuer))
+
+            fire (fun next ->
+                if isDuplicate then
+                    countDuplicate state next
+                else
+                    next[queue.Contents] <- Queues.remove queue state[queue.Contents] message.Value)
+
+        if ctx.AsksDue && (message.Lie || contains state[Place.crashed] message.Issuer) then
+            false
+        elif message.Lie then
+            fire ignore
+        elif affordsDuplicate state then
+            Array.exists fireAs (ctx.Extent.Order [| false; true |])
+        else
+            fireAs false
 
     member _.Context = ctx
 
@@ -229,6 +260,7 @@ type Firing(started: Started) =
     member _.Clear() =
         current <- []
         ctx.Used.Clear()
+        ctx.Sent.Clear()
         ctx.Emitted.Clear()
         ctx.Answers.Clear()
         ctx.IsInBody <- false
@@ -249,8 +281,13 @@ type Firing(started: Started) =
         this.Enter(instance, state)
         ctx.Held <- instance.Known |> Array.map (fun k -> state[k])
 
-    /// The instance of the transition: the values of its names.
-    member _.InstanceOf(t: Trigger) = instanceOf t
+    /// What fairness tells the current match from others by: its message, or else its instance.
+    member _.InstanceOf(t: Trigger) : Value =
+        match t.Takes with
+        | Some(record, _) ->
+            let message = messageOf record
+            tuple [| message.Issuer; message.Value |]
+        | None -> instanceOf t
 
     /// Whether the trigger's conditions hold.
     member _.IsEnabled(t: Trigger) = isEnabled t
@@ -288,11 +325,14 @@ type Firing(started: Started) =
                 let enough =
                     valueOr false ctx (fun () -> isEnabled t)
                     && (isDuplicate || mayUse instance t)
-                    && fire (fun next ->
-                        if isDuplicate then
-                            next[duplicates.At] <- ofInt (state[duplicates.At].Number + 1L)
-                        elif fired >= 0 then
-                            next[fired] <- add next[fired] key)
+                    && match t.Takes with
+                       | Some(record, queues) -> consume state (messageOf record, queues[int ctx.Me.Number]) fire
+                       | None ->
+                           fire (fun next ->
+                               if isDuplicate then
+                                   countDuplicate state next
+                               elif fired >= 0 then
+                                   next[fired] <- add next[fired] key)
 
                 ctx.Held <- before
                 enough)
@@ -351,6 +391,7 @@ type Firing(started: Started) =
             ctx.OwnHeld.Clear()
             ctx.AssignedDeadlines.Clear()
             ctx.Chosen.Clear()
+            ctx.Sent.Clear()
             ctx.Emitted.Clear()
             ctx.Answers.Clear()
             prepare next
@@ -405,6 +446,7 @@ type Firing(started: Started) =
                     else
                         None)
             Used = List.ofSeq ctx.Used
+            Sent = List.ofSeq ctx.Sent
             Emitted = ctx.Emitted |> Seq.map (fun (struct (n, a)) -> n, a) |> List.ofSeq
             Answers = ctx.Answers |> Seq.map (fun (struct (f, a, v)) -> f, a, v) |> List.ofSeq
         }

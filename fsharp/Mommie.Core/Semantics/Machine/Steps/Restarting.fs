@@ -127,8 +127,8 @@ type Restarter(started: Started) =
                     }
         ]
 
-    /// The state after one of `Moves`, if the bounds allow it. The node must be honest and must not have crashed.
-    member _.Take(move: StepId, state: View) : View option =
+    /// The states after one of `Moves`, if the bounds allow it. The node must be honest and must not have crashed.
+    member _.Take(move: StepId, state: View) : View list =
         let kind, principal = faultOf move.Kind, world.Instances[move.Instance].Principal
 
         if isAllowed kind principal state then
@@ -140,6 +140,6 @@ type Restarter(started: Started) =
 
             Array.iter (reset kind next) (nodesOf principal)
             resetPromises world next principal
-            Some next
+            Queues.afterRestart world next principal
         else
-            None
+            []

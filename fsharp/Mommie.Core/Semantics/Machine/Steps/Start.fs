@@ -70,6 +70,9 @@ let private blank (world: World) : State =
         if place >= 0 then
             s[place] <- ofInt 0L
 
+    for queue in world.LinkQueues do
+        s[queue.Contents] <- Queues.empty queue
+
     s
 
 /// The value of an expression that reads no state. Raises `NoValue`.

@@ -318,6 +318,8 @@ type Machine(started: Started) =
                 fun next failure -> visit.Invoke(plain Trace.StepKind.Init index, next, failure)
             ))
 
+    let lossy: LinkQueue[][] = Array.map (LinkLosses.exposed world) world.Instances
+
     let moves =
         [|
             for index in 0 .. world.Instances.Length - 1 do
@@ -340,6 +342,9 @@ type Machine(started: Started) =
                     plain Trace.StepKind.Crash index
 
                 yield! restarter.Moves index
+
+                if lossy[index].Length > 0 then
+                    plain Trace.StepKind.Loss index
 
             if not liesAvailable then
                 for p in world.Principals do
@@ -384,7 +389,7 @@ type Machine(started: Started) =
         instance.Known |> Array.mapi (fun k _ -> arriving instance state k)
 
     /// Everything that can happen, a step or a family of steps each, in the order of `Successors`: for each node its INIT, its transitions, what can
-    /// arrive (reduction *deliver* off), its crash and restarts; then the lies of each principal (*lies* off; `Instance` is its number).
+    /// arrive (reduction *deliver* off), its crash, restarts and lost messages; then the lies of each principal (*lies* off; `Instance` is its number).
     member _.Moves = moves
 
     /// Set during a visit: no further firings of the move are wanted.
@@ -450,15 +455,18 @@ type Machine(started: Started) =
                         firing.Clear()
                         let next = state.Copy()
                         next[Place.crashed] <- add state[Place.crashed] p
+                        Queues.disconnect world next p
                         visit.Invoke(plain Trace.StepKind.Crash index, next, None)
                 | Trace.StepKind.Restart
                 | Trace.StepKind.Amnesia ->
                     firing.Clear()
 
                     restarter.Take(move, state)
-                    |> Option.iter (fun next -> visit.Invoke(move, next, None))
+                    |> List.iter (fun next -> visit.Invoke(move, next, None))
+                | Trace.StepKind.Loss ->
+                    if started then
+                        LinkLosses.visit firing lossy[index] state (fun next -> visit.Invoke(move, next, None))
                 | Trace.StepKind.Lie
-                | Trace.StepKind.Loss
                 | Trace.StepKind.Drop -> ()
 
     /// Visits every successor of the state, duplicates included.

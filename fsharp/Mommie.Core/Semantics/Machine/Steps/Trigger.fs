@@ -31,6 +31,8 @@ type Trigger =
         /// tracked indices
         Intake: int[]
         Names: (string * int) list
+        /// the record type of the message that it consumes, and each principal's queues of that type
+        Takes: (string * LinkQueue[][]) option
         Body: Body.Action
     }
 
@@ -216,7 +218,7 @@ let private matcher
 
                     let held =
                         match reading with
-                        | Reading.Held -> true
+                        | Reading.Held -> not (Links.isLinked compiler.World.Program record)
                         | Reading.Reduced -> t.Intake.Contains record
                         | Reading.Live -> node.Explicit.Contains record
 
@@ -300,5 +302,8 @@ let compile (compiler: Compiler) (reading: Reading) (node: NodePlan) index (t: T
             |> List.filter (isHiddenIssuer >> not)
             |> List.distinctBy _.Name
             |> List.map (fun b -> b.Name, scope.Slot b.Name)
+        Takes =
+            Links.takenBy world.Program transition
+            |> Option.map (fun (p, _) -> p.Record, Queues.by _.To world p.Record)
         Body = Body.compile compiler scope transition.Body
     }

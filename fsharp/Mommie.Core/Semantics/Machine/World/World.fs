@@ -129,6 +129,16 @@ type CounterPlaces =
         |> List.filter (fun (_, place) -> place >= 0)
         |> List.sortBy snd
 
+/// The queue of a link from one principal to another (see `Queues`).
+type LinkQueue =
+    {
+        Link: Link
+        From: Value
+        To: Value
+        /// its place
+        Contents: int
+    }
+
 /// Everything about a MODEL that does not change along a run.
 type World =
     {
@@ -186,6 +196,7 @@ type World =
         ReturnedAt: Map<string, int list>
         /// the places of the shared ghosts: a proof's, and those that order deadlines
         SharedAt: Map<string, int>
+        LinkQueues: LinkQueue[]
         /// the number of components of a state that count; behind them stand the statements retired, where the program has RETIRE
         Counted: int
         /// the number of all components
@@ -256,6 +267,22 @@ let private placeCounters (take: unit -> int) (plan: Plan) : CounterPlaces =
 
     List.fold place none (countedBudgets plan)
 
+let private placeQueues (take: unit -> int) (program: Program) (roles: Map<string, Value>) : LinkQueue[] =
+    let members (nodes: Node list) : Value list =
+        nodes |> List.collect (fun n -> List.ofArray (defaultArg (roles.TryFind n.Role) emptySet).Items)
+
+    [|
+        for link in program.Links do
+            for issuer in members (Links.senders program link) do
+                for verifier in members (Links.receivers program link) ->
+                    {
+                        Link = link
+                        From = issuer
+                        To = verifier
+                        Contents = take ()
+                    }
+    |]
+
 let private returnedPlaces (instances: Instance seq) : Map<string, int list> =
     [
         for node in instances do
@@ -325,6 +352,7 @@ let make (plan: Plan) : World =
     let stageAt = if (Openings.resolution model).IsSome then take () else -1
 
     let sharedAt = Map [ for ghost in Proofs.shared program -> ghost.Name, take () ]
+    let linkQueues = placeQueues take program roles
 
     let queued input =
         match plan.Live with
@@ -438,6 +466,7 @@ let make (plan: Plan) : World =
         StageAt = stageAt
         ReturnedAt = returnedPlaces instances
         SharedAt = sharedAt
+        LinkQueues = linkQueues
         Counted = counted
         Size = next
         Retires = retires

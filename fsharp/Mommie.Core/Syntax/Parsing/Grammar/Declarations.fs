@@ -106,6 +106,7 @@ let private clause: P<Clause> =
             |>> fun (p, d) -> TimingClause(Unless(p, d))
             keyword "AFTER" >>. delay |>> fun d -> TimingClause(After d)
             word "EVERY" >>. delay |>> fun d -> TimingClause(Every d)
+            word "REPEATS" >>% TimingClause Repeats
         ]
 
 /// The place of a clause among the others; those of one place may be repeated only where they are below 3.
@@ -116,7 +117,8 @@ let private rank (s: Stream) : int =
     | "WHERE" -> 3
     | "UNLESS"
     | "AFTER"
-    | "EVERY" -> 4
+    | "EVERY"
+    | "REPEATS" -> 4
     | _ -> 0
 
 /// Where a clause failed, reading goes on at the next clause, the body, or the next member.
@@ -175,7 +177,7 @@ let private clauses: P<Clause list> =
             if place < highest || (place = highest && place >= 3) then
                 Diagnostic.error "MOM1044" (spanHere s) $"`{peekText s}` is out of order here"
                 |> Diagnostic.withMend
-                    "The order is ON or WHEN, ANDWHEN, FOR, WHERE, then UNLESS, AFTER or EVERY; only ANDWHEN and FOR may repeat."
+                    "The order is ON or WHEN, ANDWHEN, FOR, WHERE, then UNLESS, AFTER, EVERY or REPEATS; only ANDWHEN and FOR may occur twice."
                 |> s.UserState.Report
 
             highest <- max highest place
@@ -418,6 +420,7 @@ let private modelItem: P<ModelItem> =
             | '=' -> bind s
             | _ when peekText s = "DEPTH" -> depth s
             | kind when kind = Tokens.Identifier && peekText s = "START" -> start s
+            | _ when peekText s = "LINK" -> spannedItem' (word "LINK") atMost LinkAtMost s
             | _ ->
                 match RunBudgets.tryOfKeyword (peekText s) with
                 | Some which -> budget which s
@@ -529,6 +532,10 @@ let private record: P<Declaration> =
 
     documented (keyword "RECORD" >>. name .>>. fields) (fun (n, fields) doc span -> Record(n, fields, doc, span))
 
+let private link: P<Declaration> =
+    documented (word "LINK" >>. names .>>. opt (word "UNORDERED") .>> semicolon) (fun (records, unordered) doc span ->
+        Link(records, unordered.IsNone, doc, span))
+
 let private functionDeclaration = func |>> FunctionDeclaration
 
 let private invariant: P<Declaration> =
@@ -609,6 +616,7 @@ let private declaration: P<Declaration> =
         | _ when peekText s = "REACHABLE" -> reachable s
         | _ when peekText s = "SCENARIO" -> scenario s
         | _ when peekText s = "IMPORT" -> import s
+        | _ when peekText s = "LINK" -> link s
         | _ -> wanted "a declaration"
 
 let private whyNotOverridable (d: Declaration) : (string * string) option =
@@ -630,6 +638,7 @@ let program: P<Program option> =
             || kind = kw "FUNCTION"
             || beginsScenario s
             || beginsImport s
+            || beginsLink s
             || beginsOverride s)
 
     let one = recovering skip (overridable declaration whyNotOverridable Override)

@@ -254,6 +254,17 @@ let beginsEvery (s: Stream) : bool =
            && not (beginsLine s 1)
            && beginsLine s 2)
 
+/// Whether REPEATS begins a line, and no constraints follow it. Elsewhere after a record type, it is the binder.
+let private lineBeginsRepeats (s: Stream) : bool =
+    peekText s = "REPEATS" && beginsLine s 0 && peekAt s 1 <> '{'
+
+/// Whether `LINK X,`, `LINK X;` or `LINK X UNORDERED;` follows. LINK is not reserved, and can be a binder.
+let beginsLink (s: Stream) : bool =
+    peekText s = "LINK"
+    && peekAt s 1 = Tokens.Identifier
+    && not s.UserState.IsRelay
+    && (peekAt s 2 = ',' || peekAt s 2 = ';' || textAt s 2 = "UNORDERED" && peekAt s 3 = ';')
+
 /// Whether `REACHABLE n :` follows. REACHABLE is not reserved, and can be a binder.
 let beginsReachable (s: Stream) : bool =
     peekText s = "REACHABLE" && peekAt s 1 = Tokens.Identifier && peekAt s 2 = ':'
@@ -310,7 +321,7 @@ let beginsOverride (s: Stream) : bool =
     && (Tokens.beginsDeclaration next
         || Tokens.beginsMember next
         || next = kw "EXTERN"
-        || List.contains (textAt s 1) [ "REACHABLE"; "SCENARIO"; "STABLE"; "GOSSIP"; "DEADLINE" ])
+        || List.contains (textAt s 1) [ "REACHABLE"; "SCENARIO"; "STABLE"; "GOSSIP"; "DEADLINE"; "LINK" ])
     && pairBeginsLine s
     && s.UserState.IsComposed
 
@@ -332,6 +343,15 @@ let private warnIfBinderIsStable (s: Stream) : unit =
             $"Begin a new line with `STABLE {kind}`. If you meant to name the record, choose another name."
         |> s.UserState.Report
 
+let private warnIfBinderIsRepeats (s: Stream) : unit =
+    if peekText s = "REPEATS" && peekAt s 1 = Tokens.BodyOpen then
+        Diagnostic.warning
+            "MOM1064"
+            (spanHere s)
+            "`REPEATS` is read as the name of the matched record, so the transition does not repeat"
+        |> Diagnostic.withMend "Begin a new line with `REPEATS`. If you meant to name the record, choose another name."
+        |> s.UserState.Report
+
 let private patternBody: P<PatternBody> =
     fun s ->
         if peek s = '(' then
@@ -340,6 +360,8 @@ let private patternBody: P<PatternBody> =
             let binder =
                 if
                     beginsEvery s
+                    || lineBeginsRepeats s
+                    || beginsLink s
                     || beginsReachable s
                     || beginsScenario s
                     || lineBeginsStable s
@@ -353,6 +375,7 @@ let private patternBody: P<PatternBody> =
                     Reply(None)
                 else
                     warnIfBinderIsStable s
+                    warnIfBinderIsRepeats s
                     (opt name) s
 
             if peek s = '{' then

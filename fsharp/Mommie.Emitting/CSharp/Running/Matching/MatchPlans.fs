@@ -102,12 +102,15 @@ let private interrupting (steps: Step list) : Watched =
         Records = steps |> List.choose negated |> List.map _.Record |> Set.ofList
     }
 
+/// Whether the instances have timers. The runtime pauses a REPEATS with one.
+let isTimed (t: Transition) : bool = t.Delay.IsSome || t.Recurrence.IsRepeats
+
 /// Another instance may become enabled, and a delay ends when a condition fails.
 let private afterwards (t: Transition) (hasChoices: bool) (groups: string list) (steps: Step list) : Wait list =
-    match t.Delay with
-    | None when not hasChoices -> []
-    | None -> [ Change(readsOf steps, groups) ]
-    | Some _ ->
+    match isTimed t with
+    | false when not hasChoices -> []
+    | false -> [ Change(readsOf steps, groups) ]
+    | true ->
         // A comparison that holds before any choice is made ends the delay when its bound passes, and at no other change.
         let first = List.takeWhile isCondition steps
         let others = List.filter _.Bound.IsNone first @ List.skip first.Length steps

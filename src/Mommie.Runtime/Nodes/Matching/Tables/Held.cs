@@ -17,10 +17,21 @@ internal interface IHeldStatement
     long Arrival { get; }
 }
 
+/// <summary>A held statement whose type is on a LINK.</summary>
+internal interface IHeldMessage
+{
+    /// <summary>Whether the match may take it now. If it may later, the match waits for that.</summary>
+    bool Admits(Match match);
+
+    void Report();
+
+    void Consume();
+}
+
 /// <summary>A base statement as a node holds it.</summary>
 /// <typeparam name="TRecord">The type of the record.</typeparam>
 [EditorBrowsable(EditorBrowsableState.Never)]
-public sealed class Held<TRecord> : MatchElement, IHeldStatement
+public sealed class Held<TRecord> : MatchElement, IHeldStatement, IHeldMessage
     where TRecord : class, IRecord
 {
     // The host pins the content of a Merkle root for as long as this very object lives. Any other statement is made anew.
@@ -90,6 +101,8 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     /// <summary>Whether <see cref="Record"/> is as a body computed it, rather than decoded from bytes.</summary>
     internal bool IsComputed { get; set; }
 
+    internal override IHeldMessage? AsMessage => Envelope.Table.Link is null ? null : this;
+
     internal override int PayerCount => Envelope.Quota is null ? 0 : 1;
 
     /// <summary>Whether all of a constant set are auditors. The answer is cached.</summary>
@@ -101,6 +114,12 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement
     /// <param name="issuers">The set.</param>
     /// <returns>Whether it is.</returns>
     public bool HasIssuerIn(ValueSet<Principal> issuers) => Envelope.HasIssuerIn(issuers);
+
+    bool IHeldMessage.Admits(Match match) => !IsGone && Envelope.Table.Link!.Admits(match, Issuer, Bytes.Span);
+
+    void IHeldMessage.Report() => ((StatementTable<TRecord>)Envelope.Table).Report(this);
+
+    void IHeldMessage.Consume() => ((StatementTable<TRecord>)Envelope.Table).Consume(this);
 
     internal Held<TRecord> Fill(WireStatement wire, TRecord record, Envelope envelope, bool mayContainRoot)
     {

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Mommie.Runtime.Nodes.Links;
 using Mommie.Runtime.Nodes.Snapshots;
 
 namespace Mommie.Runtime.Nodes.Matching;
@@ -20,6 +21,9 @@ public abstract class StatementTable
 
     /// <summary>Null unless the records recur inside others.</summary>
     internal InternedRecords? Interned { get; private protected init; }
+
+    /// <summary>Null unless the type is on a LINK.</summary>
+    internal LinkEnd? Link { get; private protected init; }
 
     internal abstract int Count { get; }
 

@@ -79,6 +79,8 @@ type internal Request =
         Ways: (Source * Use) list
         /// whether the RETIRE check covers a type of the pattern
         IsRetirable: bool
+        /// whether the pattern matches the heads of queues
+        IsLinked: bool
         /// the place of the pattern in its trigger, -1 elsewhere
         Index: int
         /// equalities that are checked once their names are bound (triggers only)

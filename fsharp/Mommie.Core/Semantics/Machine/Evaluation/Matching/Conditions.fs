@@ -213,4 +213,4 @@ let isMultivalent (f: FieldConstraint) =
 /// Whether what a trigger uses is to be remembered until its body has run.
 let isNoted (request: Request) (ctx: Context) =
     request.Index >= 0
-    && (request.Use = Use.Keep || ctx.Tracing || request.IsRetirable)
+    && (request.Use = Use.Keep || ctx.Tracing || request.IsRetirable || request.IsLinked)

@@ -32,6 +32,7 @@ let compile
             Use = if List.contains Use.Keep uses then Use.Keep else Use.None
             Ways = ways
             IsRetirable = List.exists compiler.World.Retires.Contains (Views.typesOf p)
+            IsLinked = Links.isLinked compiler.World.Program p.Record && sources.Head.IsAvailable
             Index = index
             Later = later
             Demand = demand

@@ -66,6 +66,42 @@ type Statements(request: Request, conditions: Conditions) =
                 })
             next
 
+    let incoming: LinkQueue[][] =
+        if request.IsLinked then
+            Queues.by _.To request.Compiler.World record
+        else
+            [||]
+
+    let heads (ctx: Context) (issuers: Value) (next: Candidate -> bool) : bool =
+        let ofQueue (queue: LinkQueue) : bool =
+            let candidate (message: Value) : Candidate =
+                {
+                    Issuer = queue.From
+                    Value = message
+                    Stated = message
+                    Mine = true
+                    Auditors = emptySet
+                    Lie = false
+                    Passed = false
+                }
+
+            (isAbsent issuers || contains issuers queue.From)
+            && firstOf
+                (request.ExtentIn(ctx).Order(Queues.heads queue ctx.State[queue.Contents]))
+                (fun message -> message.Text = record)
+                candidate
+                next
+
+        Array.exists ofQueue (request.ExtentIn(ctx).Order incoming[int ctx.Me.Number])
+
+    // With the reduction *lies* off, the lies of a linked type are in the pool.
+    let publishedLies (ctx: Context) (issuers: Value) (next: Candidate -> bool) : bool =
+        let isLie (s: Value) : bool =
+            ctx.State.IsByzantine(Pool.issuer s) && Pool.available ctx.Me true emptySet s
+
+        not (ctx.World.Plan.Reductions.Contains Plan.Reduction.Lies)
+        && published ctx issuers ctx.State[ctx.World.PublishedAt[record]] isLie next
+
     /// Calls `next` for each candidate of the issuers asked for (absent: all) with the auditors asked for, until it says to stop. Of published statements
     /// only those are looked at that have the fields.
     member _.Each
@@ -80,6 +116,7 @@ type Statements(request: Request, conditions: Conditions) =
         let verifier = if addressee.IsEmpty then absent else addressee.Head ctx
 
         match request.Source, ctx.World.PublishedAt.TryGetValue record with
+        | _ when request.IsLinked -> heads ctx issuers next || publishedLies ctx issuers next
         | Source.Held, _ ->
             firstOf
                 (request.ExtentIn(ctx).Order ctx.Held[tracked].Items)

@@ -18,6 +18,7 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
     let ctx: Context = firing.Context
     let restarter: Restarting.Restarter = Restarting.Restarter started
     let restarts: StepId list[] = Array.init world.Instances.Length restarter.Moves
+    let lossy: LinkQueue[][] = Array.map (LinkLosses.exposed world) world.Instances
 
     /// Losses of the statements of others that are promised to the node, and that it does not hold.
     let losses (index: int) (instance: Instance) (state: State) (visit: MoveVisit) : unit =
@@ -34,7 +35,7 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
 
     member _.VisitRestarts(index: int, state: State, visit: MoveVisit) : unit =
         for id in restarts[index] do
-            for next in Option.toList (restarter.Take(id, Plain state)) do
+            for next in restarter.Take(id, Plain state) do
                 firing.Clear()
 
                 visit.Invoke(ordinary id ValueNone, stateOf next, None)
@@ -43,6 +44,9 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
         if Losing.mayLose world state then
             losses index world.Instances[index] state visit
 
+            LinkLosses.visit firing lossy[index] (Plain state) (fun next ->
+                visit.Invoke(ordinary (plainly Trace.StepKind.Loss index) ValueNone, stateOf next, None))
+
     member _.VisitCrash(index: int, state: State, visit: MoveVisit) : unit =
         let p = world.Instances[index].Principal
 
@@ -50,6 +54,7 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
             firing.Clear()
             let next = Array.copy state
             next[Place.crashed] <- add state[Place.crashed] p
+            Queues.disconnect world (Plain next) p
 
             // Its promises end with it, in whatever role it made them: who would send again is gone.
             for other in world.Instances do

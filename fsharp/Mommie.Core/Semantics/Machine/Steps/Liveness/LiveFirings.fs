@@ -64,7 +64,7 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
     /// The passing transitions of the deadlines that the firing being visited has set, if it can recur forever. It counts as taking them.
     /// They stay enabled when a running deadline is set again, so fairness would otherwise end a lease that is always renewed in time.
     let postponed (index: int) (t: Transition) : Duty list =
-        if ctx.AssignedDeadlines.Count > 0 && isPeriodic t && t.Passes.IsNone then
+        if ctx.AssignedDeadlines.Count > 0 && recurs t && t.Passes.IsNone then
             [
                 for passing in passings[world.Instances[index].Plan.Node.Role] do
                     if ctx.AssignedDeadlines.Contains passing.Plan.Transition.Passes.Value then
@@ -72,6 +72,20 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
             ]
         else
             []
+
+    /// By role and transition: the others that could take the same message. A firing counts for them too. An equal message may be the
+    /// next head, so fairness would otherwise force a choice among them that a node need never make.
+    let rivals: Map<string, int list[]> =
+        Map
+            [
+                for n in plan.Nodes ->
+                    n.Node.Role,
+                    [|
+                        for t in n.Node.Transitions ->
+                            Mommie.Core.Model.Links.rivals world.Program n.Node t
+                            |> List.map (fun rival -> n.Node.Transitions |> List.findIndex (_.Name >> (=) rival.Name))
+                    |]
+            ]
 
     /// Visits the firings of a transition. `onTime`: only those that no promised statement would have prevented.
     let transition
@@ -115,10 +129,16 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
                         takeCall next
                         remember next
 
+                    let forRivals =
+                        if move.Does.IsSome then
+                            [ for rival in rivals[instance.Plan.Node.Role][t.Index] -> { does with Transition = rival } ]
+                        else
+                            []
+
                     let tell (next: View) (failure: Failure option) : unit =
                         if failure.IsNone then
-                            for passing in postponed index t.Plan.Transition do
-                                visit.Invoke({ move with Does = ValueSome passing }, Array.copy (stateOf next), None)
+                            for other in postponed index t.Plan.Transition @ forRivals do
+                                visit.Invoke({ move with Does = ValueSome other }, Array.copy (stateOf next), None)
 
                         visit.Invoke(move, stateOf next, failure)
 
@@ -166,7 +186,7 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
         else
             passings[instance.Plan.Node.Role]
 
-    /// The instances of a periodic transition that can fire without changing the state. They are not owed: a fair run could never get rid of them.
+    /// The instances of a recurring transition that can fire without changing the state. They are not owed: a fair run could never get rid of them.
     member _.Idle(index: int, instance: Instance, state: State, t: Trigger) : Duty list =
         let found = List<Duty>()
 
@@ -174,7 +194,7 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
             if failure.IsNone && fingerprint next = fingerprint state then
                 ValueOption.iter found.Add move.Does
 
-        if isPeriodic t.Plan.Transition then
+        if Mommie.Core.Model.Links.mayIdle world.Program t.Plan.Transition then
             transition false index instance state t (MoveVisit note)
 
         List.ofSeq found

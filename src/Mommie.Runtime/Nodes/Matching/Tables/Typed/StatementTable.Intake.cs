@@ -56,6 +56,11 @@ public sealed partial class StatementTable<TRecord>
             return Intake.NotNeeded;
         }
 
+        if (Link is not null)
+        {
+            return TakeMessage(statement, record, envelope, entry);
+        }
+
         var isDeadOnArrival = IsDead(envelope, record);
         if (isDeadOnArrival && core.Collector.Collects)
         {
@@ -240,6 +245,7 @@ public sealed partial class StatementTable<TRecord>
     private void Add(Held<TRecord> held, int entry, bool wakes)
     {
         DropUnusedIndices();
+        Link?.Hold(held.Issuer, held.Bytes.Span);
         held.Group = statements.FirstOf(entry)?.Group;
         statements.Add(held, entry, mayChain: core.Rules.KeepsArrivalOrder);
         ordered.Add(held, held.Arrival = core.NextArrival());

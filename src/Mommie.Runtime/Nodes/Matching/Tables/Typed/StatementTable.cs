@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using Mommie.Runtime.Nodes.Links;
 using Mommie.Runtime.Wire;
 using Mommie.Runtime.Wire.Kinds;
 
@@ -47,6 +48,7 @@ public sealed partial class StatementTable<TRecord> : StatementTable, ICollectab
         this.number = number;
         this.format = format;
         Interned = format is InternedFormat<TRecord> ? new(core.Principals.Count) : null;
+        Link = format is MessageFormat<TRecord> message ? core.EndOf(message.Link, message.IsOrdered) : null;
         retireIndices = new(core, Unretired);
         core.Chunks?.Register(number, format, core.Principals);
     }
