@@ -155,7 +155,7 @@ type private Replayer(started: Started, recording: Recording) =
         | true, place -> s.Issuer = node && contains state[place] (telling.Statement s)
         | _ -> false
 
-    // What is not told of a step is not compared: variables that the trace does not know, and statements used. Answers are believed.
+    // What is not told of a step is not compared: variables that the trace does not know, and statements used, except for a message's issuer. Answers are believed.
     let compare state (actual: Step) (expected: Step) =
         let changes =
             actual.Changes |> List.filter (fun c -> variables.Contains(c.Node, c.Name))
@@ -166,6 +166,16 @@ type private Replayer(started: Started, recording: Recording) =
             for b in expected.Bindings do
                 if not (bound.Contains(b.Name, b.Value)) then
                     $"{b.Name} is not {show b.Value}"
+            for message in
+                expected.Used
+                |> List.filter (_.Record >> Mommie.Core.Model.Links.isLinked world.Program) do
+                if
+                    not (
+                        actual.Used
+                        |> List.exists (fun u -> u.Record = message.Record && u.Issuer = message.Issuer)
+                    )
+                then
+                    $"it takes no {message.Record} from {message.Issuer}"
         ]
         @ differences
             world
@@ -287,7 +297,7 @@ type private Replayer(started: Started, recording: Recording) =
             matching move frontier s
 
     // A message of a node that the trace tells of is in its queue already. That of another is believed, and a lie stays available.
-    let receive (next: State) (s: Step) (u: Statement) : unit =
+    let receives (next: State) (s: Step) (u: Statement) : bool =
         let statement, node = telling.Statement u, telling.Principal s.Node
         let message = Pool.record statement
 
@@ -297,9 +307,18 @@ type private Replayer(started: Started, recording: Recording) =
         | _ when isByzantine next (Pool.issuer statement) ->
             let lie = Pool.statement (Pool.issuer statement) (set [ node ]) emptySet message
             next[world.PublishedAt[u.Record]] <- add next[world.PublishedAt[u.Record]] lie
-        | Some queue when not (isTold u.Issuer) -> next[queue.Contents] <- Queues.append queue next[queue.Contents] message
-        | Some queue when Array.contains message (Queues.messages queue next[queue.Contents]) -> ()
-        | _ -> wrong $"{show u.Value} is not on its way from {u.Issuer} to {s.Node}"
+            true
+        | Some queue when not (isTold u.Issuer) ->
+            next[queue.Contents] <- Queues.append queue next[queue.Contents] message
+            true
+        | Some queue -> Array.contains message (Queues.messages queue next[queue.Contents])
+        | None -> false
+
+    // The states may differ in their queues, if a firing could have taken one of several equal messages.
+    let withMessage (s: Step) (states: State list) (u: Statement) : State list =
+        match states |> List.filter (fun next -> receives next s u) with
+        | [] -> wrong $"{show u.Value} is not on its way from {u.Issuer} to {s.Node}"
+        | some -> some
 
     let takeIn (frontier: State list) (s: Step) : State list =
         let node = telling.Principal s.Node
@@ -314,12 +333,12 @@ type private Replayer(started: Started, recording: Recording) =
             ]
 
         let messages, statements =
-            received |> List.partition (_.Record >> Mommie.Core.Model.Links.isLinked world.Program)
+            received
+            |> List.partition (_.Record >> Mommie.Core.Model.Links.isLinked world.Program)
 
         frontier
         |> List.map (fun state ->
             let next = Array.copy state
-            List.iter (receive next s) messages
 
             for u in statements do
                 let statement = telling.Statement u
@@ -347,6 +366,7 @@ type private Replayer(started: Started, recording: Recording) =
                     | None -> ()
 
             next)
+        |> fun states -> List.fold (withMessage s) states messages
 
     let movesOf kind (name: string) (s: Step) =
         machine.Moves

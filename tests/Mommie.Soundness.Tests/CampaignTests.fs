@@ -43,7 +43,8 @@ let private mustReach (first: int) (areMany: bool) (oracle: Subject.Oracle) : bo
         oracle.Name = "TLC"
         || BoundedLies.own |> List.exists (fun own -> own.Name = oracle.Name)
     elif first >= Random.Programs.firstLinked then
-        oracle.Name = "TLC" || Numbers.oracles |> List.exists (fun own -> own.Name = oracle.Name)
+        oracle.Name = "TLC"
+        || Numbers.oracles |> List.exists (fun own -> own.Name = oracle.Name)
     elif first >= Random.Programs.firstTimed then
         areMany && Time.oracles |> List.exists (fun own -> own.Name = oracle.Name)
     // One program in twenty reaches it, and the quick sample has twelve.

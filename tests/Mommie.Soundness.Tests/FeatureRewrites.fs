@@ -285,7 +285,11 @@ let withMuteTypes (p: Program) : Program =
             b.Type.IsTPart
             || (List.filter isBinder scope).Length > (List.filter isField scope).Length
 
-        if q.Originals.IsEmpty && q.Is.IsEmpty && not (Option.exists isUsedWhole q.Binder || Links.isLinked p q.Record) then
+        if
+            q.Originals.IsEmpty
+            && q.Is.IsEmpty
+            && not (Option.exists isUsedWhole q.Binder || Links.isLinked p q.Record)
+        then
             widened.Add q.Record |> ignore
 
             { q with

@@ -43,7 +43,7 @@ async function main() {
     },
   });
   const reserved = keywords();
-  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'TAIL', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE', 'UNKNOWN', 'REFUSED']);
+  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'TAIL', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE', 'UNKNOWN', 'REFUSED', 'LINK', 'UNORDERED', 'REPEATS']);
   let words = 0;
 
   async function colour(scope, ending) {
@@ -89,6 +89,9 @@ async function main() {
     ['PASSED(p.a) || OUTLASTS(p.a, q.b)', 'PASSED OUTLASTS'],
     ['OLD(p.n) <= p.n', 'OLD'],
     ['LOSSES AT MOST 1;', 'LOSSES'],
+    ['LINK Item;', 'LINK'],
+    ['LINK Item UNORDERED;', 'UNORDERED'],
+    ['WHERE ready REPEATS @@{', 'REPEATS'],
   ])
     for (const word of keywords.split(' ')) {
       assert.match(scopeOf(line, word), /^(keyword|support)/, `${word} in ${line}`);

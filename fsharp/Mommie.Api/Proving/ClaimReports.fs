@@ -54,7 +54,7 @@ let private lemma (l: Outcome.Lemma) : LemmaReport =
     {
         Name = l.Name
         Text = l.Text
-        IsWritten = l.IsWritten
+        IsWritten = l.IsWritten && l.Template <> Mommie.Core.Model.LinkLemmas.Template
         Template = l.Template
         From = l.From
         RestsOn = Convert.strings l.RestsOn

@@ -13,7 +13,7 @@ let write (written: Syntax.Tree.Program) (program: Model.Tree.Program) (proofs: 
 
     let line (lemma: Outcome.Lemma) : string =
         let item =
-            if lemma.IsWritten then
+            if lemma.IsWritten && lemma.Template <> Model.LinkLemmas.Template then
                 $"LEMMA {lemma.Name}\n"
             else
                 $"LEMMA {lemma.Name} : {lemma.Text}\n"
@@ -22,9 +22,16 @@ let write (written: Syntax.Tree.Program) (program: Model.Tree.Program) (proofs: 
         | Some _, _ -> item
         | None, _ -> "// not expressible: " + item
 
+    // Every proof file has these.
+    let implied =
+        Model.Positions.schemes program
+        |> List.collect (Model.LinkLemmas.certain program)
+        |> List.map _.Name
+
     let lemmas =
         proofs
         |> List.collect _.Lemmas
+        |> List.filter (fun l -> not (List.contains l.Name implied))
         |> List.distinctBy _.Name
         |> List.sortBy (fun l -> l.IsWritten, l.Name.Length, l.Name)
 

@@ -19,7 +19,8 @@ let private tryLink
     (types: string list, isOrdered: bool)
     ((options, result): Search)
     : (string * Result.ModelResult) option =
-    let declaration = $"""LINK {String.concat ", " types}{(if isOrdered then "" else " UNORDERED")};"""
+    let declaration =
+        $"""LINK {String.concat ", " types}{(if isOrdered then "" else " UNORDERED")};"""
 
     let limited =
         { options with
@@ -37,7 +38,12 @@ let private tryLink
         |> Option.map (fun model -> declaration, Checker.check limited linked model))
 
 /// The sentence that proposes to let each statement of the type count, if that removes the warning that `isFound` recognises.
-let counting (source: SourceText) (search: Search) (record: string) (isFound: Result.ModelResult -> bool) : string option =
+let counting
+    (source: SourceText)
+    (search: Search)
+    (record: string)
+    (isFound: Result.ModelResult -> bool)
+    : string option =
     tryLink source ([ record ], false) search
     |> Option.filter (snd >> isFound >> not)
     |> Option.map (fun (declaration, result) ->
@@ -50,12 +56,15 @@ let counting (source: SourceText) (search: Search) (record: string) (isFound: Re
 /// The diagnostic with one more sentence in its fix.
 let extend (sentence: string option) (d: Diagnostic) : Diagnostic =
     { d with
-        Mend = Some(String.concat " " (Option.toList d.Mend @ Option.toList sentence)) |> Option.filter ((<>) "")
+        Mend =
+            Some(String.concat " " (Option.toList d.Mend @ Option.toList sentence))
+            |> Option.filter ((<>) "")
     }
 
 /// Adds the proposal to a warning that equal statements count as one. Other diagnostics stay as they are.
 let forRepeats (source: SourceText) (program: Program) (search: Search) (d: Diagnostic) : Diagnostic =
-    let isRepeat (other: Diagnostic) : bool = other.Code = "MOM4028" || other.Code = "MOM4036"
+    let isRepeat (other: Diagnostic) : bool =
+        other.Code = "MOM4028" || other.Code = "MOM4036"
 
     let isAbout (record: string) (other: Diagnostic) : bool =
         isRepeat other && other.Message.Contains $" the same {record} "
@@ -76,26 +85,47 @@ let private overtakings (program: Program) (model: Model) (run: Trace.Trace) : O
     let isTakenBy (principal: string) (s: Trace.Statement) : bool =
         List.contains principal s.Verifiers
         && program.Nodes
-           |> List.filter (fun node -> model.Principals |> List.exists (fun (role, all) -> role = node.Role && List.contains principal all))
+           |> List.filter (fun node ->
+               model.Principals
+               |> List.exists (fun (role, all) -> role = node.Role && List.contains principal all))
            |> List.collect _.Transitions
            |> List.exists (_.When >> List.exists (Views.matches s.Record))
 
-    let isSame (a: Trace.Statement) (b: Trace.Statement) : bool = a.Issuer = b.Issuer && a.Value = b.Value
+    let isSame (a: Trace.Statement) (b: Trace.Statement) : bool =
+        a.Issuer = b.Issuer && a.Value = b.Value
 
     [
         for index, step in List.indexed run.Steps do
             let earlier = List.take index run.Steps
 
             let used =
-                step :: earlier |> List.filter (fun other -> other.Node = step.Node) |> List.collect _.Used
+                step :: earlier
+                |> List.filter (fun other -> other.Node = step.Node)
+                |> List.collect _.Used
 
             for early in step.Used |> List.filter (fun s -> step.Kind.IsTransition && not s.Lie) do
                 let sent =
-                    earlier |> List.collect _.Published |> List.filter (fun s -> s.Issuer = early.Issuer && isTakenBy step.Node s)
+                    earlier
+                    |> List.collect _.Published
+                    |> List.filter (fun s -> s.Issuer = early.Issuer && isTakenBy step.Node s)
 
-                for late in (if List.exists (isSame early) sent then List.takeWhile (isSame early >> not) sent else []) do
-                    if not (List.exists (isSame late) used || Links.isLinked program late.Record || Links.isLinked program early.Record) then
-                        { By = step; Early = early; Late = late }
+                for late in
+                    (if List.exists (isSame early) sent then
+                         List.takeWhile (isSame early >> not) sent
+                     else
+                         []) do
+                    if
+                        not (
+                            List.exists (isSame late) used
+                            || Links.isLinked program late.Record
+                            || Links.isLinked program early.Record
+                        )
+                    then
+                        {
+                            By = step
+                            Early = early
+                            Late = late
+                        }
     ]
 
 /// A remark if the counterexample has statements that overtake each other, and the MODEL holds once they cannot. A link that blocks
@@ -103,14 +133,26 @@ let private overtakings (program: Program) (model: Model) (run: Trace.Trace) : O
 let forViolation (source: SourceText) (program: Program) ((_, result) as search: Search) : Diagnostic list =
     [
         for violation in Option.toList result.Violation do
-            for model in program.Models |> List.filter (fun m -> m.Name = result.Name && program.Proof.IsNone) do
+            for model in
+                program.Models
+                |> List.filter (fun m -> m.Name = result.Name && program.Proof.IsNone) do
                 let found = overtakings program model violation.Trace
                 let involved = found |> List.collect (fun o -> [ o.Late.Record; o.Early.Record ])
-                let types = program.Records |> List.map _.Name |> List.filter (fun r -> List.contains r involved)
 
-                match (if found.IsEmpty then None else tryLink source (types, true) search) with
+                let types =
+                    program.Records
+                    |> List.map _.Name
+                    |> List.filter (fun r -> List.contains r involved)
+
+                match
+                    (if found.IsEmpty then
+                         None
+                     else
+                         tryLink source (types, true) search)
+                with
                 | Some(declaration, linked) when
-                    linked.Verdict.IsHolds && not (linked.Diagnostics |> List.exists (fun d -> d.Code = "MOM4060"))
+                    linked.Verdict.IsHolds
+                    && not (linked.Diagnostics |> List.exists (fun d -> d.Code = "MOM4060"))
                     ->
                     let first = found.Head
 

@@ -22,8 +22,12 @@ let onFairRuns (plan: Plan) (graph: Graph) : bool[] =
 /// checked of them. Without LINK and REPEATS, every run becomes idle.
 let starvesTimeout (plan: Plan) (graph: Graph) (world: World) (isFair: bool[]) : bool =
     plan.Model.Timely.IsSome
-    && plan.Program.Nodes |> List.collect _.Transitions |> List.exists (fun t -> not t.Recurrence.IsOnce)
-    && graph.States |> Array.indexed |> Array.exists (fun (k, state) -> not (isFair[k] || isInOpening world state))
+    && plan.Program.Nodes
+       |> List.collect _.Transitions
+       |> List.exists (fun t -> not t.Recurrence.IsOnce)
+    && graph.States
+       |> Array.indexed
+       |> Array.exists (fun (k, state) -> not (isFair[k] || isInOpening world state))
 
 /// What is missing if a machine has no fair run.
 let lack (model: Model) : string =

@@ -642,7 +642,8 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
            | None, None when states = 0L ->
                answer (Verdict.Undecided "no initial state is within BOUND") None states [ how ]
            | None, None when cut && (Mommie.Core.Model.Links.limitIn plan.Model).IsSome ->
-               let why = "a BOUND or the length of a queue cut off some runs, so how they continue is not known"
+               let why =
+                   "a BOUND or the length of a queue cut off some runs, so how they continue is not known"
 
                { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
                    Fix = Some "Let a sender's timer wait for an idle system with TIMELY, or raise LINK AT MOST."
@@ -661,7 +662,8 @@ let decide (options: Options) (plan: Plan) (started: Started) : Answer =
                    Fix = Some(FairRuns.fix plan.Model)
                }
            | None, None when starves ->
-               let why = "in some runs the system is never idle again, so a TIMELY timeout that is FAIR never expires"
+               let why =
+                   "in some runs the system is never idle again, so a TIMELY timeout that is FAIR never expires"
 
                { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
                    Fix = Some "Take that duration out of TIMELY or FAIR, or let the endless exchange wait for a timer."

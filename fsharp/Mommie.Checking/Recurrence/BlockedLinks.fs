@@ -20,7 +20,10 @@ let Code = "MOM4060"
 let private confirmations: int = 8
 
 let private isFault (move: StepId) : bool =
-    move.Kind.IsCrash || move.Kind.IsRestart || move.Kind.IsAmnesia || move.Kind.IsLoss
+    move.Kind.IsCrash
+    || move.Kind.IsRestart
+    || move.Kind.IsAmnesia
+    || move.Kind.IsLoss
 
 /// Takes random steps. It ignores BOUNDs, since a run that one of them ends might have gone on to take the head.
 [<Sealed>]
@@ -35,12 +38,22 @@ type private Walker(started: Start.Started, budget: int64) =
 
         let isWanted (_: StepId) (next: View) (failure: Failure option) : bool =
             match next with
-            | :? Plain as p when failure.IsNone && fingerprint p.Values <> fingerprint state -> found.Value <- Some p.Values
+            | :? Plain as p when failure.IsNone && fingerprint p.Values <> fingerprint state ->
+                found.Value <- Some p.Values
             | _ -> ()
 
             found.Value.IsSome
 
-        machine.Draw(move, Plain state, { Seed = dice.NextInt64(); OmitsLies = false }, isWanted)
+        machine.Draw(
+            move,
+            Plain state,
+            {
+                Seed = dice.NextInt64()
+                OmitsLies = false
+            },
+            isWanted
+        )
+
         found.Value
 
     member _.IsSpent: bool = draws >= budget
@@ -51,18 +64,24 @@ type private Walker(started: Start.Started, budget: int64) =
 
         start
         |> Seq.unfold (fun state ->
-            Array.randomShuffleWith dice moves |> Array.tryPick (take state) |> Option.map (fun next -> next, next))
+            Array.randomShuffleWith dice moves
+            |> Array.tryPick (take state)
+            |> Option.map (fun next -> next, next))
         |> Seq.truncate (50 + 5 * moves.Length)
 
 /// Whether every walk without a fault leaves the queue's head where it is.
 let private stays (walker: Walker) (state: State) (queue: LinkQueue) : bool =
     let isUntouched (before: State, after: State) : bool =
         let was, now = before[queue.Contents].Items, after[queue.Contents].Items
-        now.Length >= was.Length && Array.forall2 (fun (a: Value) b -> Value.Same(a, b)) was (Array.take was.Length now)
+
+        now.Length >= was.Length
+        && Array.forall2 (fun (a: Value) b -> Value.Same(a, b)) was (Array.take was.Length now)
 
     seq { 1..confirmations }
     |> Seq.forall (fun _ ->
-        Seq.append [ state ] (walker.From(state, isFault >> not)) |> Seq.pairwise |> Seq.forall isUntouched)
+        Seq.append [ state ] (walker.From(state, isFault >> not))
+        |> Seq.pairwise
+        |> Seq.forall isUntouched)
 
 let private warning (world: World) (queue: LinkQueue) (contents: Value) : Diagnostic =
     let head, next = contents.Items[0], contents.Items[1]
@@ -101,15 +120,26 @@ let find
             for queue in world.LinkQueues |> Array.filter _.Link.IsOrdered do
                 let contents = state[queue.Contents]
 
-                if contents.Items.Length > 1 && not (found.ContainsKey contents.Items[0].Text) && stays walker state queue then
+                if
+                    contents.Items.Length > 1
+                    && not (found.ContainsKey contents.Items[0].Text)
+                    && stays walker state queue
+                then
                     found[contents.Items[0].Text] <- warning world queue contents
 
         // The first walk from a state meets faults, since these are what leaves stale messages. The second lets the system settle.
-        for start in Seq.replicate 20 starts |> Seq.concat |> Seq.takeWhile (fun _ -> not walker.IsSpent) do
+        for start in
+            Seq.replicate 20 starts
+            |> Seq.concat
+            |> Seq.takeWhile (fun _ -> not walker.IsSpent) do
             let last (allows: StepId -> bool) (state: State) : State =
                 Seq.fold (fun _ next -> next) state (walker.From(state, allows))
 
-            for state in [ last (isFault >> not) start; start |> last (_.Kind.IsCrash >> not) |> last (isFault >> not) ] do
+            for state in
+                [
+                    last (isFault >> not) start
+                    start |> last (_.Kind.IsCrash >> not) |> last (isFault >> not)
+                ] do
                 if seen.Add(fingerprint state) then
                     inspect state
 

@@ -129,11 +129,13 @@ type Renamer(store: Store, members: Value[]) =
         layout.Groups
         |> Array.map (fun g -> if g.Publishes then indexOf (layout.Owner g) else -1)
 
-    let queues: Mommie.Core.Semantics.World.LinkQueue option[] = Array.map layout.Queue layout.Groups
+    let queues: Mommie.Core.Semantics.World.LinkQueue option[] =
+        Array.map layout.Queue layout.Groups
 
     // By group: the issuer and verifier of the queue that it is, which are permuted with its value.
     let ends: Value[][] =
-        queues |> Array.map (Option.fold (fun _ queue -> [| queue.From; queue.To |]) [||])
+        queues
+        |> Array.map (Option.fold (fun _ queue -> [| queue.From; queue.To |]) [||])
 
     let target (group: int) (permutation: int[]) : int =
         match owners[group] with

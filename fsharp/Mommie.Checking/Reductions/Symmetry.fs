@@ -188,8 +188,7 @@ type Exchange(store: Store, moved: Dictionary<Value, Value>) =
     let layout = store.Layout
 
     // Where a group goes.
-    let images =
-        layout.Groups |> Array.map (fun g -> layout.Image(g, exchange moved))
+    let images = layout.Groups |> Array.map (fun g -> layout.Image(g, exchange moved))
 
     // By group, by number: the number of the image plus 1. A lost write is found again.
     let numbers: int[][] = layout.Groups |> Array.map (fun _ -> [||])

@@ -162,20 +162,37 @@ let changes (world: World) (before: State) (after: State) : Change list =
                     }
     ]
 
+let private queueChange (world: World) (before: State) (after: State) (queue: LinkQueue) : Change =
+    let shown (state: State) : Datum =
+        data world (ofSeq (Queues.messages queue state[queue.Contents]))
+
+    let link =
+        if world.Program.Links.Length > 1 then
+            Mommie.Core.Model.Links.name queue.Link + " "
+        else
+            ""
+
+    {
+        Node = queue.To.Text
+        Name = $"{link}queue from {queue.From.Text}"
+        Before = shown before
+        After = shown after
+    }
+
+/// The queues that are not empty, as variables of their verifiers.
+let queues (world: World) (state: State) : Change list =
+    [
+        for queue in world.LinkQueues do
+            if state[queue.Contents].Items.Length > 0 then
+                queueChange world state state queue
+    ]
+
 /// The queues that a restart has cut. What other steps do to a queue shows in the statements that they publish and use.
 let private cutQueues (world: World) (before: State) (after: State) : Change list =
     [
         for queue in world.LinkQueues do
-            let shown (state: State) : Datum =
-                data world (ofSeq (Queues.messages queue state[queue.Contents]))
-
             if not (Value.Same(before[queue.Contents], after[queue.Contents])) then
-                {
-                    Node = queue.To.Text
-                    Name = $"queue from {queue.From.Text}"
-                    Before = shown before
-                    After = shown after
-                }
+                queueChange world before after queue
     ]
 
 let private newStatements (world: World) (before: State) (after: State) =
@@ -259,9 +276,12 @@ let step (world: World) (number: int) (id: StepId) (details: Details) (before: S
         Span = span
         Bindings = details.Bindings |> List.map (fun (n, v) -> { Name = n; Value = data world v })
         Changes =
-            if after.Length = 0 then []
-            elif StepCheck.isRestart id.Kind then changes world before after @ cutQueues world before after
-            else changes world before after
+            if after.Length = 0 then
+                []
+            elif StepCheck.isRestart id.Kind then
+                changes world before after @ cutQueues world before after
+            else
+                changes world before after
         Published =
             (if after.Length = 0 then
                  []

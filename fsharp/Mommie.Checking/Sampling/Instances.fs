@@ -394,7 +394,12 @@ type Synthesiser(program: Program) =
         program.Models
         |> List.filter (fun m -> conflicts m = Some 0)
         |> List.map (Budgets.without RunBudget.Duplicates)
-        |> List.map (if program.Links.IsEmpty then id else Budgets.without RunBudget.Losses)
+        |> List.map (
+            if program.Links.IsEmpty then
+                id
+            else
+                Budgets.without RunBudget.Losses
+        )
 
     /// `Written`, with every placement of faults, several calls of each input, any number of lies, and no BOUND.
     member this.Widened: Model list =

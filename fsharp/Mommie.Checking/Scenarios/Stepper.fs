@@ -239,8 +239,9 @@ type Stepper private (started: Start.Started, starts: State[]) =
             Cycle = None
         }
 
-    /// The variables of the honest nodes.
-    member this.Variables: Trace.Change list = snd (TraceBuilder.start world this.State)
+    /// The variables of the honest nodes, and the messages on their way to them.
+    member this.Variables: Trace.Change list =
+        snd (TraceBuilder.start world this.State) @ TraceBuilder.queues world this.State
 
     /// The enabled steps.
     member this.Choices: Choice list =

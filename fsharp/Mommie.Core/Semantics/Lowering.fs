@@ -217,7 +217,7 @@ let forProver (written: Program) : Lowered<ForProver> =
     let passes: Passes =
         {
             AddsCompanions = true
-            Links = Numbering.add
+            Links = Numbering.addWithGuesses
             OrdersDeadlines = true
             DefersIssuerSets = false
             RecordsForLies = None

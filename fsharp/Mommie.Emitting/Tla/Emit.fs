@@ -47,10 +47,7 @@ type Emitted =
 let private limits (plan: Plan.Plan) : int64 list =
     [
         for budget in Mommie.Core.Syntax.RunBudgets.all do
-            if
-                plan.Live.IsSome
-                || Budgets.concernsInvariants plan.Program budget
-            then
+            if plan.Live.IsSome || Budgets.concernsInvariants plan.Program budget then
                 Plan.limitOf plan budget
     ]
 

@@ -239,7 +239,9 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
                          else
                              setItems contents |> List.map (seqItems >> List.head))
                         |> List.map message
-                        |> List.fold (Mommie.Core.Semantics.Queues.append queue) (Mommie.Core.Semantics.Queues.empty queue)
+                        |> List.fold
+                            (Mommie.Core.Semantics.Queues.append queue)
+                            (Mommie.Core.Semantics.Queues.empty queue)
 
         let answers =
             program.Externs

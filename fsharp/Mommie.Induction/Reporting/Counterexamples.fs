@@ -401,7 +401,12 @@ let private describe
             duty.Obligation
             |> Option.fold (fun _ obligation -> obligation.Span) duty.Step.Span
         Node = node
-        Bindings = [ for name, value in duty.Step.Bindings -> name, description.TextOf value ]
+        Bindings =
+            [
+                for name, value in duty.Step.Bindings do
+                    if not (name.StartsWith(Mommie.Core.Model.Tree.hiddenIssuer, System.StringComparison.Ordinal)) then
+                        name, description.TextOf value
+            ]
         Instance = factsOf description duty.Step isInstance model
         Before =
             if duty.Step.Name.IsNone then

@@ -116,7 +116,11 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
             Name = nameOf candidate
             Text = textOf candidate
             IsWritten = candidate.Origin.IsWritten
-            Template = templateOf candidate
+            Template =
+                if candidate.Origin.IsWritten then
+                    Mommie.Core.Model.LinkLemmas.templateOf program (nameOf candidate)
+                else
+                    templateOf candidate
             From = candidate.From
             RestsOn = List.map nameOf used
         }

@@ -144,7 +144,7 @@ type Reporter
                 Name = part.Title
                 Text = part.Text
                 IsWritten = true
-                Template = ""
+                Template = Mommie.Core.Model.LinkLemmas.templateOf problem.System.Program part.Title
                 From = ""
                 RestsOn = checker.UsedBy part
             }

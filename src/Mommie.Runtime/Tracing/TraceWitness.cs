@@ -7,6 +7,9 @@ public abstract class TraceWitness : INodeWitness
 {
     private readonly HashSet<Statement> published = [];
     private readonly HashSet<Principal> nodes = [];
+
+    // A node reports a message just before the firing that takes it. A pattern with `_` would not show from which queue.
+    private readonly Dictionary<Principal, Statement> taken = [];
     private int steps;
 
     private protected TraceWitness(TraceLines lines) => Lines = lines;
@@ -40,6 +43,10 @@ public abstract class TraceWitness : INodeWitness
                     }
 
                     Lines.WriteFiring(json, firing, published);
+                    if (taken.Remove(firing.Node, out var message))
+                    {
+                        Lines.WriteStatements(json, "used", [message]);
+                    }
                 }
             );
         }
@@ -49,7 +56,20 @@ public abstract class TraceWitness : INodeWitness
     public void Held(Principal node, Statement statement)
     {
         ArgumentNullException.ThrowIfNull(statement);
-        Add("deliver", node, (statement.Record as IMessage)?.LinkName ?? "", json => Lines.WriteStatements(json, "used", [statement]));
+        if (statement.Record is IMessage)
+        {
+            lock (Gate)
+            {
+                taken[node] = statement;
+            }
+        }
+
+        Add(
+            "deliver",
+            node,
+            (statement.Record as IMessage)?.LinkName ?? "",
+            json => Lines.WriteStatements(json, "used", [statement])
+        );
     }
 
     /// <inheritdoc/>

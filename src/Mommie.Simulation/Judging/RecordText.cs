@@ -12,7 +12,8 @@ internal abstract class RecordText
 
     /// <summary>For a type whose format is known.</summary>
     internal static RecordText Of<TRecord>(Format<TRecord> format, PrincipalTable principals)
-        where TRecord : class, IRecord => new Typed<TRecord>(format, principals) { IsMessage = format is MessageFormat<TRecord> };
+        where TRecord : class, IRecord =>
+        new Typed<TRecord>(format, principals) { IsMessage = format is MessageFormat<TRecord> };
 
     /// <summary>The text of a record.</summary>
     internal abstract string? Show(ReadOnlySpan<byte> bytes);

@@ -177,7 +177,13 @@ internal sealed class Lies
             exchange is var (before, after)
             && text.Contains(before, StringComparison.Ordinal)
             && format.TryParse(text.Replace(before, after, StringComparison.Ordinal)) is { } bytes
-            ? new(me, statement.Verifiers, statement.Auditors, statement.RecordType, Numbered(statement.RecordType, bytes, statement))
+            ? new(
+                me,
+                statement.Verifiers,
+                statement.Auditors,
+                statement.RecordType,
+                Numbered(statement.RecordType, bytes, statement)
+            )
             : null;
     }
 
@@ -186,7 +192,13 @@ internal sealed class Lies
         statement.RecordType < records.Count
         && records[statement.RecordType].Show(statement.Record.Span) is { } text
         && Altered(statement.RecordType, text) is { } bytes
-            ? new(me, statement.Verifiers, statement.Auditors, statement.RecordType, Numbered(statement.RecordType, bytes, statement))
+            ? new(
+                me,
+                statement.Verifiers,
+                statement.Auditors,
+                statement.RecordType,
+                Numbered(statement.RecordType, bytes, statement)
+            )
             : null;
 
     // An altered message mostly takes the place of the original. Other numbers are small, so that some are next and others leave gaps.

@@ -53,7 +53,16 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
     // Whether the bindings and the state alone decide if the transition matches this statement.
     private bool IsDecidedByBindings(Tree.Transition t, Statement held)
     {
-        if (t is not { Recurrence.IsPerMessage: false, On: null, Delay: null, Picks.IsEmpty: true, When: [{ Auditor.IsNoAuditor: true } p] })
+        if (
+            t
+            is not {
+                Recurrence.IsPerMessage: false,
+                On: null,
+                Delay: null,
+                Picks.IsEmpty: true,
+                When: [{ Auditor.IsNoAuditor: true } p]
+            }
+        )
             return false;
         var isQuorumOfOne =
             p.Issuer is Tree.IssuerSlot.AtLeast { Item1: null, threshold.IsMembers: true }

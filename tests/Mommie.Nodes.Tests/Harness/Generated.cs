@@ -176,7 +176,9 @@ internal sealed class Generated
             wire.Issuer,
             wire.Verifiers,
             wire.Auditors,
-            (IRecord)BytesOf(Program.RecordTypes[wire.RecordType]).Read(wire.Record[..^(IsMessage(wire) ? SequenceNumber.Size : 0)])
+            (IRecord)
+                BytesOf(Program.RecordTypes[wire.RecordType])
+                    .Read(wire.Record[..^(IsMessage(wire) ? SequenceNumber.Size : 0)])
         );
 
     /// <summary>Whether its type is on a LINK.</summary>
@@ -226,7 +228,13 @@ internal sealed class Generated
         TrySay(issuer, verifiers, record, auditors) ?? throw new ArgumentException($"there is no record {record}");
 
     /// <summary>The same; null where the text is no record of the program.</summary>
-    internal WireStatement? TrySay(string issuer, string verifiers, string record, string auditors = "", Func<long>? number = null)
+    internal WireStatement? TrySay(
+        string issuer,
+        string verifiers,
+        string record,
+        string auditors = "",
+        Func<long>? number = null
+    )
     {
         var name = record[..record.IndexOf('(')];
         return BytesOf(name).TryParse(record) is { } bytes
@@ -235,7 +243,9 @@ internal sealed class Generated
                 Names(verifiers).ToValueSet(),
                 Names(auditors).ToValueSet(),
                 Program.RecordTypes.ToList().IndexOf(name),
-                BytesOf(name).IsMessage ? SequenceNumber.With([.. bytes, .. new byte[SequenceNumber.Size]], number?.Invoke() ?? 0) : bytes
+                BytesOf(name).IsMessage
+                    ? SequenceNumber.With([.. bytes, .. new byte[SequenceNumber.Size]], number?.Invoke() ?? 0)
+                    : bytes
             )
             : null;
     }

@@ -39,7 +39,13 @@ internal sealed class Modelled
             Durations = program.Durations.ToDictionary(d => d, d => TimeSpan.FromSeconds(SecondsOf(program, d))),
             DeadlinesFollowTimers = true,
         };
-        Delayed = [.. program.Nodes.SelectMany(n => n.Transitions).Where(t => t.Delay is not null).Select(t => t.Name)];
+        Delayed =
+        [
+            .. program
+                .Nodes.SelectMany(n => n.Transitions)
+                .Where(t => t.Delay is not null || t.Recurrence.IsRepeats)
+                .Select(t => t.Name),
+        ];
         Reads = [.. program.Externs.Where(e => e.Kind.IsReads).Select(e => e.Name)];
     }
 
@@ -59,7 +65,7 @@ internal sealed class Modelled
     /// <summary>Who may lie together.</summary>
     internal IReadOnlyList<List<Principal>> Placements { get; }
 
-    /// <summary>The transitions that have to be enabled for a time before they fire.</summary>
+    /// <summary>The transitions that have to be enabled for a time before they fire, or before they go on repeating.</summary>
     internal IReadOnlyList<string> Delayed { get; }
 
     /// <summary>The EXTERN READS functions.</summary>

@@ -315,7 +315,9 @@ internal sealed partial class Schedule : INodeWitness
             record = Altered(record);
         var everybody = string.Join(' ', model.Setting.Principals.Select(p => p.Name));
         var to = random.Next(3) == 0 ? everybody : Somebody();
-        if (program.TrySay(liar.Name, to, record, random.Next(2) == 0 ? "" : everybody, () => random.Next(3)) is { } lie)
+        if (
+            program.TrySay(liar.Name, to, record, random.Next(2) == 0 ? "" : everybody, () => random.Next(3)) is { } lie
+        )
             router.InFlight.AddRange(lie.Verifiers.Select(v => new Message(v, lie, [])));
     }
 

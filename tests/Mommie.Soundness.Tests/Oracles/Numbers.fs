@@ -37,7 +37,11 @@ let private withoutQueues (program: Program) : Program =
         else
             [ t ]
 
-    { Editing.program { Editing.keep with Transition = repeating } program with
+    { Editing.program
+          { Editing.keep with
+              Transition = repeating
+          }
+          program with
         Links = []
     }
 
@@ -67,14 +71,21 @@ let private sameValues (subject: Subject) : Outcome =
 /// Every proof may use the lemmas that numbering adds, so each must be true.
 let private lemmasHold (subject: Subject) : Outcome =
     let lemmas =
-        Numbering.schemes subject.Program |> List.collect (Numbering.lemmas subject.Program)
+        Positions.schemes subject.Program
+        |> List.collect (LinkLemmas.certain subject.Program)
 
     if isComparable subject && subject.Space.Ending.IsExhausted then
         let numbered = Numbering.add subject.Program
 
         (verify
             { numbered with
-                Models = [ { subject.Model with Opening = None; Check = List.map (fun (p: Property) -> p.Name) lemmas } ]
+                Models =
+                    [
+                        { subject.Model with
+                            Opening = None
+                            Check = List.map (fun (p: Property) -> p.Name) lemmas
+                        }
+                    ]
             })
             .Verdict
         |> expect "the lemmas about positions" true

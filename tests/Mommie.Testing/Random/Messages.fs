@@ -17,7 +17,9 @@ let declare (choices: Choices) (schema: Schema) : Schema =
             Result = TRecord name
         }
 
-    let first = record "Msg" [ choices.Weighted [ 6, TBool; 2, TInt; 1, TRole "Alpha" ] ]
+    let first =
+        record "Msg" [ choices.Weighted [ 6, TBool; 2, TInt; 1, TRole "Alpha" ] ]
+
     let second = record "Note" []
 
     let groups =
@@ -62,7 +64,9 @@ let send (outer: Scope) : string =
             ]
             ()
 
-    let fields = [ for _, t in r.Parameters -> Expressions.expr scope t (choices.Below 2) ]
+    let fields =
+        [ for _, t in r.Parameters -> Expressions.expr scope t (choices.Below 2) ]
+
     $"PUBLISH [ME, {verifiers}, NOONE] {call r.Name fields};"
 
 /// A pattern that takes a message, the scope with its names, and the statement that records the message.
@@ -73,7 +77,12 @@ let take (outer: Scope) : string * Scope * string =
     let binder, from = choices.Fresh "m", choices.Fresh "p"
 
     let issuer, issuers =
-        choices.Weighted [ 12, ("_", []); 5, ($"{from} IN {role.Set} == 1", [ from, TRole role.Name ]); 1, ("ME", []) ]
+        choices.Weighted
+            [
+                12, ("_", [])
+                5, ($"{from} IN {role.Set} == 1", [ from, TRole role.Name ])
+                1, ("ME", [])
+            ]
 
     let fields = [ for name, t in r.Parameters -> $"{binder}.{name}", t ]
 

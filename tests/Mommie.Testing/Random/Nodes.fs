@@ -407,7 +407,10 @@ let private transition (scope: Scope) (procedures: Signature list) (input: Signa
 
     let conjuncts =
         [
-            if choices.Awaits [ Position.Where ] || choices.Chance(if message.IsSome then 20 else 45) then
+            if
+                choices.Awaits [ Position.Where ]
+                || choices.Chance(if message.IsSome then 20 else 45)
+            then
                 root (enter Position.Where inner) TBool (1 + choices.Below 3)
             yield! guard
             yield! Timing.guards inner

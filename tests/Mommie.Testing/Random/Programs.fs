@@ -271,10 +271,14 @@ let private faults (choices: Choices) (schema: Schema) : string list * string li
     let others = (roleOf schema "Alpha").Members.Length > 1 || schema.Nodes.Length > 1
 
     let percent =
-        if List.contains digest schema.Favoured then 85
-        elif schema.IsTimed || not schema.Extras.Links.IsEmpty then 22
-        elif schema.Extras.Features.IsEmpty then 45
-        else 65
+        if List.contains digest schema.Favoured then
+            85
+        elif schema.IsTimed || not schema.Extras.Links.IsEmpty then
+            22
+        elif schema.Extras.Features.IsEmpty then
+            45
+        else
+            65
 
     let isByzantine =
         isAlone
@@ -410,10 +414,14 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
     let isLive =
         choices.Awaits [ Position.Temporal; Position.Until; Position.Citing ]
         || choices.Chance(
-            if schema.Extras.Loses then 100
-            elif schema.Has Feature.Relays then 80
-            elif schema.IsTimed || not schema.Extras.Links.IsEmpty then 50
-            else 35
+            if schema.Extras.Loses then
+                100
+            elif schema.Has Feature.Relays then
+                80
+            elif schema.IsTimed || not schema.Extras.Links.IsEmpty then
+                50
+            else
+                35
         )
 
     // A CITING or RETIRE with a READS is modelled only if the MODEL defines that.

@@ -75,7 +75,12 @@ let private times (e: Expr) =
 let private perRun (program: Program) (model: Model) (budget: RunBudget) : Limit =
     let row = Mommie.Core.Syntax.RunBudgets.row budget
     let count = Show.expr program (Budgets.most model budget)
-    let scope = if Budgets.concernsInvariants program budget then "" else "for PROPERTYs, "
+
+    let scope =
+        if Budgets.concernsInvariants program budget then
+            ""
+        else
+            "for PROPERTYs, "
 
     {
         Text = $"""{scope}a run has at most {count} {row.Noun}{(if count = "1" then "" else "s")}"""

@@ -157,7 +157,8 @@ let dead: Respondent =
             Supported "an instance that can never be enabled is not enabled with fewer lies either"
         | Feature.Links
         | Feature.LinkFaults
-        | Feature.RestartingLinks -> Supported "a rule reads no queue, and a transition that takes a message has no `fired`"
+        | Feature.RestartingLinks ->
+            Supported "a rule reads no queue, and a transition that takes a message has no `fired`"
 
     { Name = "the reduction dead"; On = on }
 

@@ -116,7 +116,8 @@ let refraction: Respondent =
             Supported "an idempotent transition keeps `fired`, or it would pay for its lies again"
         | Feature.Links
         | Feature.LinkFaults
-        | Feature.RestartingLinks -> Supported "a transition that takes a message has no `fired`, and a body that sends one is not idempotent"
+        | Feature.RestartingLinks ->
+            Supported "a transition that takes a message has no `fired`, and a body that sends one is not idempotent"
 
     {
         Name = "the reduction refraction"
@@ -153,7 +154,8 @@ let crash: Respondent =
         | Feature.PerRun RunBudget.UsedLies -> Supported "a crash uses no lie"
         | Feature.Links
         | Feature.LinkFaults
-        | Feature.RestartingLinks -> Supported "crashes are steps if a queue's length is cut, since only a slow node's queues fill"
+        | Feature.RestartingLinks ->
+            Supported "crashes are steps if a queue's length is cut, since only a slow node's queues fill"
 
     {
         Name = "the reduction crash"

@@ -25,7 +25,14 @@ let private receipts (keysOf: Statement -> Key list) (traces: Step[][]) : Dictio
     for i, trace in Array.indexed traces do
         for k, step in Array.indexed trace do
             for message in (if isMessage step then step.Used else []) do
-                let key = List.last (keysOf { message with Verifiers = [ step.Node ] })
+                let key =
+                    List.last (
+                        keysOf
+                            { message with
+                                Verifiers = [ step.Node ]
+                            }
+                    )
+
                 counts[key] <- counts.GetValueOrDefault(key, 0) + 1
                 found[(i, k)] <- counts[key], key
 
@@ -59,7 +66,11 @@ let private order (keysOf: Statement -> Key list) (traces: Step[][]) (isTold: st
         && step.Used |> List.exists (fun u -> isTold u.Issuer && isMissing u)
 
     let take i =
-        for s in (if awaited.Count > 0 then traces[i].[next[i]].Published else []) do
+        for s in
+            (if awaited.Count > 0 then
+                 traces[i].[next[i]].Published
+             else
+                 []) do
             for verifier in s.Verifiers do
                 let key = List.last (keysOf { s with Verifiers = [ verifier ] })
                 sends[key] <- sends.GetValueOrDefault(key, 0) + 1

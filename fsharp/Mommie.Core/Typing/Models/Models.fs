@@ -430,7 +430,9 @@ let model
                         for most in Option.toList stated -> budget, most
                 ]
         Bounds = List.collect fst bounds
-        GlobalBounds = List.collect snd bounds @ List.map Mommie.Core.Model.Links.cut (Option.toList queueLimit)
+        GlobalBounds =
+            List.collect snd bounds
+            @ List.map Mommie.Core.Model.Links.cut (Option.toList queueLimit)
         Lies = List.map snd restrictions
         Externs = List.map snd definitions
         ExternFree = free.IsSome

@@ -78,7 +78,10 @@ let private objection (p: Pattern) : (string * string) option =
     if not p.Originals.IsEmpty then
         Some("in a pattern over several types", "Write a transition for each type. Their messages keep their order.")
     elif not (p.Issuer.IsAnyIssuer || p.Issuer.IsThePrincipal || p.Issuer.IsOneOf) then
-        Some("in a quorum", "Take one message at a time, as in [p R == 1, ME, NOONE], and collect the issuers in a SET.")
+        Some(
+            "in a quorum",
+            "Take one message at a time, as in [p R == 1, ME, NOONE], and collect the issuers in a SET."
+        )
     elif not p.Verifier.IsVerifierMe || not p.Auditor.IsNoAuditor then
         Some("in a pattern with these slots", "Write ME and NOONE: only its verifier gets a message.")
     elif p.Fields |> List.exists (fun f -> not (f.IsEquals || f.IsUnivalent)) then
@@ -151,7 +154,11 @@ let check (ctx: Context) (program: Program) : unit =
     if not program.Links.IsEmpty then
         List.iter (checkTrigger ctx program) triggers
         List.iter (Walk.node elsewhere) program.Nodes
-        program.Models |> List.collect _.Bounds |> List.iter (snd >> Walk.expr elsewhere)
+
+        program.Models
+        |> List.collect _.Bounds
+        |> List.iter (snd >> Walk.expr elsewhere)
+
         List.iter (checkEnds ctx program) program.Links
 
 /// The length at which a MODEL without LINK AT MOST cuts its search. Only a periodic sender needs a cut, since it fills any queue.

@@ -194,7 +194,11 @@ let transition (ctx: Context) (node: NodeSymbols) (name: string) (t: S.Transitio
         Where = where
         Unless = unless
         Delay = wait
-        Recurrence = if t.Timing.IsRepeats then M.Recurrence.Repeats else M.Recurrence.Once
+        Recurrence =
+            if t.Timing.IsRepeats then
+                M.Recurrence.Repeats
+            else
+                M.Recurrence.Once
         Body = Bodies.bodyOf ctx name { scope with Reads = Allowed } (Option.defaultValue [] t.Body)
         BodyProgram = t.BodyProgram
         Passes = None

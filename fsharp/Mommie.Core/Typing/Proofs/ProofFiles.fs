@@ -212,7 +212,9 @@ let private hintsOf
 
 /// The lemmas that come with the program's links.
 let private ofLinks (program: M.Program) : string list =
-    Numbering.schemes program |> List.collect (Numbering.lemmas program) |> List.map _.Name
+    Positions.schemes program
+    |> List.collect (LinkLemmas.certain program)
+    |> List.map _.Name
 
 /// A corollary may use only what precedes it, or a LEMMA. That keeps the corollaries from proving each other.
 let private lemmasOf (ctx: Context) (program: M.Program) (proof: ProofFile) : M.Lemma list =
@@ -360,7 +362,7 @@ let private withViews (derived: Derived) (program: M.Program) (symbols: Symbols)
 
 /// Lets a proof name the counters of links, and their messages with positions.
 let private withPositions (program: M.Program) (symbols: Symbols) : Symbols =
-    let declare (known: Symbols) (scheme: Numbering.Scheme) : Symbols =
+    let declare (known: Symbols) (scheme: Positions.Scheme) : Symbols =
         let at = scheme.Of.DeclaredAt
 
         [
@@ -372,7 +374,7 @@ let private withPositions (program: M.Program) (symbols: Symbols) : Symbols =
         ]
         |> List.fold (|>) known
 
-    List.fold declare symbols (Numbering.schemes program)
+    List.fold declare symbols (Positions.schemes program)
 
 let private combine (reporter: Reporter) (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program =
     // The program has been checked, so its own diagnostics are dropped.
@@ -381,7 +383,8 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
     own.Derived.DeadlineStates <- program.Clock.States
     Check.functions own written |> ignore
 
-    let visible = withHistories symbols |> withViews own.Derived program |> withPositions program
+    let visible =
+        withHistories symbols |> withViews own.Derived program |> withPositions program
 
     let ctx =
         { own with
@@ -432,7 +435,11 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
             ctx,
             additions,
             isGhost,
-            hintsOf ctx (stepsOf program, ofLinks program @ List.map (fun (lemma: M.Lemma) -> lemma.LemmaName) parts.Lemmas)
+            hintsOf
+                ctx
+                (stepsOf program,
+                 ofLinks program
+                 @ List.map (fun (lemma: M.Lemma) -> lemma.LemmaName) parts.Lemmas)
         )
 
     own.Proving.CodeAt <- annotator.CodeAt

@@ -189,7 +189,9 @@ let private crashAction (e: Emission) (all: string list) : Definition =
 
     let citations = Cited.all e |> List.collect _.Keys |> List.map (stateName e)
     let queues = Channels.disconnected e (Name self)
-    let others = List.except (crashed :: List.map snd promises @ citations @ List.map fst queues) all
+
+    let others =
+        List.except (crashed :: List.map snd promises @ citations @ List.map fst queues) all
 
     let uncited (variable: string) : Expr =
         let isOfOther (via: Expr) : Expr =
@@ -215,7 +217,11 @@ let private crashAction (e: Emission) (all: string list) : Definition =
                   isIn (Name self) (Name(stateName e "mayCrash"))
                   Infix("\\notin", Name self, Name crashed)
                   equal (Prime(Name crashed)) (Infix("\\cup", Name crashed, Set [ Name self ]))
-                  conj (forgotten @ List.map uncited citations @ [ for name, rest in queues -> equal (Prime(Name name)) rest ])
+                  conj (
+                      forgotten
+                      @ List.map uncited citations
+                      @ [ for name, rest in queues -> equal (Prime(Name name)) rest ]
+                  )
                   Prefix("UNCHANGED", Tuple(others |> List.map Name))
               ]) with
         Comments = [ "A principal stops for good." ]

@@ -105,7 +105,14 @@ let private due
             |> List.map (fun d -> Guard(negate (Apply(d.Name, [ self; instance place t ]))))
 
         let instances =
-            setOfClauses (instance place t) (call @ clauses @ isPromised @ notFired e role self plan @ guards place t late @ hasEffect)
+            setOfClauses
+                (instance place t)
+                (call
+                 @ clauses
+                 @ isPromised
+                 @ notFired e role self plan
+                 @ guards place t late
+                 @ hasEffect)
 
         let name, comment = heading (e.Names.Global(Key.transition role t.Name, t.Name))
 
@@ -250,8 +257,12 @@ let private loss (e: Emission) (all: string list) (node: Plan.NodePlan) (record:
 let private lostMessage (e: Emission) (all: string list) (node: Plan.NodePlan) (link: Link) : Step =
     let role, budget = node.Node.Role, Mommie.Core.Syntax.Tree.RunBudget.Losses
     e.Names.StartDefinition()
-    let selfName, by, message = e.Names.Fresh "self", e.Names.Fresh "by", e.Names.Fresh "message"
-    let self, queues, count = Name selfName, Channels.variable e link, stateName e (Counters.key budget)
+
+    let selfName, by, message =
+        e.Names.Fresh "self", e.Names.Fresh "by", e.Names.Fresh "message"
+
+    let self, queues, count =
+        Name selfName, Channels.variable e link, stateName e (Counters.key budget)
 
     let effects =
         [
@@ -266,7 +277,8 @@ let private lostMessage (e: Emission) (all: string list) (node: Plan.NodePlan) (
             Exists([ bound message (Channels.heads e link (Name by) self) ], conj effects)
         )
 
-    let name = e.Names.Global($"lose {role} {Links.name link}", "Lose" + legal (Links.name link))
+    let name =
+        e.Names.Global($"lose {role} {Links.name link}", "Lose" + legal (Links.name link))
 
     {
         Role = role
@@ -463,7 +475,11 @@ let fairness (e: Emission) (step: Step) : Definition option =
         let self = Name selfName
         let set = Apply(owed.Name, [ self ])
         let renewals = Clocks.renewals e step.Role step.Definition.Name
-        let taken = [ for action in step.Definition.Name :: rivals e step -> Apply(action, [ self ]) ]
+
+        let taken =
+            [
+                for action in step.Definition.Name :: rivals e step -> Apply(action, [ self ])
+            ]
 
         let formula =
             if step.Once then
@@ -472,16 +488,7 @@ let fairness (e: Emission) (step: Step) : Definition option =
                 Or
                     [
                         Prefix("[]", Prefix("<>", equal set (Set [])))
-                        Prefix(
-                            "[]",
-                            Prefix(
-                                "<>",
-                                Angle(
-                                    Or(taken @ [ Infix("#", Prime set, set) ]),
-                                    Name "vars"
-                                )
-                            )
-                        )
+                        Prefix("[]", Prefix("<>", Angle(Or(taken @ [ Infix("#", Prime set, set) ]), Name "vars")))
                         // A renewal may leave the state unchanged, and no formula can say that such a step is taken. But one that is
                         // taken infinitely often is also enabled infinitely often, so every fair run satisfies this.
                         for renewal in renewals do

@@ -158,7 +158,8 @@ let allocate (e: Emission) =
         |> ignore
 
     for link in Channels.links e do
-        named e (Key.state (Channels.key link)) ("queues" + legal (Links.name link)) |> ignore
+        named e (Key.state (Channels.key link)) ("queues" + legal (Links.name link))
+        |> ignore
 
     for record in Retires.records e do
         named e (Key.state (Retires.key record)) ("retired" + legal record) |> ignore

@@ -233,7 +233,12 @@ let stateVariables (e: Emission) : StateVariable list =
         for link in Channels.links e do
             e.Names.StartDefinition()
             let types = String.concat ", " link.Carries
-            yield variable (Channels.key link) $"the messages of LINK {types}, by issuer and verifier" (Channels.initial e link)
+
+            yield
+                variable
+                    (Channels.key link)
+                    $"the messages of LINK {types}, by issuer and verifier"
+                    (Channels.initial e link)
 
         for record in e.Plan.Published do
             yield variable ("published " + record) $"the {record} statements of honest issuers" (Set [])

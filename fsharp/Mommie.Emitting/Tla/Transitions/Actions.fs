@@ -94,10 +94,21 @@ let private consumption (place: Scope) (t: Transition) : Consumption =
     let e, budget = place.Emission, RunBudget.Duplicates
 
     match Mommie.Core.Model.Links.takenBy e.Program t with
-    | None -> { Clauses = []; Counted = []; Begin = id }
+    | None ->
+        {
+            Clauses = []
+            Counted = []
+            Begin = id
+        }
     | Some(p, _) ->
         let issuer = expr place (Mommie.Core.Model.Links.issuerOf p)
-        let isLie = [ if e.Plan.Byzantine then isIn issuer (byz e) ]
+
+        let isLie =
+            [
+                if e.Plan.Byzantine then
+                    isIn issuer (byz e)
+            ]
+
         let take = Channels.take p.Record issuer (lazy local place p.Binder.Value.Name)
 
         if List.contains budget (Plan.countedBudgets e.Plan) then
@@ -106,11 +117,18 @@ let private consumption (place: Scope) (t: Transition) : Consumption =
 
             {
                 Clauses = [ Bind(again, If(mayStay, Name "BOOLEAN", Set [ Bool false ])) ]
-                Counted = [ count, equal (Prime(Name count)) (If(Name again, Infix("+", Name count, Int 1L), Name count)) ]
+                Counted =
+                    [
+                        count, equal (Prime(Name count)) (If(Name again, Infix("+", Name count, Int 1L), Name count))
+                    ]
                 Begin = take (Name again :: isLie)
             }
         else
-            { Clauses = []; Counted = []; Begin = take isLie }
+            {
+                Clauses = []
+                Counted = []
+                Begin = take isLie
+            }
 
 /// A transition as an action of `self`.
 let private action

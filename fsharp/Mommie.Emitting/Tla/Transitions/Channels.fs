@@ -33,7 +33,11 @@ let initial (e: Emission) (link: Link) : Expr =
         nodes |> List.map (fun n -> roleSet e n.Role) |> List.reduce union
 
     let pairs =
-        Cross [ members (Links.senders e.Program link); members (Links.receivers e.Program link) ]
+        Cross
+            [
+                members (Links.senders e.Program link)
+                members (Links.receivers e.Program link)
+            ]
 
     Function([ bound (e.Names.Fresh "pair") pairs ], empty link.IsOrdered)
 
@@ -48,7 +52,10 @@ let shown (e: Emission) (record: string) (issuer: Expr) (verifier: Expr) : Expr 
     match tryFind e record with
     | Some link ->
         let m = e.Names.Fresh "message"
-        let ofType = Filter(bound m (heads e link issuer verifier), equal (item (Name m) 1) (String record))
+
+        let ofType =
+            Filter(bound m (heads e link issuer verifier), equal (item (Name m) 1) (String record))
+
         Image(item (Name m) 2, [ bound m ofType ])
     | None -> Set []
 
@@ -91,7 +98,14 @@ let take (record: string) (issuer: Expr) (value: Lazy<Expr>) (stays: Expr list) 
         let taken = without e link issuer r.Scope.Self (lazy message record value.Value)
 
         { r with
-            Pool = r.Pool.Add(key link, (if stays.IsEmpty then taken else If(disj stays, Name(variable e link), taken)))
+            Pool =
+                r.Pool.Add(
+                    key link,
+                    (if stays.IsEmpty then
+                         taken
+                     else
+                         If(disj stays, Name(variable e link), taken))
+                )
         }
     | None -> r
 
@@ -111,7 +125,10 @@ let afterRestart (e: Emission) (self: Expr) : (string * Expr) list =
 /// An operator on the queues `q` of a link, or on one queue `s`: its parameters, its body and its comment.
 let private operator (e: Emission) (isOrdered: bool) (which: string) : string list * Expr * string =
     let q, s, p = e.Names.Fresh "q", e.Names.Fresh "s", e.Names.Fresh "p"
-    let n, v, m, x = e.Names.Fresh "n", e.Names.Fresh "V", e.Names.Fresh "m", e.Names.Fresh "x"
+
+    let n, v, m, x =
+        e.Names.Fresh "n", e.Names.Fresh "V", e.Names.Fresh "m", e.Names.Fresh "x"
+
     let queue, pairs = At(Name q, Name p), Prefix("DOMAIN", Name q)
     let isEnd (index: int) : Expr = equal (item (Name p) index) (Name n)
 
@@ -149,7 +166,10 @@ let private operator (e: Emission) (isOrdered: bool) (which: string) : string li
         "The prefixes of s."
     | "Parts" ->
         let previous = Tuple [ item (Name x) 1; Infix("-", item (Name x) 2, Int 1L) ]
-        let isBag = Forall([ bound x (Name v) ], disj [ equal (item (Name x) 2) (Int 1L); isIn previous (Name v) ])
+
+        let isBag =
+            Forall([ bound x (Name v) ], disj [ equal (item (Name x) 2) (Int 1L); isIn previous (Name v) ])
+
         [ s ], Filter(bound v (Prefix("SUBSET", Name s)), isBag), "The bags within s."
     | _ ->
         let outgoing = Filter(bound p pairs, isEnd 1)
@@ -168,19 +188,28 @@ let private operator (e: Emission) (isOrdered: bool) (which: string) : string li
 let private longest (e: Emission) : Expr =
     let lengths (link: Link) : Expr =
         let p, queues = e.Names.Fresh "p", Name(variable e link)
-        Image(Apply((if link.IsOrdered then "Len" else "Cardinality"), [ At(queues, Name p) ]), [ bound p (Prefix("DOMAIN", queues)) ])
+
+        Image(
+            Apply((if link.IsOrdered then "Len" else "Cardinality"), [ At(queues, Name p) ]),
+            [ bound p (Prefix("DOMAIN", queues)) ]
+        )
 
     let all, n, k = e.Names.Fresh "lengths", e.Names.Fresh "n", e.Names.Fresh "k"
 
     Let(
-        [ define all [] (List.fold union (Set [ Int 0L ]) (List.map lengths (links e))) ],
+        [
+            define all [] (List.fold union (Set [ Int 0L ]) (List.map lengths (links e)))
+        ],
         Choose(bound n (Name all), Forall([ bound k (Name all) ], Infix("<=", Name k, Name n)))
     )
 
 /// The definition of an operator that this module has asked for.
 let definition (e: Emission) (name: string) (words: string array) : Definition option =
     let commented (parameters: string list, body: Expr, comment: string) : Definition option =
-        Some { define name parameters body with Comments = [ comment ] }
+        Some
+            { define name parameters body with
+                Comments = [ comment ]
+            }
 
     match words with
     | [| "queue"; "longest" |] -> commented ([], longest e, "The length of the longest queue.")

@@ -150,7 +150,11 @@ let private relay (scope: Scope) (program: Program) sites (l: Line) (stageName: 
 
 /// Whether the line covers no linked type. Reports it otherwise.
 let avoidsLinks (scope: Scope) (program: Program) (l: Line) : bool =
-    match program.Links |> List.collect _.Carries |> List.tryFind (fun record -> Option.forall ((=) record) l.Record) with
+    match
+        program.Links
+        |> List.collect _.Carries
+        |> List.tryFind (fun record -> Option.forall ((=) record) l.Record)
+    with
     | Some record ->
         scope.Error(
             "MOM3043",

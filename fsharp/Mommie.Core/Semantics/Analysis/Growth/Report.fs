@@ -305,9 +305,12 @@ let private ofRecord (analysis: Analysis) (isRead: bool) (isPublished: bool) (re
         Bounded "its finitely many values"
     else
         let received =
-            if not isRead then None
-            elif isMessage then Some(Bounded "its link, as long as each message is taken")
-            else Some(ofReceived analysis record)
+            if not isRead then
+                None
+            elif isMessage then
+                Some(Bounded "its link, as long as each message is taken")
+            else
+                Some(ofReceived analysis record)
 
         let own =
             if isPublished then

@@ -217,7 +217,8 @@ type Firing(started: Started) =
     let countDuplicate (state: View) (next: View) : unit =
         next[duplicates.At] <- ofInt (state[duplicates.At].Number + 1L)
 
-    let messageOf (record: string) : Used = ctx.Used.Find(fun u -> u.Record = record)
+    let messageOf (record: string) : Used =
+        ctx.Used.Find(fun u -> u.Record = record)
 
     /// Fires with a message. A lie is not used up, and a duplicate leaves the message in its queue. Only a message whose issuer is
     /// still running is due.

@@ -12,9 +12,11 @@ let empty (queue: LinkQueue) : Value =
     if queue.Link.IsOrdered then emptySeq else emptySet
 
 let private copies (contents: Value) (message: Value) : int =
-    contents.Items |> Array.sumBy (fun item -> if Value.Same(item.Items[0], message) then 1 else 0)
+    contents.Items
+    |> Array.sumBy (fun item -> if Value.Same(item.Items[0], message) then 1 else 0)
 
-let private copy (message: Value) (number: int) : Value = tuple [| message; ofInt (int64 number) |]
+let private copy (message: Value) (number: int) : Value =
+    tuple [| message; ofInt (int64 number) |]
 
 /// Every message, the head of an ordered queue first.
 let messages (queue: LinkQueue) (contents: Value) : Value[] =
@@ -46,10 +48,13 @@ let remove (queue: LinkQueue) (contents: Value) (head: Value) : Value =
 /// What may be left of a queue after its issuer has restarted: any prefix, or without order any part.
 let private remnants (queue: LinkQueue) (contents: Value) : Value list =
     if queue.Link.IsOrdered then
-        [ for length in contents.Items.Length .. -1 .. 0 -> ofSeq (Array.take length contents.Items) ]
+        [
+            for length in contents.Items.Length .. -1 .. 0 -> ofSeq (Array.take length contents.Items)
+        ]
     else
         (([ emptySet ], messages queue contents)
-         ||> Array.fold (fun parts message -> List.distinct ([ for part in parts -> append queue part message ] @ parts)))
+         ||> Array.fold (fun parts message ->
+             List.distinct ([ for part in parts -> append queue part message ] @ parts)))
 
 /// The queues that carry a record type, by the number of the principal at one of their ends.
 let by (endOf: LinkQueue -> Value) (world: World) (record: string) : LinkQueue[][] =

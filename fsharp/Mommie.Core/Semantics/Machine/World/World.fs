@@ -269,7 +269,8 @@ let private placeCounters (take: unit -> int) (plan: Plan) : CounterPlaces =
 
 let private placeQueues (take: unit -> int) (program: Program) (roles: Map<string, Value>) : LinkQueue[] =
     let members (nodes: Node list) : Value list =
-        nodes |> List.collect (fun n -> List.ofArray (defaultArg (roles.TryFind n.Role) emptySet).Items)
+        nodes
+        |> List.collect (fun n -> List.ofArray (defaultArg (roles.TryFind n.Role) emptySet).Items)
 
     [|
         for link in program.Links do

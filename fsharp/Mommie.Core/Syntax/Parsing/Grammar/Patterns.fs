@@ -263,7 +263,9 @@ let beginsLink (s: Stream) : bool =
     peekText s = "LINK"
     && peekAt s 1 = Tokens.Identifier
     && not s.UserState.IsRelay
-    && (peekAt s 2 = ',' || peekAt s 2 = ';' || textAt s 2 = "UNORDERED" && peekAt s 3 = ';')
+    && (peekAt s 2 = ','
+        || peekAt s 2 = ';'
+        || textAt s 2 = "UNORDERED" && peekAt s 3 = ';')
 
 /// Whether `REACHABLE n :` follows. REACHABLE is not reserved, and can be a binder.
 let beginsReachable (s: Stream) : bool =

@@ -103,7 +103,8 @@ let private interrupting (steps: Step list) : Watched =
     }
 
 /// Whether the instances have timers. The runtime pauses a REPEATS with one.
-let isTimed (t: Transition) : bool = t.Delay.IsSome || t.Recurrence.IsRepeats
+let isTimed (t: Transition) : bool =
+    t.Delay.IsSome || t.Recurrence.IsRepeats
 
 /// Another instance may become enabled, and a delay ends when a condition fails.
 let private afterwards (t: Transition) (hasChoices: bool) (groups: string list) (steps: Step list) : Wait list =

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using Mommie.Api;
 
 namespace Mommie.Cli.Rendering;
@@ -34,6 +35,7 @@ internal sealed class TraceDiagram
         (string Issuer, string Value),
         List<(int Step, int Y, StepStatement Statement)>
     > published = [];
+    private readonly Dictionary<(string Issuer, string Value, string Node), int> uses = [];
     private readonly Dictionary<int, List<string>> arrowsOf = [];
     private int arrowCount;
 
@@ -176,7 +178,7 @@ internal sealed class TraceDiagram
         foreach (var (statement, style) in step.Used.Select(s => (s, "")).Concat(told.Known.Select(s => (s, " known"))))
         {
             var sources = published.GetValueOrDefault((statement.Issuer, statement.Value), []);
-            var index = Math.Max(0, sources.FindIndex(source => source.Statement.Verifiers.Contains(step.Node)));
+            var index = SourceOf(statement, step.Node, sources.ConvertAll(source => source.Statement));
             if (sources.Count > 0 && statement.Issuer != step.Node)
                 DrawArrow(statement, style, (sources[index].Step, sources[index].Y + BoxHeight), (step, y));
             else if (sources.Count == 0 && statement.Issuer != step.Node)
@@ -188,6 +190,14 @@ internal sealed class TraceDiagram
             published.TryAdd((statement.Issuer, statement.Value), []);
             published[(statement.Issuer, statement.Value)].Add((step.Number, y, statement));
         }
+    }
+
+    // Equal messages of a link are taken in the order of their sends. Any other statement is sent to a node only once.
+    private int SourceOf(StepStatement used, string node, List<StepStatement> sources)
+    {
+        var earlier = CollectionsMarshal.GetValueRefOrAddDefault(uses, (used.Issuer, used.Value, node), out _)++;
+        var addressed = sources.Index().Where(source => source.Item.Verifiers.Contains(node));
+        return addressed.Take(earlier + 1).LastOrDefault().Index;
     }
 
     private void DrawArrow(StepStatement statement, string style, (int Step, int Y) from, (TraceStep Step, int Y) to)

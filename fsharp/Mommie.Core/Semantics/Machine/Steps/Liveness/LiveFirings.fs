@@ -131,7 +131,10 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
 
                     let forRivals =
                         if move.Does.IsSome then
-                            [ for rival in rivals[instance.Plan.Node.Role][t.Index] -> { does with Transition = rival } ]
+                            [
+                                for rival in rivals[instance.Plan.Node.Role][t.Index] ->
+                                    { does with Transition = rival }
+                            ]
                         else
                             []
 

@@ -4,13 +4,7 @@ namespace Mommie.Runtime.Nodes.Matching;
 public sealed partial class StatementTable<TRecord>
 {
     /// <summary>Tells the witness of a message that a firing has taken. Messages arrive in any order, but are taken in theirs.</summary>
-    internal void Report(Held<TRecord> message)
-    {
-        if (message.Issuer != core.Me)
-        {
-            core.Witness?.Held(core.Me, StatementOf(message.Said));
-        }
-    }
+    internal void Report(Held<TRecord> message) => core.Witness?.Held(core.Me, StatementOf(message.Said));
 
     internal void Consume(Held<TRecord> message)
     {
