@@ -29,6 +29,7 @@ internal static class CommandLine
         new("Check", "explore", ExploreCommand.Build),
         new("Check", "trace", TraceCommand.Build),
         new("Check", "replay", ReplayCommand.Build),
+        new("Check", "drive", DriveCommand.Build),
         new("Check", "mechanisms", MechanismsCommand.Build),
         new("Generate", "new", NewCommand.Build),
         new("Generate", "emit-tla", EmitTlaCommand.Build),

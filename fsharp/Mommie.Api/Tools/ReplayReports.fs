@@ -117,14 +117,14 @@ module internal ReplayReports =
         }
 
     /// A run whose principals and constants are those of no MODEL brings its own.
-    let private withSetting (program: SourceText) (setting: string) : SourceText =
+    let withSetting (program: SourceText) (setting: string) : SourceText =
         if setting = "" then
             program
         else
             program.WithText(program.Text + "\n" + setting + "\n")
 
     /// Whether the span lies in such a MODEL, which stands in no file.
-    let private isInSetting (program: SourceText) (span: Mommie.Core.Text.Span) : bool =
+    let isInSetting (program: SourceText) (span: Mommie.Core.Text.Span) : bool =
         span.File = program.Path
         && span.StartLine > program.Text.TrimEnd().Split('\n').Length
 

@@ -14,6 +14,10 @@ internal sealed class Dice(ulong seed)
     /// <summary>Other dice: the same for the same seed and number.</summary>
     internal Dice Other(int number) => new(Mix(unchecked(origin ^ (Step * (ulong)(number + 1)))));
 
+    /// <summary>A swarm weight: a power of two that the seed and the name decide, so that a new name changes no other weight.</summary>
+    internal int Weight(string name, int mostDoublings) =>
+        1 << name.Aggregate(this, (own, letter) => own.Other(letter)).Next(mostDoublings + 1);
+
     /// <summary>Any number of 64 bits.</summary>
     internal ulong Next() => Mix(state = unchecked(state + Step));
 

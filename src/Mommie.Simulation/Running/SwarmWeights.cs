@@ -41,7 +41,5 @@ internal sealed class SwarmWeights(SimulatedSystem system, Dice? dice)
         return inputs.First(input => (rest -= WeightOf(input, MostInputDoublings)) < 0);
     }
 
-    // By name, so that adding a heartbeat to a program changes no other weight.
-    private int WeightOf(string name, int mostDoublings) =>
-        dice is null ? 1 : 1 << name.Aggregate(dice, (own, letter) => own.Other(letter)).Next(mostDoublings + 1);
+    private int WeightOf(string name, int mostDoublings) => dice?.Weight(name, mostDoublings) ?? 1;
 }

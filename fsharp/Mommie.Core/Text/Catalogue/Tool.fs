@@ -238,4 +238,33 @@ let entries: CatalogueEntry list =
              input. MOMMIE_STACKTRACE=1 prints the stack trace."
             "no known example"
             ""
+        entry
+            "MOM8201"
+            "a driven node broke the protocol"
+            "A node of `mommie drive` could not be started, printed something that is not a message of the protocol, \
+             or printed too much in one step. Standard output is for the protocol alone, so send the node's own \
+             logging to standard error."
+            "mommie drive Terms.mommie -- echo hello"
+            "driving.md, When a node misbehaves"
+        entry
+            "MOM8202"
+            "a driven node exited or hung"
+            "A node of `mommie drive` ended by itself, or did not finish a step within `--step-timeout`. The message \
+             shows the step and the node's last output. A node must end each step with `done`, and flush."
+            "mommie drive Terms.mommie -- sleep 100"
+            "driving.md, When a node misbehaves"
+        entry
+            "MOM8203"
+            "the implementation is not deterministic"
+            "The same moves gave another log, so `mommie drive` kept the failing run instead of shrinking it. The \
+             failure stands. Take time from `tick` and `timeout`, and random numbers from the seed in `init`."
+            "mommie drive Terms.mommie -- python3 reads-the-clock.py"
+            "driving.md, Determinism"
+        entry
+            "MOM8204"
+            "the schedule cannot be used"
+            "`--schedule` takes a file that `mommie drive` has written for the same principals. Each line after the \
+             header is one move."
+            "mommie drive Terms.mommie --schedule run.ndjson -- python3 node.py"
+            "driving.md, Repeat a failure"
     ]

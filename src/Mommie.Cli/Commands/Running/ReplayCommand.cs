@@ -10,7 +10,7 @@ namespace Mommie.Cli.Commands;
 internal static class ReplayCommand
 {
     /// <summary>The most steps on a page, which shows the state after each.</summary>
-    private const int MostStepsDrawn = 500;
+    internal const int MostStepsDrawn = 500;
 
     /// <summary>The command.</summary>
     internal static Command Build(Session session)

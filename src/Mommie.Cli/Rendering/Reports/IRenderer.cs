@@ -44,6 +44,10 @@ internal interface IRenderer
     void Replay(ReplaySummary summary) =>
         Diagnostics([.. summary.Report.Diagnostics, .. LeftOut.Remarks(summary.Shortfalls)], summary.Code);
 
+    /// <summary>What <c>drive</c> found.</summary>
+    void Drive(DriveSummary summary) =>
+        Diagnostics([.. summary.Report.Diagnostics, .. LeftOut.Remarks(summary.Report.LeftOut)], summary.Report.Code);
+
     /// <summary>The result file that a shard has written.</summary>
     void Shard(string file, string summary) =>
         Diagnostics(

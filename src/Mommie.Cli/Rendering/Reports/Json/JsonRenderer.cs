@@ -49,6 +49,15 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         });
 
     /// <inheritdoc/>
+    public void Drive(DriveSummary summary) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(summary.Report.Code));
+            WriteDiagnostics(json, summary.Report.Diagnostics);
+            summary.Write(json);
+        });
+
+    /// <inheritdoc/>
     public void Explanations(IReadOnlyList<Explanation> explanations, IReadOnlyList<Concept> concepts) =>
         Write(json =>
         {

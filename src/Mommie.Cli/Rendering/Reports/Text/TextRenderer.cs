@@ -52,6 +52,14 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     }
 
     /// <inheritdoc/>
+    public void Drive(DriveSummary summary)
+    {
+        Diagnostics(summary.Report.Diagnostics, summary.Report.Code);
+        foreach (var line in summary.Lines)
+            Line(Words.Printable(line));
+    }
+
+    /// <inheritdoc/>
     public void Verification(VerifyReport report, bool whole = false, bool verbose = false) =>
         VerificationText.Write(report, whole, verbose);
 

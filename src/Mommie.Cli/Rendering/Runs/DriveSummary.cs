@@ -1,0 +1,90 @@
+using System.Text.Json;
+using Mommie.Cluster.Driving;
+
+namespace Mommie.Cli.Rendering;
+
+/// <summary>What <c>drive</c> says besides its diagnostics.</summary>
+/// <param name="Report">The result.</param>
+/// <param name="Log">The file with the log of the run that is shown; null if none was written.</param>
+/// <param name="ScheduleFile">The file with its schedule; null if there is none.</param>
+/// <param name="Repeat">The command that repeats it, if it failed or is undecided.</param>
+internal sealed record DriveSummary(DriveReport Report, string? Log, string? ScheduleFile, string? Repeat)
+{
+    private const int MostMovesListed = 60;
+    private const int MostKindsListed = 10;
+
+    internal IEnumerable<string> Lines =>
+        [
+            .. Report.Shown is { Failure: not null } failed ? OfFailure(failed) : OfSearch(),
+            .. LeftOut.Lines(Report.LeftOut),
+            .. Repeat is null ? [] : new[] { $"to repeat it: {Repeat}" },
+        ];
+
+    internal void Write(Utf8JsonWriter json)
+    {
+        json.WriteString("model", Report.Model);
+        json.WriteNumber("runs", Report.Runs);
+        json.WriteNumber("undecidedRuns", Report.UndecidedRuns);
+        json.WriteNumber("events", Report.Events);
+        json.WriteStartObject("coverage");
+        foreach (var (transition, runs) in Report.Coverage)
+            json.WriteNumber(transition, runs);
+        json.WriteEndObject();
+        JsonRenderer.Strings(json, "unexercised", Report.Unexercised);
+        JsonRenderer.Strings(json, "holding", Report.Holding);
+        JsonRenderer.Strings(json, "withoutRecord", Report.Unrecorded);
+        LeftOut.Write(json, Report.LeftOut);
+        json.WriteString("log", Log);
+        json.WriteString("schedule", ScheduleFile);
+        json.WriteString("repeat", Repeat);
+        if (Report.Shown is not { Failure: not null } failed)
+        {
+            json.WriteNull("failure");
+            return;
+        }
+
+        json.WriteStartObject("failure");
+        json.WriteNumber("seed", failed.Run.Schedule.Seed);
+        json.WriteNumber("originalMoves", Report.OriginalMoves);
+        JsonRenderer.List(json, "moves", failed.Run.Schedule.Moves, move => Schedule.Write(json, move));
+        JsonRenderer.Strings(json, "standardError", failed.Run.Mishap?.LastErrors ?? []);
+        json.WriteEndObject();
+    }
+
+    private IEnumerable<string> OfFailure(JudgedRun failed)
+    {
+        if (failed.Mishap is { LastErrors.Count: > 0 } mishap)
+        {
+            yield return $"the standard error of {mishap.Node} ends with:";
+            foreach (var line in mishap.LastErrors)
+                yield return $"  {line}";
+        }
+
+        var (seed, moves) = failed.Run.Schedule;
+        if (moves.Count == 0 || failed.Code != ExitCode.Refuted)
+            yield break;
+        var shrunk = moves.Count < Report.OriginalMoves ? $", shrunk from {Words.Number(Report.OriginalMoves)}" : "";
+        var last = moves.Count > MostMovesListed ? $"; the last {MostMovesListed} are" : "";
+        yield return $"seed {seed} fails in {Words.Count(moves.Count, "move")}{shrunk}{last}:";
+        foreach (var (i, move) in moves.Index().TakeLast(MostMovesListed))
+            yield return $"{i + 1,4}. {move.Text}";
+    }
+
+    private IEnumerable<string> OfSearch()
+    {
+        if (Report.Runs == 0)
+            yield break;
+        var verdict =
+            Report.UndecidedRuns == 0
+                ? "all valid"
+                : $"{Words.Count(Report.UndecidedRuns, "run")} undecided, first with seed {Report.Shown!.Run.Schedule.Seed}";
+        yield return $"{Words.Count(Report.Runs, "run")} of MODEL {Report.Model}, {Words.Count(Report.Events, "event")}: {verdict}";
+        if (Report.Holding.Count > 0)
+            yield return $"holds in the runs that were tried: {string.Join(", ", Report.Holding)}";
+        yield return Report.Unexercised.Count == 0
+            ? "every transition was exercised"
+            : $"never exercised: {string.Join(", ", Report.Unexercised)}";
+        if (Report.Unrecorded.Count > 0)
+            yield return $"delivered unchecked, without a record: {string.Join(", ", Report.Unrecorded.Take(MostKindsListed).Select(Words.Short))}{(Report.Unrecorded.Count > MostKindsListed ? ", ..." : "")}";
+    }
+}

@@ -1,0 +1,206 @@
+using System.Diagnostics;
+using Mommie.Api;
+using Mommie.Simulation;
+
+namespace Mommie.Cluster.Driving;
+
+/// <summary><c>mommie drive</c>: random runs of an implementation until one fails, and then a short one (docs/adr/0098-driving.md).</summary>
+/// <param name="program">What the implementation must follow.</param>
+/// <param name="subject">The implementation.</param>
+/// <param name="options">How to search.</param>
+/// <param name="show">Takes a line of progress.</param>
+/// <param name="cancel">Ends the search, which then reports what it has.</param>
+internal sealed class Driver(
+    SourceText program,
+    Subject subject,
+    DriveOptions options,
+    Action<string> show,
+    CancellationToken cancel
+)
+{
+    private readonly Judge judge = new(program, options.LogPath, options.MaxStates, cancel);
+    private readonly Coverage coverage = new(subject.Model.Transitions);
+    private readonly SortedSet<string> unrecorded = new(StringComparer.Ordinal);
+    private readonly List<Diagnostic> warnings = [];
+    private readonly List<Shortfall> leftOut = [];
+    private IReadOnlyList<string>? holding;
+    private JudgedRun? shown;
+    private int originalMoves;
+    private int runs;
+    private int undecided;
+    private long events;
+
+    internal DriveReport Run()
+    {
+        try
+        {
+            if (options.Schedule is { } schedule)
+                Repeat(schedule);
+            else
+                Search();
+            if (options.StepsShown > 0 && shown is not null)
+                shown = shown with
+                {
+                    Replay = judge.Of(shown.Run, stepsShown: options.StepsShown).Replay,
+                };
+        }
+        catch (OperationCanceledException) when (cancel.IsCancellationRequested)
+        {
+            warnings.Add(Interruption.Warning());
+        }
+
+        var fails = shown?.Failure is not null;
+        return new()
+        {
+            Model = subject.Model.Name,
+            Code =
+                fails ? shown!.Code
+                : undecided > 0 || warnings.Count > 0 ? ExitCode.Undecided
+                : ExitCode.Ok,
+            Diagnostics = [.. Findings(), .. warnings],
+            Runs = runs,
+            UndecidedRuns = undecided,
+            Events = events,
+            Coverage = coverage.Counts,
+            Holding = fails ? [] : holding ?? [],
+            Unrecorded = [.. unrecorded],
+            LeftOut = leftOut,
+            Shown = shown,
+            OriginalMoves = originalMoves,
+        };
+    }
+
+    private void Search()
+    {
+        var began = Stopwatch.GetTimestamp();
+        do
+        {
+            var seed = (int)(((long)options.Seed + runs) & int.MaxValue);
+            var dice = new Dice((ulong)seed);
+            var swarm = coverage.NextSwarm(dice.Other(0));
+            var environment = new RandomEnvironment(subject.Model, options.Faults, swarm, dice.Other(1));
+            var exercised = coverage.Counts.Count(c => c.Runs > 0);
+            show(
+                $"seed {seed}: {Words.Count(events, "event")} so far, {exercised} of {Words.Count(coverage.Counts.Count, "transition")} exercised"
+            );
+            Count(judge.Of(DrivenRun.Record(subject, seed, run => environment.Play(run, options.Moves, cancel))), swarm);
+        } while (shown!.Failure is null && runs < options.Runs && Stopwatch.GetElapsedTime(began) < options.TimeLimit);
+
+        // Each attempt to shrink a hang would wait for the timeout.
+        if (shown.Code == ExitCode.Refuted && shown.Mishap?.Cause.Kind != Misbehaviour.Hang && options.ShrinkRuns > 0)
+            Shrink(shown);
+    }
+
+    private void Repeat(Schedule schedule)
+    {
+        var recording = Follow(schedule);
+        Count(judge.Of(recording), new(0));
+        var made = recording.Schedule.Moves.Count;
+        if (shown!.Failure is null && made < schedule.Moves.Count)
+            Warn(
+                "MOM8204",
+                $"the run stopped before move {made + 1} of {schedule.Moves.Count}, which is not possible: {schedule.Moves[made].Text}",
+                "The implementation or the options have changed since the schedule was written. Search again without --schedule."
+            );
+    }
+
+    private Recording Follow(Schedule schedule) =>
+        DrivenRun.Record(subject, schedule.Seed, run => _ = schedule.Moves.All(run.TryMake));
+
+    private void Count(JudgedRun judged, Dice swarm)
+    {
+        runs++;
+        events += judged.Run.Events;
+        unrecorded.UnionWith(judged.Run.Unrecorded);
+        if (judged.Failure is not null || undecided == 0)
+            (shown, originalMoves) = (judged, judged.Run.Schedule.Moves.Count);
+        if (judged.Failure is not null || judged.Replay is not { } replay)
+            return;
+        if (judged.Code == ExitCode.Undecided)
+            undecided++;
+        if (replay.Accepted)
+            coverage.Add(swarm, replay.Unexercised);
+        holding = [.. (holding ?? replay.Holding).Intersect(replay.Holding)];
+        // One example for each budget. `replay` has the options that raise them.
+        foreach (var shortfall in replay.LeftOut.Where(s => leftOut.All(known => known.Budget != s.Budget)))
+            leftOut.Add(
+                new(
+                    shortfall.Budget,
+                    $"{shortfall.What}, first with seed {judged.Run.Schedule.Seed}",
+                    shortfall.Count,
+                    shortfall.Option.StartsWith("--max-states", StringComparison.Ordinal) ? shortfall.Option : ""
+                )
+            );
+    }
+
+    private void Shrink(JudgedRun found)
+    {
+        show($"seed {found.Run.Schedule.Seed} fails; repeating it");
+        if (!IsRepeatable(found.Run))
+            return;
+        var shrinker = new Shrinker(
+            subject,
+            judge,
+            found,
+            options.ShrinkRuns,
+            s => show($"shrinking {originalMoves} moves: {s.Best.Run.Schedule.Moves.Count} left, attempt {s.Attempts}")
+        );
+        try
+        {
+            shrinker.Shrink();
+        }
+        finally
+        {
+            // An interrupt keeps the shortest run so far.
+            shown = shrinker.Best;
+        }
+
+        if (!IsRepeatable(shrinker.Best.Run))
+            shown = found;
+        else if (shrinker.IsCutShort)
+            leftOut.Add(
+                new(
+                    "shrink-runs",
+                    $"shorter schedules than {Words.Count(shrinker.Attempts, "attempt")} have found",
+                    shrinker.Attempts,
+                    $"--shrink-runs {4L * options.ShrinkRuns}"
+                )
+            );
+    }
+
+    private bool IsRepeatable(Recording first)
+    {
+        var second = Follow(first.Schedule);
+        if (first.Log.SequenceEqual(second.Log) && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
+            return true;
+        var lines = first.Log.AsSpan(0, first.Log.CommonPrefixLength(second.Log)).Count((byte)'\n');
+        var move = lines - subject.Model.Nodes.Count;
+        Warn(
+            "MOM8203",
+            $"the implementation is not deterministic: the same schedule gave another log {(move < 1 ? "at the start" : $"in move {move}")}, so the run is kept as it was found",
+            "Take time only from `tick` and `timeout`, and random numbers from the seed in `init`. Do not depend on threads or on the order of a hash table."
+        );
+        return false;
+    }
+
+    private void Warn(string code, string message, string fix) =>
+        warnings.Add(Diagnostic.Create(code, Severity.Warning, SourceSpan.WholeFile(""), message, fix));
+
+    private IReadOnlyList<Diagnostic> Findings()
+    {
+        if (shown?.Mishap is not { } mishap)
+            return shown?.Replay?.Diagnostics ?? [];
+        var moves = shown.Run.Schedule.Moves;
+        var when = mishap.IsAtStart ? "at the start" : $"in move {moves.Count} ({moves[^1].Text})";
+        return
+        [
+            Diagnostic.Create(
+                shown.Failure!,
+                Severity.Error,
+                SourceSpan.WholeFile(""),
+                $"{when}, {mishap.Node} {mishap.Cause.Message}",
+                mishap.Cause.Fix
+            ),
+        ];
+    }
+}
