@@ -17,6 +17,12 @@ type LogStream =
 /// What `replay` does besides validating.
 [<Sealed>]
 type ReplayOptions() =
+    /// The MODEL of plain logs whose headers name none. With it, they need no header.
+    member val Model: string | null = null with get, set
+
+    /// Whether the logs are translations by a `LogMap`, which need no header.
+    member val IsMapped: bool = false with get, set
+
     /// Whether to evaluate the program's INVARIANTs along a run of real nodes.
     member val ChecksInvariants: bool = false with get, set
 
@@ -33,6 +39,10 @@ type ReplayOptions() =
     /// Takes what is being done, if it is not validating, how much of that is done, and the total, or 0 if that is unknown.
     member val Progress: System.Action<string, int, int> =
         System.Action<string, int, int>(fun _ _ _ -> ()) with get, set
+
+    /// Takes how many events of plain logs are known to be valid, their total, and the line of the next one.
+    member val OnValid: System.Action<int, int, SourceSpan> =
+        System.Action<int, int, SourceSpan>(fun _ _ _ -> ()) with get, set
 
 /// The result of validating a trace or logs against a program.
 type ReplayReport =
@@ -58,6 +68,8 @@ type ReplayReport =
         Holding: IReadOnlyList<string>
         /// The fields of events that were ignored.
         Ignored: IReadOnlyList<string>
+        /// The number of the application's own lines in plain logs.
+        SkippedLines: int
         LeftOut: IReadOnlyList<Shortfall>
         /// The run up to a refusal or a violation, if steps were asked for.
         Run: TraceReport | null
@@ -93,6 +105,7 @@ module internal ReplayReports =
             Unexercised = [||]
             Holding = [||]
             Ignored = [||]
+            SkippedLines = 0
             LeftOut = [||]
             Run = null
             StepsOmitted = 0
@@ -128,6 +141,17 @@ module internal ReplayReports =
         span.File = program.Path
         && span.StartLine > program.Text.TrimEnd().Split('\n').Length
 
+    /// Moves a problem in such a MODEL to the file whose header has it.
+    let placedInHeader (program: SourceText) (header: string) (d: Problem) : Problem =
+        if isInSetting program d.Span then
+            { d with
+                Span = Load.wholeFile header
+                Message = "in the header's setting: " + d.Message
+                Fix = None
+            }
+        else
+            d
+
     let private ofValidIndex
         (program: SourceText)
         (header: string)
@@ -137,23 +161,17 @@ module internal ReplayReports =
         let loaded =
             Load.asReleased (withSetting program (defaultArg index.Header.Setting ""))
 
-        let placed (d: Problem) : Problem =
-            if isInSetting program d.Span then
-                { d with
-                    Span = Load.wholeFile header
-                    Message = "in the header's setting: " + d.Message
-                    Fix = None
-                }
-            else
-                d
+        let placed: Problem -> Problem = placedInHeader program header
 
         let asked: LogReplay.Options =
             {
+                Model = Option.ofObj options.Model
                 ChecksInvariants = options.ChecksInvariants
                 MaxStates = options.MaxStates
                 Amounts = Map [ for KeyValue(name, amount) in options.Budgets -> name, amount ]
                 StepsShown = options.StepsShown
                 Progress = fun doing count total -> options.Progress.Invoke(doing, count, total)
+                OnValid = fun count total next -> options.OnValid.Invoke(count, total, Convert.span next)
             }
 
         match loaded.Program |> Option.map (fun typed -> LogReplay.replay typed index asked) with
@@ -172,6 +190,7 @@ module internal ReplayReports =
                 Unexercised = Array.ofList report.Unexercised
                 Holding = Array.ofList report.Holding
                 Ignored = Array.ofList report.Ignored
+                SkippedLines = report.Skipped
                 Covered = Array.ofList report.Logged
                 Trusted = Array.ofList report.Trusted
                 LeftOut = Shortfalls.convert report.LeftOut
@@ -180,6 +199,7 @@ module internal ReplayReports =
     let ofLogs (program: SourceText) (logs: LogStream list) (options: ReplayOptions) : ReplayReport =
         match
             LogFiles.index
+                (isNull options.Model && not options.IsMapped)
                 (fun path line -> options.Progress.Invoke("reading " + path, line, 0))
                 (List.map sourceOf logs)
         with

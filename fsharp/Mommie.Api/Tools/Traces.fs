@@ -72,12 +72,23 @@ type Traces =
         ReplayReports.ofTraces program (List.ofSeq traces) options
 
     /// Whether a directory's file of this name is a log, a trace, or a rotated or compressed part of one.
-    static member IsLogName(path: string) : bool =
-        Mommie.Checking.Logs.LogParts.isLog path
+    static member IsLogName(path: string, isMapped: bool) : bool =
+        Mommie.Checking.Logs.LogParts.isLog isMapped path
 
-    /// Whether a file begins with the header of a plain log.
+    /// The same files, with the rotated parts of each log together, the oldest first.
+    static member InOrder(logs: IReadOnlyList<LogStream>) : IReadOnlyList<LogStream> =
+        Mommie.Checking.Logs.LogParts.grouped (fun (log: LogStream) -> log.LogPath) (List.ofSeq logs)
+        |> List.concat
+        |> Array.ofList
+        :> IReadOnlyList<LogStream>
+
+    /// Whether a file has the header of a plain log before its first event.
     static member IsPlain(log: LogStream) : bool =
-        Mommie.Checking.Logs.LogFiles.isPlain (ReplayReports.sourceOf log)
+        Mommie.Checking.Logs.LogFiles.saysIfPlain (ReplayReports.sourceOf log) = Some true
+
+    /// Whether it has the header of a trace there.
+    static member IsTagged(log: LogStream) : bool =
+        Mommie.Checking.Logs.LogFiles.saysIfPlain (ReplayReports.sourceOf log) = Some false
 
     /// Validates the plain logs of an implementation.
     static member ReplayLogs

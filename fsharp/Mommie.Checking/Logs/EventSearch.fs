@@ -49,7 +49,7 @@ type Notes =
 type Gap =
     | Send of Send
     | Output of name: string * arguments: Value
-    | Variable of place: int * logged: Value
+    | State of Observables.Observable * logged: Value
 
 /// A candidate within an event.
 [<NoEquality; NoComparison>]
@@ -93,9 +93,9 @@ let gaps (machine: NodeMachine) (event: Event) (notes: Notes) (c: Candidate) : G
         for KeyValue(name, count) in event.Emitted do
             for i in c.EmittedOf name .. count - 1 do
                 Gap.Output(name, event.Segment.Emissions[name][i])
-        for place, logged in event.Entry.Variables do
-            if not (Value.Same(c.State[place], logged)) then
-                Gap.Variable(place, logged)
+        for observable, logged in event.Entry.State do
+            if not (observable.Is(c.State, logged)) then
+                Gap.State(observable, logged)
     ]
 
 /// In the order of the search, one gap weighs as much as this many firings.

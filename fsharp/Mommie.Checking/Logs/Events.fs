@@ -11,6 +11,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Checking.Runs
 open Mommie.Checking.Logs.PlainValues
 open Mommie.Checking.Logs.LogFiles
+open Mommie.Checking.Logs.Observables
 
 type Receipt =
     {
@@ -65,8 +66,8 @@ type Segment =
         Emissions: Map<string, Value[]>
         /// the results of READS EXTERNs, each with the number of the segment's stateful calls before it
         Reads: (int * Answer)[]
-        /// the places of the variables that it logs
-        Logged: Set<int>
+        /// by variable or FUNCTION: the values that it logs
+        Logged: Map<string, Value list>
         /// the line that begins the next segment
         Next: Line option
         /// whether a restart or the end of the log follows, so that the node may have stopped within a firing
@@ -88,8 +89,7 @@ type Entry =
         Forwards: (Value * Value)[]
         /// the outputs, and the stateful calls under the name `application`
         Outputs: (string * Value)[]
-        /// by place
-        Variables: (int * Value) list
+        State: (Observable * Value) list
     }
 
 /// An entry in its log.
@@ -115,18 +115,26 @@ let private pick (owner: string) (kind: string) (nameOf: 'a -> string) (all: 'a 
     |> List.tryFind (nameOf >> (=) name)
     |> Option.defaultWith (fun () -> unknown owner kind (List.map nameOf all) name)
 
-/// An entry of `answers`. For a hash, the name is `DIGEST<T>`.
+/// The parameters and the result of an EXTERN, or of `DIGEST<T>`, under which name a log has its hashes.
+let answerTypes (world: World) (name: string) : (Binder list * Types.Type option) option =
+    match TracedHashes.hashedType world.Program name with
+    | Some t -> Some([ Build.namedAt world.Model.Span "of" t ], Some(Types.TDigest t))
+    | None -> world.Program.TryFindExtern name |> Option.map (fun declared -> declared.Parameters, declared.Result)
+
+/// The names that `bindings` may give.
+let triggerBinders (t: Transition) : Binder list =
+    List.collect snd (Option.toList t.On)
+    @ List.collect patternBinders t.When
+    @ [ for g in t.Picks -> g.Binder ]
+
+/// An entry of `answers`.
 let answer (world: World) (e: JsonElement) : Answer =
     let name = field "call" text e
 
     let parameters, result =
-        match TracedHashes.hashedType world.Program name with
-        | Some t -> [ Build.namedAt world.Model.Span "of" t ], Some(Types.TDigest t)
-        | None ->
-            let declared =
-                field "call" (pick "the program" "EXTERN" (fun (x: Extern) -> x.Name) world.Program.Externs) e
-
-            declared.Parameters, declared.Result
+        answerTypes world name
+        |> Option.defaultWith (fun () ->
+            field "call" (fun _ -> unknown "the program" "EXTERN" [ for x in world.Program.Externs -> x.Name ] name) e)
 
     let given = arguments world "arguments" name "parameter" parameters e
 
@@ -140,7 +148,7 @@ let many (name: string) (read: JsonElement -> 'a) (e: JsonElement) : 'a[] =
         let result = read inner
 
         for p in inner.EnumerateObject() do
-            if p.Name <> "node" && List.contains p.Name eventFields then
+            if p.Name <> "node" && List.contains p.Name OtherLines.eventFields then
                 malformed $"'{p.Name}' is a field of the event, and does not belong inside '{name}'"
 
         result
@@ -148,11 +156,12 @@ let many (name: string) (read: JsonElement -> 'a) (e: JsonElement) : 'a[] =
     tryField name (oneOrMany item) e |> Option.defaultValue [||]
 
 [<Sealed>]
-type private Decoder(world: World, instance: Instance) =
+type private Decoder(started: Start.Started, instance: Instance) =
+    let world: World = started.World
     let node: Node = instance.Plan.Node
     let owner: string = $"NODE {node.Role}"
     let records: Record list = world.Program.Records |> List.filter _.Origin.IsDeclared
-    let variables: (int * Variable) list = TraceBuilder.variablesOf instance
+    let observables: Observable list = Observables.ofInstance started instance
     let principalOf: JsonElement -> Value = text >> principal world
 
     let recordOf (e: JsonElement) : Value =
@@ -209,10 +218,7 @@ type private Decoder(world: World, instance: Instance) =
             if node.Init.IsSome then
                 "INIT", []
             for t in node.Transitions do
-                t.Name,
-                List.collect snd (Option.toList t.On)
-                @ List.collect patternBinders t.When
-                @ [ for g in t.Picks -> g.Binder ]
+                t.Name, triggerBinders t
         ]
 
     let firing (e: JsonElement) : (string * (string * Value) list) option =
@@ -235,10 +241,12 @@ type private Decoder(world: World, instance: Instance) =
         | _ when (tryField "bindings" ignore e).IsSome -> malformed "'bindings' needs the field 'transition'"
         | _ -> None
 
-    let variable (name: string) (e: JsonElement) : int * Value =
-        match variables |> List.tryFind (fun (_, v) -> v.Name = name) with
-        | Some(k, v) -> instance.Base + k, value world v.Type e
-        | None -> unknown owner "variable" [ for _, v in variables -> v.Name ] name
+    let observed (name: string) (e: JsonElement) : Observable * Value =
+        match observables |> List.tryFind (fun o -> o.Name = name) with
+        | Some o -> o, value world o.Type e
+        | None ->
+            Observables.obstacle node name |> Option.iter malformed
+            unknown owner "variable" [ for o in observables -> o.Name ] name
 
     let isKind (test: Mommie.Core.Syntax.Tree.ExternKind -> bool) (struct (name, _, _): Answer) : bool =
         kindOf world name |> Option.exists test
@@ -275,7 +283,7 @@ type private Decoder(world: World, instance: Instance) =
                                 asOutput name given result
                         yield! many "outputs" (call "OUTPUT" node.Outputs) e
                     |]
-                Variables = tryField "state" (properties variable) e |> Option.defaultValue []
+                State = tryField "state" (properties observed) e |> Option.defaultValue []
             }
 
         read decode line
@@ -312,14 +320,17 @@ let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
             |> fst
             |> Seq.concat
             |> Array.ofSeq
-        Logged = entries |> Seq.collect _.Variables |> Seq.map fst |> Set
+        Logged =
+            entries
+            |> Seq.collect _.State
+            |> Seq.fold (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all) Map.empty
         Next = next |> Option.map _.Line
         IsAbrupt = next |> Option.forall (fun entry -> entry.Inputs[0].IsRestart)
     }
 
 /// The events of a node. Each enumeration reads the log again, one segment at a time.
-let ofNode (world: World) (instance: Instance) (lines: List<Line>) : Event seq =
-    let decoder = Decoder(world, instance)
+let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : Event seq =
+    let decoder = Decoder(started, instance)
 
     seq {
         let mutable next =

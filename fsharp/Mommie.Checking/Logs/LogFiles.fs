@@ -9,6 +9,7 @@ open System.Text.Json
 open Mommie.Core.Text
 open Mommie.Core.Semantics
 open Mommie.Checking.Logs.PlainValues
+open Mommie.Checking.Logs.OtherLines
 
 /// A log in UTF-8. The stream must be seekable.
 type Source = { Path: string; Content: Stream }
@@ -31,12 +32,20 @@ type Header =
         Setting: string option
     }
 
+let internal noHeader: Header =
+    {
+        Program = None
+        Model = None
+        Setting = None
+    }
+
 /// The logs of one run.
 [<NoEquality; NoComparison>]
 type Index =
     internal
         {
             Agreed: Header
+            /// the first header, or else the first line
             First: Line
             Byzantine: (string * Line) list
             /// for each node with a log: the line that first names it, and its events
@@ -45,6 +54,8 @@ type Index =
             Answering: (Line * string option) list
             HasRestarts: bool
             Ignored: string list
+            /// the number of the application's own lines
+            Skipped: int
             Warnings: Diagnostic list
         }
 
@@ -66,20 +77,28 @@ let internal unusable (code: string) (line: Line) (message: string) : 'a =
     raise (UnusableException(Diagnostic.error code (spanOf line) message))
 
 /// No event comes near this size, and a file without line ends is refused before it fills the memory.
-let private longestLine: int = 64_000_000
+let internal longestLine: int = 64_000_000
 
 let private options: JsonDocumentOptions = JsonDocumentOptions(MaxDepth = 1000)
 
-let private parse (line: Line) (bytes: ReadOnlyMemory<byte>) (read: JsonElement -> 'a) : 'a =
+let internal incomplete (line: Line) : Diagnostic =
+    Diagnostic.warning "MOM4106" (spanOf line) "the log's last line is incomplete, and is ignored"
+
+/// Runs `read`, and blames the line for JSON that it cannot use.
+let internal decoding (line: Line) (read: unit -> 'a) : 'a =
     try
-        use document = JsonDocument.Parse(bytes, options)
-        read document.RootElement
+        read ()
     with
     | MalformedException("", message) -> unusable "MOM4101" line message
     | MalformedException(path, message) -> unusable "MOM4101" line $"in {path.TrimStart '.'}: {message}"
     | :? JsonException as e -> unusable "MOM4101" line $"""invalid JSON: {e.Message.Split(" LineNumber")[0]}"""
     // This is how `GetString` reports bytes that are not UTF-8, and half of a surrogate pair.
     | :? InvalidOperationException -> unusable "MOM4101" line "a string is not valid Unicode; write the log as UTF-8"
+
+let private parse (line: Line) (bytes: ReadOnlyMemory<byte>) (read: JsonElement -> 'a) : 'a =
+    decoding line (fun () ->
+        use document = JsonDocument.Parse(bytes, options)
+        read document.RootElement)
 
 /// Reads an indexed line again.
 let internal read (decode: JsonElement -> 'a) (line: Line) : 'a =
@@ -92,7 +111,7 @@ let internal read (decode: JsonElement -> 'a) (line: Line) : 'a =
     parse line (ReadOnlyMemory bytes) decode
 
 /// The lines that are not blank: each with its bytes, which the next one overwrites, and whether a line end follows it.
-let private lines (source: Source) : (Line * ReadOnlyMemory<byte> * bool) seq =
+let internal lines (source: Source) : (Line * ReadOnlyMemory<byte> * bool) seq =
     seq {
         source.Content.Position <- 0L
         let mutable buffer: byte[] = Array.zeroCreate 65_536
@@ -161,7 +180,7 @@ let private lines (source: Source) : (Line * ReadOnlyMemory<byte> * bool) seq =
                 number <- number + 1
     }
 
-let private isHeader (e: JsonElement) : bool =
+let internal isHeader (e: JsonElement) : bool =
     e
     |> tryField "format" (fun f -> isKind JsonValueKind.String f && f.ValueEquals TraceFile.format)
         =
@@ -170,20 +189,33 @@ let private isHeader (e: JsonElement) : bool =
 let private saysPlain (e: JsonElement) : bool =
     isHeader e && tryField "plain" truth e = Some true
 
-let private isHeaderLine (line: Line) (bytes: ReadOnlyMemory<byte>) : bool =
+let internal headerOf (e: JsonElement) : Header =
+    {
+        Program = tryField "program" text e
+        Model = tryField "model" text e
+        Setting = tryField "setting" text e
+    }
+
+/// Whether the line is JSON that passes the test.
+let private satisfies (test: JsonElement -> bool) (line: Line) (bytes: ReadOnlyMemory<byte>) : bool =
     try
-        parse line bytes saysPlain
+        not (isText bytes) && parse line bytes test
     with UnusableException _ ->
         false
 
-/// Whether the first line is the header of a plain log.
-let isPlain (source: Source) : bool =
+let private isHeaderLine: Line -> ReadOnlyMemory<byte> -> bool = satisfies saysPlain
+
+/// Whether the first header or event is the header of a plain log; None if it is an event, or if the file has neither.
+let saysIfPlain (source: Source) : bool option =
+    let isOurs (e: JsonElement) : bool = isHeader e || mayBeEvent e
+
     try
         lines source
-        |> Seq.truncate 1
-        |> Seq.exists (fun (line, bytes, _) -> isHeaderLine line bytes)
+        |> Seq.tryFind (fun (line, bytes, _) -> satisfies isOurs line bytes)
+        |> Option.filter (fun (line, bytes, _) -> satisfies isHeader line bytes)
+        |> Option.map (fun (line, bytes, _) -> isHeaderLine line bytes)
     with UnusableException _ ->
-        false
+        None
 
 /// The header that a restarted process has appended to the line that it was writing when it was killed.
 let private appendedHeader (line: Line) (bytes: ReadOnlyMemory<byte>) : (Line * ReadOnlyMemory<byte>) option =
@@ -195,21 +227,6 @@ let private appendedHeader (line: Line) (bytes: ReadOnlyMemory<byte>) : (Line * 
             Length = line.Length - start
         },
         bytes.Slice start)
-
-let internal eventFields: string list =
-    [
-        "node"
-        "restart"
-        "received"
-        "called"
-        "dropped"
-        "transition"
-        "bindings"
-        "answers"
-        "sent"
-        "outputs"
-        "state"
-    ]
 
 /// The keys of the objects in an event's fields.
 let private innerFields: Map<string, string list> =
@@ -240,38 +257,16 @@ let private headerFields: string list =
         "answers"
     ]
 
-/// Other names for the fields of an event. Ignoring one would leave its contents unchecked.
-let private synonyms: Map<string, string> =
-    Map
-        [
-            for meant, names in
-                [
-                    "received", [ "recv"; "receipts"; "used"; "delivered" ]
-                    "called", [ "call"; "calls"; "input"; "inputs" ]
-                    "sent", [ "sends"; "published" ]
-                    "outputs", [ "emit"; "emitted" ]
-                    "state", [ "changed"; "vars"; "variables" ]
-                ] do
-                for name in names -> name, meant
-        ]
-
-/// Those that loggers add, and that only happen to resemble one of ours.
-let private harmless: Set<string> =
-    set
-        [
-            "caller"
-            "status"
-            "stats"
-            "date"
-            "code"
-            "mode"
-            "note"
-            "start"
-            "event"
-        ]
+let private firstLine (source: Source) : Line =
+    {
+        Source = source
+        Offset = 0L
+        Length = 0
+        Number = 1
+    }
 
 [<Sealed>]
-type private Indexer() =
+type private Indexer(needsHeader: bool) =
     let nodes = Dictionary<string, Line * List<Line>>()
     let byzantine = List<string * Line>()
     let answering = List<Line * string option>()
@@ -280,13 +275,20 @@ type private Indexer() =
     let mutable first: (Header * Line) option = None
     let mutable hasRestarts: bool = false
     let mutable parts: Source list = []
+    let mutable skipped: int = 0
 
-    let ignoring (owner: string) (known: string list) (name: string) : unit =
-        if ignored.Add name && not (harmless.Contains name) then
-            synonyms.TryFind(name.ToLowerInvariant())
-            |> Option.filter (fun meant -> List.contains meant known)
-            |> Option.orElse (Mommie.Core.Typing.Suggest.nearest known name)
-            |> Option.iter (fun meant -> malformed $"{owner} has no field '{name}'; did you mean '{meant}'?")
+    // Of the current log: whether it has had a header, the node of the events that name none, and a line that is not JSON.
+    let mutable hasHeader: bool = false
+    let mutable usualNode: string option = None
+    let mutable torn: Diagnostic option = None
+
+    let misspelling (owner: string) (name: string) (meant: string) : unit =
+        malformed $"{owner} has no field '{name}'; did you mean '{meant}'?"
+
+    let refuseMisspelt (e: JsonElement) : unit =
+        for p in e.EnumerateObject() do
+            if not (List.contains p.Name eventFields) then
+                misspelt e p |> Option.iter (misspelling "an event" p.Name)
 
     /// Most inner keys are optional, so a misspelt one would silently weaken the check. Short keys resemble too many others.
     let ignoringInside (owner: string) (known: string list) (inner: JsonElement) : unit =
@@ -295,13 +297,12 @@ type private Indexer() =
                 if not (List.contains p.Name known || List.contains p.Name eventFields) then
                     ignored.Add $"{owner}.{p.Name}" |> ignore
 
-                    if p.Name.Length > 3 && not (harmless.Contains p.Name) then
+                    if p.Name.Length > 3 then
                         let absent =
                             known
                             |> List.filter (fun key -> key <> "node" && (tryField key ignore inner).IsNone)
 
-                        for meant in Option.toList (Mommie.Core.Typing.Suggest.nearest absent p.Name) do
-                            malformed $"'{owner}' has no field '{p.Name}'; did you mean '{meant}'?"
+                        resembled absent p.Name |> Option.iter (misspelling $"'{owner}'" p.Name)
 
     let eventsOf (line: Line) (node: string) : List<Line> =
         match nodes.TryGetValue node with
@@ -319,13 +320,18 @@ type private Indexer() =
             nodes[node] <- line, List()
             snd nodes[node]
 
-    /// Returns the node of the events that name none.
-    let header (line: Line) (e: JsonElement) : string option =
+    let lacksHeader (line: Line) : unit =
+        Diagnostic.error
+            "MOM4105"
+            (spanOf line)
+            "the logs cannot be merged: this one does not begin with a header that has \"plain\": true"
+        |> Diagnostic.withMend "Give only plain logs. If they have no header, name their MODEL with --model."
+        |> UnusableException
+        |> raise
+
+    let header (line: Line) (e: JsonElement) : unit =
         if not (saysPlain e) then
-            unusable
-                "MOM4105"
-                line
-                "the logs cannot be merged: this one does not begin with a header that has \"plain\": true"
+            lacksHeader line
 
         e
         |> field "version" (fun v ->
@@ -334,14 +340,13 @@ type private Indexer() =
 
         for p in e.EnumerateObject() do
             if not (List.contains p.Name headerFields) then
-                ignoring "a header" headerFields p.Name
+                ignored.Add p.Name |> ignore
 
-        let given =
-            {
-                Program = tryField "program" text e
-                Model = tryField "model" text e
-                Setting = tryField "setting" text e
-            }
+                resembled headerFields p.Name
+                |> Option.filter (fun meant -> not (fst (e.TryGetProperty meant)))
+                |> Option.iter (misspelling "a header" p.Name)
+
+        let given = headerOf e
 
         match first with
         | None -> first <- Some(given, line)
@@ -361,14 +366,17 @@ type private Indexer() =
         for name in [ yield! Option.toList node; yield! names "nodes" ] do
             nodes.TryAdd(name, (line, List())) |> ignore
 
-        node
+        hasHeader <- true
+        usualNode <- node
 
     /// Returns the event's node.
-    let event (line: Line) (node: string option) (e: JsonElement) : string =
+    let event (line: Line) (e: JsonElement) : string =
         let seen = HashSet<string>()
 
-        if not (isKind JsonValueKind.Object e) then
-            expected "an object" e
+        if needsHeader && not hasHeader then
+            lacksHeader line
+
+        refuseMisspelt e
 
         for p in e.EnumerateObject() do
             let name = p.Name
@@ -383,97 +391,110 @@ type private Indexer() =
                 | Some known -> ignoringInside name known p.Value
                 | None -> ()
             else
-                ignoring "an event" eventFields name
+                ignored.Add name |> ignore
 
         hasRestarts <- hasRestarts || tryField "restart" truth e = Some true
 
-        match tryField "node" text e |> Option.orElse node with
+        match tryField "node" text e |> Option.orElse usualNode with
         | Some name ->
             (eventsOf line name).Add line
             name
         | None -> malformed "the field 'node' is missing, here and in the header"
 
-    /// Takes the parts of one log, in order. Only the first needs a header.
-    member _.Add(log: Source list, progress: Line -> unit) : unit =
-        parts <- log
-        let mutable node: string option = None
-        let mutable isFirst = true
-        let mutable torn: Diagnostic option = None
+    /// A node that only the application's lines name is logged all the same, so its statements are not trusted.
+    let isOthers (line: Line) (e: JsonElement) : bool =
+        match e.TryGetProperty "node" with
+        | _ when isHeader e -> false
+        | false, _ when usualNode.IsNone -> not (mayBeEvent e)
+        | _ when not (hasOnlyOtherFields e) -> false
+        | _, node ->
+            refuseMisspelt e
 
-        let excuse (span: Span) : unit =
-            warnings.Add(
-                Diagnostic.warning "MOM4106" span "this line was cut off before the process restarted, and is ignored"
-            )
+            if isKind JsonValueKind.String node then
+                nodes.TryAdd(text node, (line, List())) |> ignore
 
-        for line, bytes, isWhole in Seq.collect lines log do
-            let isOpening, before = isFirst, node
+            true
 
-            let take (line: Line) (e: JsonElement) : string option =
-                let isNew = isOpening || isHeader e
+    let excuse (problem: Diagnostic) : unit =
+        warnings.Add(
+            Diagnostic.warning "MOM4106" problem.Span "this line was cut off before the process restarted, and is ignored"
+        )
 
-                let owner = if isNew then None else Some(event line before e)
-
-                if (tryField "answers" ignore e).IsSome then
-                    answering.Add((line, owner))
-
-                if isNew then header line e else before
-
-            progress line
-
-            // A line that is not JSON is excused only by the header of the next process.
+    let take (line: Line) (e: JsonElement) : unit =
+        if isOthers line e then
+            skipped <- skipped + 1
+        else
+            // A line that is not JSON is excused only by the start of the next process.
             for problem in Option.toList torn do
-                if isHeaderLine line bytes then
-                    excuse problem.Span
+                if isHeader e || tryField "restart" truth e = Some true then
+                    excuse problem
                 else
                     raise (UnusableException problem)
 
             torn <- None
 
-            // A node may be killed while it writes.
-            if
-                not isFirst
-                && not isWhole
-                && TraceFile.endsInsideLine (Text.Encoding.UTF8.GetString bytes.Span)
-            then
-                warnings.Add(
-                    Diagnostic.warning "MOM4106" (spanOf line) "the log's last line is incomplete, and is ignored"
-                )
-            else
-                try
-                    node <- parse line bytes (take line)
-                with UnusableException problem when
-                    not isOpening
-                    && TraceFile.endsInsideLine (Text.Encoding.UTF8.GetString bytes.Span) ->
-                    match appendedHeader line bytes with
-                    | Some(rest, header) ->
-                        excuse problem.Span
-                        node <- parse rest header (take rest)
-                    | None -> torn <- Some problem
+            let owner =
+                if isHeader e then
+                    header line e
+                    None
+                else
+                    Some(event line e)
 
-            isFirst <- false
+            if (tryField "answers" ignore e).IsSome then
+                answering.Add((line, owner))
+
+    let isCut (bytes: ReadOnlyMemory<byte>) : bool =
+        TraceFile.endsInsideLine (Text.Encoding.UTF8.GetString bytes.Span)
+
+    /// A node may be killed while it writes.
+    let takeJson (line: Line) (bytes: ReadOnlyMemory<byte>) (isWhole: bool) : unit =
+        try
+            parse line bytes (take line)
+        with UnusableException problem when (hasHeader || not needsHeader) && isCut bytes ->
+            torn |> Option.iter (UnusableException >> raise)
+
+            match appendedHeader line bytes with
+            | _ when not isWhole -> warnings.Add(incomplete line)
+            | Some(rest, header) ->
+                excuse problem
+                parse rest header (take rest)
+            | None -> torn <- Some problem
+
+    /// Takes the parts of one log, in order. Only the first needs a header.
+    member _.Add(log: Source list, progress: Line -> unit) : unit =
+        parts <- log
+        hasHeader <- false
+        usualNode <- None
+
+        for line, bytes, isWhole in Seq.collect lines log do
+            progress line
+
+            if not (isText bytes) then
+                takeJson line bytes isWhole
+            else
+                match textProblem bytes with
+                | None -> skipped <- skipped + 1
+                | Some _ when bytes.Span.Contains 0uy && hasHeader -> takeJson line bytes isWhole
+                | Some problem -> unusable "MOM4101" line problem
 
         torn |> Option.iter (UnusableException >> raise)
 
-        if isFirst then
-            unusable
-                "MOM4101"
-                {
-                    Source = log.Head
-                    Offset = 0L
-                    Length = 0
-                    Number = 1
-                }
-                "the file is empty; a log begins with a header"
+        if needsHeader && not hasHeader then
+            if Seq.isEmpty (Seq.collect lines log) then
+                unusable "MOM4101" (firstLine log.Head) "the file is empty; a log begins with a header"
+            else
+                lacksHeader (firstLine log.Head)
 
-    member _.Index: Index =
+    member _.Index(start: Line) : Index =
         {
-            Agreed = fst first.Value
-            First = snd first.Value
+            Agreed = first |> Option.fold (fun _ -> fst) noHeader
+            First = first |> Option.fold (fun _ -> snd) start
             Byzantine = List.ofSeq byzantine
             Nodes = [ for KeyValue(name, (line, events)) in nodes -> name, line, events ]
             Answering = List.ofSeq answering
             HasRestarts = hasRestarts
             Ignored = List.ofSeq ignored
+            Skipped = skipped
             Warnings = List.ofSeq warnings
         }
 
@@ -489,14 +510,14 @@ let private refuseGap (log: Source list) : unit =
         raise (UnusableException problem)
 
 /// Indexes one log or more, and their rotated parts. `progress` takes a file's path and a line's number.
-let index (progress: string -> int -> unit) (sources: Source list) : Result<Index, Diagnostic> =
+let index (needsHeader: bool) (progress: string -> int -> unit) (sources: Source list) : Result<Index, Diagnostic> =
     try
-        let indexer = Indexer()
+        let indexer = Indexer needsHeader
 
         for log in LogParts.grouped (fun (source: Source) -> source.Path) sources do
             refuseGap log
             indexer.Add(log, fun line -> progress line.Source.Path line.Number)
 
-        Ok indexer.Index
+        Ok(indexer.Index(firstLine sources.Head))
     with UnusableException d ->
         Error d

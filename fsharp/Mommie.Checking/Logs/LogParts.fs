@@ -3,14 +3,25 @@ module Mommie.Checking.Logs.LogParts
 
 open System.Text.RegularExpressions
 
+// lumberjack, which rotates zap's logs, puts the date before the extension.
 let private name: Regex =
     Regex(
-        @"^(?<log>.*\.(jsonl|ndjson))([._-](?<part>[0-9][0-9._T-]*))?(\.(gz|zst|xz|bz2|zip))?$",
+        @"^(?<log>.*?)(-(?<part>[0-9]{4}(-[0-9]{2}){2}T[0-9.-]+))?(?<type>\.(jsonl|ndjson|json|log))([._-](?<part>[0-9][0-9._T-]*))?(\.(gz|zst|xz|bz2|zip))?$",
         RegexOptions.IgnoreCase ||| RegexOptions.ExplicitCapture
     )
 
-/// Whether a directory's file of this name is a log, a trace, or a part of one.
-let isLog (path: string) : bool = name.IsMatch path
+/// Whether a directory's file of this name is a log, a trace, or a part of one. Only with a map are `.log` and `.json` among them.
+let isLog (isMapped: bool) (path: string) : bool =
+    match name.Match(path).Groups["type"].Value.ToLowerInvariant() with
+    | ".jsonl"
+    | ".ndjson" -> true
+    | other -> isMapped && other <> ""
+
+/// The name of a file without its directory, its extension and the number or date of its part.
+let stem (path: string) : string =
+    match name.Match path with
+    | m when m.Success -> string (System.IO.Path.GetFileName m.Groups["log"].Value)
+    | _ -> string (System.IO.Path.GetFileNameWithoutExtension path)
 
 /// Sorts a log's parts from the oldest to the current one. A higher counter is older, and a later date is newer.
 let private age (path: string) : int * int * string =
@@ -23,7 +34,7 @@ let private age (path: string) : int * int * string =
 let grouped (pathOf: 'file -> string) (files: 'file list) : 'file list list =
     let logOf (file: 'file) : string =
         match name.Match(pathOf file) with
-        | m when m.Success -> m.Groups["log"].Value
+        | m when m.Success -> m.Groups["log"].Value + m.Groups["type"].Value
         | _ -> pathOf file
 
     [

@@ -13,6 +13,8 @@ open Mommie.Checking.Logs.Merging
 [<NoEquality; NoComparison>]
 type Options =
     {
+        /// the MODEL of logs whose headers name none
+        Model: string option
         ChecksInvariants: bool
         /// the most candidates that a complete search tries for one event
         MaxStates: int
@@ -21,6 +23,8 @@ type Options =
         StepsShown: int
         /// takes what is being done, how much of it is, and of how much
         Progress: string -> int -> int -> unit
+        /// takes how many events are known to be valid, of how many, and the next one's line
+        OnValid: int -> int -> Span -> unit
     }
 
 [<NoEquality; NoComparison>]
@@ -34,6 +38,8 @@ type Report =
         Trusted: string list
         /// the fields of events that mean nothing to `replay`
         Ignored: string list
+        /// the number of the application's own lines
+        Skipped: int
         /// whether a run explains all events
         IsValid: bool
         Unexercised: string list
@@ -213,7 +219,11 @@ type private Validation(program: Program, index: Index, options: Options, prepar
         | None, [] -> recording (explained []) (fun _ -> None)
 
     member _.Report() : Report =
-        let stop = merger.Run()
+        let stop = merger.Run(fun line -> options.OnValid merger.Order.Count total (spanOf line))
+
+        if stop.IsNone then
+            options.OnValid total total Span.none
+
         let isValid = stop.IsNone && merger.HasChecked
         let verdicts, leftOut = if isValid then claims () else [], unvalidated ()
 
@@ -230,6 +240,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                 @ merger.Trusted
                 |> List.distinct
             Ignored = index.Ignored
+            Skipped = index.Skipped
             IsValid = isValid
             Unexercised =
                 RunClaims.unexercised
@@ -248,7 +259,10 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                 [
                     yield! index.Warnings
                     yield! stop |> Option.map _.Diagnostic |> Option.toList
-                    if stop.IsNone && not isValid then
+                    if total = 0 && index.Skipped > 0 then
+                        checksNothing (spanOf index.First) $"""the logs have {Budgets.counted (int64 index.Skipped) "line"} of the application, but no event"""
+                        |> Diagnostic.withMend "If the events are in another form, or inside an envelope, describe that with --map."
+                    elif stop.IsNone && not isValid then
                         checksNothing (spanOf index.First) "no event has a send, an output, a state or a transition"
                     yield!
                         List.choose (RunClaims.diagnostic (fun (place: LogClaims.Place) -> placeOf place.Last)) verdicts
@@ -261,9 +275,17 @@ type private Validation(program: Program, index: Index, options: Options, prepar
         }
 
 /// The error says why the logs or the program cannot be used.
-let replay (program: Program) (index: Index) (options: Options) : Result<Report, Diagnostic> =
+let internal guarded (program: Program) (work: unit -> 'a) : Result<'a, Diagnostic> =
     try
-        let named = LogStart.model program index
+        Ok(work ())
+    with
+    | UnusableException problem -> Error problem
+    | TooLarge message -> Error(Diagnostic.error "MOM4011" program.Heading message)
+    | NoValue(span, message, _) -> Error(Diagnostic.error "MOM4003" span message)
+
+let replay (program: Program) (index: Index) (options: Options) : Result<Report, Diagnostic> =
+    guarded program (fun () ->
+        let named = LogStart.model program options.Model index.Header (spanOf index.First)
 
         let model =
             if options.ChecksInvariants then
@@ -271,8 +293,4 @@ let replay (program: Program) (index: Index) (options: Options) : Result<Report,
             else
                 { named with Check = [] }
 
-        Ok(Validation(program, index, options, LogStart.prepare program model index).Report())
-    with
-    | UnusableException problem -> Error problem
-    | TooLarge message -> Error(Diagnostic.error "MOM4011" program.Heading message)
-    | NoValue(span, message, _) -> Error(Diagnostic.error "MOM4003" span message)
+        Validation(program, index, options, LogStart.prepare program model index).Report())

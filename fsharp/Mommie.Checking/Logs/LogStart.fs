@@ -35,25 +35,32 @@ let private orUnusable (line: Line) (compute: unit -> 'a) : 'a =
     with PlainValues.MalformedException(_, message) ->
         unusable "MOM4104" line message
 
-let model (program: Program) (index: Index) : Model =
-    if index.Header.Program |> Option.exists ((<>) program.Name) then
-        unusable "MOM4104" index.First $"the log is of the program {index.Header.Program.Value}, not of {program.Name}"
+/// The MODEL that `--model` or the header at `place` names.
+let model (program: Program) (chosen: string option) (header: Header) (place: Span) : Model =
+    let refuse (message: string) : 'a =
+        raise (UnusableException(Diagnostic.error "MOM4104" place message))
+
+    if header.Program |> Option.exists ((<>) program.Name) then
+        refuse $"the log is of the program {header.Program.Value}, not of {program.Name}"
+
+    if chosen.IsSome && header.Model.IsSome && chosen <> header.Model then
+        refuse $"the header names the MODEL {header.Model.Value}, but --model names {chosen.Value}"
 
     let names = program.Models |> List.map (fun m -> m.Name)
 
-    match index.Header.Model, program.Models with
+    match Option.orElse header.Model chosen, program.Models with
     // The setting is appended to the program.
-    | None, (_ :: _ as models) when index.Header.Setting.IsSome -> List.last models
+    | None, (_ :: _ as models) when header.Setting.IsSome -> List.last models
     | None, [ only ] -> only
-    | None, [] ->
-        unusable "MOM4104" index.First "the program needs a MODEL, which lists the run's principals and constants"
-    | None, _ ->
-        unusable "MOM4104" index.First $"""the header needs the field 'model', with one of {String.concat ", " names}"""
+    | None, [] -> refuse "the program needs a MODEL, which lists the run's principals and constants"
+    | None, _ -> refuse $"""the header needs the field 'model', with one of {String.concat ", " names}; or use --model"""
     | Some name, models ->
-        models
-        |> List.tryFind (fun m -> m.Name = name)
-        |> Option.defaultWith (fun () ->
-            orUnusable index.First (fun () -> PlainValues.unknown "the program" "MODEL" names name))
+        try
+            models
+            |> List.tryFind (fun m -> m.Name = name)
+            |> Option.defaultWith (fun () -> PlainValues.unknown "the program" "MODEL" names name)
+        with PlainValues.MalformedException(_, message) ->
+            refuse message
 
 let rec private hasDigestTerm (v: Value) : bool =
     v.Kind = Kind.Digest && v.Items.Length > 0 || Array.exists hasDigestTerm v.Items

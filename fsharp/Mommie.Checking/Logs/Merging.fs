@@ -51,7 +51,7 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
         [|
             for KeyValue(index, lines) in prepared.Logs do
                 let node = world.Instances[index]
-                let events = ofNode world node lines
+                let events = ofNode prepared.Started node lines
                 let machine = NodeMachine(shared, index, Doubt = prepared.Doubt)
 
                 let sweeping (count: int) : unit =
@@ -275,7 +275,7 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
                 hasChecked <-
                     hasChecked
                     || entry.Named.IsSome
-                    || entry.Sends.Length + entry.Outputs.Length + entry.Variables.Length > 0
+                    || entry.Sends.Length + entry.Outputs.Length + entry.State.Length > 0
 
                 order.Add cursor.Search.Machine.Index
                 progress order.Count ""
@@ -297,12 +297,14 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
     /// Whether some event has said what a node did, and not only what happened to it.
     member _.HasChecked: bool = hasChecked
 
-    /// Explains all events, or says where that fails.
-    member this.Run() : Stop option =
+    /// Explains all events, or says where that fails. `reached` takes each event's line before it is tried.
+    member this.Run(reached: Line -> unit) : Stop option =
         match next () with
         | None -> None
         | Some(Error stop) -> Some stop
         | Some(Ok cursor) ->
+            reached cursor.Event.Entry.Line
+
             match explain cursor with
-            | None -> this.Run()
+            | None -> this.Run reached
             | stop -> stop

@@ -92,8 +92,11 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
     let c: Candidate = position.Candidate
     let show: Value -> string = ValueText.show program
 
-    let variableAt (place: int) : Variable =
-        instance.Plan.Node.Variables[place - instance.Base]
+    /// How a variable or FUNCTION differs from the log in this state.
+    let contrast (o: Observables.Observable) (state: State) (logged: Value) : string =
+        match o.ValueIn state with
+        | Some v -> ValueText.contrast program o.Name v logged
+        | None -> $"{o.Name} no value, but the log has {show logged}"
 
     let at (span: Span) (message: string) : Reason = { Span = span; Message = message }
 
@@ -133,7 +136,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         | Gap.Output(name, _), Emit(emitted, _) -> name = emitted
         | Gap.Output(name, call), (LocalExtern(_, called, _) | CallExtern(called, _)) ->
             name = application && call.Items[0].Text = called
-        | Gap.Variable(place, _), (Assign(name, _) | AssignAt(name, _, _)) -> name = (variableAt place).Name
+        | Gap.State(o, _), (Assign(name, _) | AssignAt(name, _, _)) -> o.Reads.Contains name
         | _ -> false
 
     let siteOf (gap: Gap) (move: int) : Span =
@@ -273,18 +276,19 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             |> List.filter (fst >> (=) name)
             |> List.map snd
             |> closest logged (fun v -> $"it {emits name v}")
-        | Gap.Variable(place, logged) ->
-            closest
-                logged
-                (fun v -> $"it gives {ValueText.contrast program (variableAt place).Name v logged}")
-                [ attempt.After[place] ]
+        | Gap.State(o, logged) ->
+            let message () : string = $"it gives {contrast o attempt.After logged}"
+
+            match o.ValueIn attempt.After with
+            | Some v -> closest logged (fun _ -> message ()) [ v ]
+            | None -> Some(System.Int32.MaxValue, message ())
 
     let assess (gap: Gap option) (move: int) (attempt: Attempt) : Distance * Reason =
         let otherGap (next: Candidate) : Reason option =
             gaps machine event notes next
             |> List.tryPick (fun other ->
                 match other with
-                | Gap.Variable _ -> difference other attempt |> Option.map (snd >> at (siteOf other move))
+                | Gap.State _ -> difference other attempt |> Option.map (snd >> at (siteOf other move))
                 | Gap.Send _
                 | Gap.Output _ -> None)
 
@@ -455,9 +459,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         let restarted = segment.Opening |> Array.exists _.IsRestart
 
         match gap, latest, event.Entry.Named with
-        | Gap.Variable(place, _), _, _ when restarted && latest.IsNone ->
-            let v = variableAt place
-
+        | Gap.State({ Variable = Some v }, _), _, _ when restarted && latest.IsNone ->
             Distance.Guard,
             at
                 v.Span
@@ -465,12 +467,11 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                      $"{v.Name} is STABLE, so a restart keeps it"
                  else
                      $"{v.Name} is not STABLE, so a restart resets it")
-        | Gap.Variable(place, logged), Some f, _ ->
-            let contrast =
-                ValueText.contrast program (variableAt place).Name c.State[place] logged
-
+        | Gap.State(o, _), _, _ when restarted && latest.IsNone ->
+            Distance.Guard, at o.Span $"{o.Name} follows from the variables, and a restart resets all but the STABLE ones"
+        | Gap.State(o, logged), Some f, _ ->
             Distance.Values 1,
-            at (siteOf gap (machine.MoveNamed f.Name)) $"the nearest transition is {f.Name}: it gives {contrast}"
+            at (siteOf gap (machine.MoveNamed f.Name)) $"the nearest transition is {f.Name}: it gives {contrast o c.State logged}"
         | _, _, Some(name, _) when not (concerns (machine.MoveNamed name)) ->
             Distance.Guard, at (spanOf (machine.MoveNamed name)) $"{name} never does that"
         | _ when moves.Length = 0 ->
@@ -500,11 +501,12 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         match gap with
         | Gap.Send send -> $"{me} sends {show send.Sent} to {send.To.Text}"
         | Gap.Output(name, given) -> $"{me} {emits name given}"
-        | Gap.Variable(place, logged) ->
-            let path, computed, given =
-                List.head (ValueText.differences program c.State[place] logged)
-
-            $"{me}.{(variableAt place).Name}{path} is {show given} instead of {show computed}"
+        | Gap.State(o, logged) ->
+            match o.ValueIn c.State with
+            | Some v ->
+                let path, computed, given = List.head (ValueText.differences program v logged)
+                $"{me}.{o.Name}{path} is {show given} instead of {show computed}"
+            | None -> $"{me}.{o.Name} is {show logged} instead of undefined"
 
     /// The firings that only an output which the log lacks rules out, each with the state after it.
     member _.Withheld: (State * Reason) list =

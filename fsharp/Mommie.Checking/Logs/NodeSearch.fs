@@ -121,16 +121,14 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
 
     let merged, exact = lazy (sweeper Twins.Merged true), lazy (sweeper Twins.Kept true)
 
-    let assigned: Map<int, int list> =
-        let placeOf (name: string) : int option =
-            machine.Instance.Plan.Node.Variables
-            |> List.tryFindIndex (fun v -> v.Name = name && not v.Ghost)
-            |> Option.map ((+) machine.Instance.Base)
+    let assigned: Map<int, string list> =
+        let isReal (name: string) : bool =
+            machine.Instance.Plan.Node.Variables |> List.exists (fun v -> v.Name = name && not v.Ghost)
 
-        let target (s: Statement) : int option =
+        let target (s: Statement) : string option =
             match s.Node with
             | Assign(name, _)
-            | AssignAt(name, _, _) -> placeOf name
+            | AssignAt(name, _, _) -> Some name |> Option.filter isReal
             | _ -> None
 
         Map
@@ -157,7 +155,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
 
         let fires (move: int) : bool =
             machine.Awaits(move, event.Entry.Inputs)
-            && not (List.forall event.Segment.Logged.Contains assigned[move])
+            && not (List.forall event.Segment.Logged.ContainsKey assigned[move])
             && machine.Fire(event.Ordinal, event.Segment, c, move, [], take)
 
         if left > 0 && event.Entry.Named.IsNone && Array.exists fires machine.Moves then

@@ -133,20 +133,23 @@ let principal (world: World) (name: string) : Value =
     | true, p -> p
     | _ -> unknown $"MODEL {world.Model.Name}" "principal" world.ByName.Keys name
 
+/// The same, if it has the role that the type asks for.
+let principalAs (world: World) (t: Type) (name: string) : Value =
+    let p = principal world name
+
+    match t with
+    | TRole role when not (world.Roles.TryFind role |> Option.exists (fun members -> contains members p)) ->
+        malformed $"{name} is not a {role}"
+    | _ -> p
+
 /// A value that is written as a string, as every key of an object is. None if the type has no such values.
 let private ofText (world: World) (t: Type) (s: string) : Value option =
     match t with
     | TString -> Some(ofString s)
     | TInt -> integer s
     | TBool -> Map.tryFind s (Map [ "true", yes; "false", no ])
-    | TPrincipal -> Some(principal world s)
-    | TRole role ->
-        let p = principal world s
-
-        if world.Roles.TryFind role |> Option.exists (fun members -> contains members p) then
-            Some p
-        else
-            malformed $"{s} is not a {role}"
+    | TPrincipal
+    | TRole _ -> Some(principalAs world t s)
     | TEnum name ->
         world.Enums[name]
         |> Array.tryFind (fun m -> m.Text = s)
@@ -183,14 +186,23 @@ let private form (t: Type) : string =
     | TMap _ -> $"an object or an array of [key, value] pairs for {show t}"
     | TDigest _ -> $"a hash as a string, or an object with the field 'of', for {show t}"
 
-let rec value (world: World) (t: Type) (e: JsonElement) : Value =
+/// Decodes the values that an implementation writes in its own way, and declines the others.
+type Custom = Type -> JsonElement -> Value option
+
+let rec valueBy (custom: Custom option) (world: World) (t: Type) (e: JsonElement) : Value =
+    match custom |> Option.bind (fun decode -> decode t e) with
+    | Some decoded -> decoded
+    | None -> standard custom world t e
+
+and private standard (custom: Custom option) (world: World) (t: Type) (e: JsonElement) : Value =
     let mismatch () : Value = expected (form t) e
+    let value (inner: Type) (part: JsonElement) : Value = valueBy custom world inner part
 
     match t, e.ValueKind with
     | TOption _, JsonValueKind.Null -> nil
-    | TOption(TOption _ as inner), JsonValueKind.Array when e.GetArrayLength() = 1 -> some (value world inner e[0])
+    | TOption(TOption _ as inner), JsonValueKind.Array when e.GetArrayLength() = 1 -> some (value inner e[0])
     | TOption(TOption _), _ -> mismatch ()
-    | TOption inner, _ -> some (value world inner e)
+    | TOption inner, _ -> some (value inner e)
     | TBool, _ -> ofBool (truth e)
     | TInt, JsonValueKind.Number ->
         match e.TryGetInt64() with
@@ -198,36 +210,38 @@ let rec value (world: World) (t: Type) (e: JsonElement) : Value =
         | _ -> integer (e.GetRawText()) |> Option.defaultWith mismatch
     | _, JsonValueKind.String -> ofText world t (text e) |> Option.defaultWith mismatch
     | TOpaque name, _ -> TraceText.opaque world name (canonical e)
-    | TRecord name, JsonValueKind.Object -> record name (named world name "field" world.Records[name].Fields e)
+    | TRecord name, JsonValueKind.Object -> record name (named custom world name "field" world.Records[name].Fields e)
     | TPart(name, kept), JsonValueKind.Object ->
         let fields =
             world.Records[name].Fields |> List.filter (fun f -> List.contains f.Name kept)
 
         TraceText.partOf
             world.Records[name]
-            (Map(Seq.zip (List.map (fun (f: Binder) -> f.Name) fields) (named world name "field" fields e)))
-    | TSet item, JsonValueKind.Array -> set (elements (fun _ -> value world item) e)
-    | TSeq item, JsonValueKind.Array -> ofSeq (elements (fun _ -> value world item) e)
+            (Map(Seq.zip (List.map (fun (f: Binder) -> f.Name) fields) (named custom world name "field" fields e)))
+    | TSet item, JsonValueKind.Array -> set (elements (fun _ -> value item) e)
+    | TSeq item, JsonValueKind.Array -> ofSeq (elements (fun _ -> value item) e)
     | TTuple items, JsonValueKind.Array when e.GetArrayLength() = items.Length ->
-        tuple (elements (fun i -> value world items[i]) e)
+        tuple (elements (fun i -> value items[i]) e)
     | TMap(key, item), JsonValueKind.Object ->
         let keyOf (s: string) : Value =
-            ofText world key s
+            custom
+            |> Option.bind (fun decode -> decode key (JsonElement.Parse $"\"{JsonEncodedText.Encode s}\""))
+            |> Option.orElseWith (fun () -> ofText world key s)
             |> Option.defaultWith (fun () ->
                 malformed $"this key is not a {show key}; a map can also be an array of [key, value] pairs")
 
-        ofPairs world (properties (fun k v -> keyOf k, value world item v) e)
+        ofPairs world (properties (fun k v -> keyOf k, value item v) e)
     | TMap(key, item), JsonValueKind.Array ->
         ofPairs
             world
             [
-                for pair in elements (fun _ -> value world (TTuple [ key; item ])) e -> pair.Items[0], pair.Items[1]
+                for pair in elements (fun _ -> value (TTuple [ key; item ])) e -> pair.Items[0], pair.Items[1]
             ]
     // Go writes an empty slice or map as null.
     | TSet _, JsonValueKind.Null -> emptySet
     | TSeq _, JsonValueKind.Null -> emptySeq
     | TMap _, JsonValueKind.Null -> emptyMap
-    | TDigest hashed, JsonValueKind.Object -> world.Hashes.Digest(hashed, field "of" (value world hashed) e)
+    | TDigest hashed, JsonValueKind.Object -> world.Hashes.Digest(hashed, field "of" (value hashed) e)
     | _ -> mismatch ()
 
 and private ofPairs (world: World) (given: (Value * Value) list) : Value =
@@ -240,19 +254,21 @@ and private ofPairs (world: World) (given: (Value * Value) list) : Value =
     result
 
 /// The values of a record's fields or a call's parameters, from an object that names each of them once.
-and named (world: World) (owner: string) (kind: string) (declared: Binder list) (e: JsonElement) : Value[] =
+and private named (custom: Custom option) (world: World) (owner: string) (kind: string) (declared: Binder list) (e: JsonElement) : Value[] =
     let values: Value[] = Array.zeroCreate declared.Length
 
     for p in e.EnumerateObject() do
         match declared |> List.tryFindIndex (fun b -> p.NameEquals b.Name) with
         | None -> unknown owner kind (declared |> List.map _.Name) p.Name
         | Some i when not (isAbsent values[i]) -> malformed $"the key '{p.Name}' occurs twice"
-        | Some i -> values[i] <- within (fun () -> "." + p.Name) (fun () -> value world declared[i].Type p.Value)
+        | Some i -> values[i] <- within (fun () -> "." + p.Name) (fun () -> valueBy custom world declared[i].Type p.Value)
 
     match Array.tryFindIndex isAbsent values with
     | Some i ->
         malformed $"the {kind} '{declared[i].Name}' of {owner} is missing; write it even if it is zero, false or null"
     | None -> values
+
+let value (world: World) (t: Type) (e: JsonElement) : Value = valueBy None world t e
 
 /// The field `name` of `e`, with a record's fields or a call's arguments. It may be left out if there are none.
 let arguments
@@ -265,7 +281,7 @@ let arguments
     : Value[] =
     let read (given: JsonElement) : Value[] =
         match given.ValueKind with
-        | JsonValueKind.Object -> named world owner kind declared given
+        | JsonValueKind.Object -> named None world owner kind declared given
         | JsonValueKind.Array when name = "arguments" && given.GetArrayLength() = declared.Length ->
             elements (fun i -> value world declared[i].Type) given
         | _ ->

@@ -61,11 +61,13 @@ let private styles: (string * Style * float) list =
 
 let private options: LogReplay.Options =
     {
+        Model = None
         ChecksInvariants = false
         MaxStates = 2_000
         Amounts = Map.empty
         StepsShown = Int32.MaxValue
         Progress = fun _ _ _ -> ()
+        OnValid = fun _ _ _ -> ()
     }
 
 let private indexOf (lines: string list) : Result<LogFiles.Index, Diagnostic> =
@@ -73,6 +75,7 @@ let private indexOf (lines: string list) : Result<LogFiles.Index, Diagnostic> =
         new MemoryStream(Text.Encoding.UTF8.GetBytes(String.concat "\n" lines + "\n"))
 
     LogFiles.index
+        true
         (fun _ _ -> ())
         [
             {

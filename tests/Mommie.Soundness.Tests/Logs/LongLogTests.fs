@@ -51,15 +51,18 @@ let private allocated (text: string) (ending: string list) (rounds: int) : float
 
     let options: LogReplay.Options =
         {
+            Model = None
             ChecksInvariants = false
             MaxStates = 50_000
             Amounts = Map.empty
             StepsShown = 0
             Progress = fun _ _ _ -> ()
+            OnValid = fun _ _ _ -> ()
         }
 
     match
         LogFiles.index
+            true
             (fun _ _ -> ())
             [
                 {

@@ -379,4 +379,25 @@ let entries: CatalogueEntry list =
              and JSON in `leftOut`."
             "mommie replay Election.mommie logs --invariants --budget pairs=0"
             "commands.md, What a check left out"
+        entry
+            "MOM4115"
+            "invalid map"
+            "The file of `--map` has sections of `key = \"expression\"` lines. This one has another form, or names something \
+             that the program lacks."
+            "[records]\nvote = Vote(term)"
+            "implementations.md, Logs in another form"
+        entry
+            "MOM4116"
+            "the map cannot translate a line"
+            "A rule applies to the line, but a field is missing or has another type, or [records] lacks this kind of message. \
+             Skipping the line would leave its event unchecked."
+            "{\"msg\": \"send\", \"peer\": \"p2\", \"rpc\": {\"type\": \"vote\"}}"
+            "implementations.md, Logs in another form"
+        entry
+            "MOM4117"
+            "a rule of the map applies to no line"
+            "The run had no such event, or the rule has a wrong field or value. Then its events were skipped as the \
+             application's own lines."
+            "[restart]\nWHERE = 'msg == \"strating\"'"
+            "implementations.md, Logs in another form"
     ]

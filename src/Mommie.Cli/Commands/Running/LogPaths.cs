@@ -23,18 +23,18 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
                 ),
             ];
 
-    internal static LogPaths Of(IEnumerable<string> arguments)
+    internal static LogPaths Of(IEnumerable<string> arguments, bool isMapped = false)
     {
-        var each = arguments.Select(path => Directory.Exists(path) ? In(path) : new LogPaths([path], [])).ToList();
+        var each = arguments.Select(path => Directory.Exists(path) ? In(path, isMapped) : new LogPaths([path], [])).ToList();
         return new([.. each.SelectMany(paths => paths.Logs)], [.. each.SelectMany(paths => paths.Skipped)]);
     }
 
-    private static LogPaths In(string directory)
+    private static LogPaths In(string directory, bool isMapped)
     {
         var files = Files.In(directory, "");
 
         // `gzip --keep` leaves both forms of one file.
-        var logs = files.Where(file => Traces.IsLogName(file) && !IsCopy(file)).ToList();
+        var logs = files.Where(file => Traces.IsLogName(file, isMapped) && !IsCopy(file)).ToList();
         return logs.Count > 0
             ? new(logs, [.. files.Except(logs), .. Directory.GetDirectories(directory).Order(StringComparer.Ordinal)])
             : throw new InputException(

@@ -37,6 +37,20 @@ internal static class ReplayCommand
             if (result.Tokens is [var given] && !(int.TryParse(given.Value, out var most) && most > 0))
                 result.AddError($"--max-states takes a positive whole number, not '{given.Value}'");
         });
+        var model = new Option<string?>("--model")
+        {
+            Description = "The MODEL with the principals and constants of plain logs, which then need no header",
+            HelpName = "NAME",
+        };
+        var map = new Option<string?>("--map")
+        {
+            Description = "Translate the application's own logs by the rules in this file",
+            HelpName = "FILE",
+        };
+        var translated = new Option<bool>("--translated")
+        {
+            Description = "Print the plain log that --map makes, instead of validating it",
+        };
         var budgets = new BudgetOption(new ReplayOptions().Budgets);
         var command = new Command("replay", "Validate a trace or an implementation's logs against a program")
         {
@@ -46,7 +60,18 @@ internal static class ReplayCommand
             html,
             maxStates,
             budgets,
+            model,
+            map,
+            translated,
         };
+        command.Validators.Add(result =>
+        {
+            bool IsGiven(Option option) => result.GetResult(option) is { Implicit: false };
+            if (IsGiven(translated) && !IsGiven(map))
+                result.AddError("--translated needs --map");
+            else if (IsGiven(translated) && (IsGiven(invariants) || IsGiven(html)))
+                result.AddError("--translated validates nothing, so it takes neither --invariants nor --html");
+        });
         command.SetAction(parse =>
             session.Run(
                 parse,
@@ -55,70 +80,100 @@ internal static class ReplayCommand
                     var page = parse.GetValue(html);
                     Files.ExpectWritable(page);
                     var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    var paths = LogPaths.Of(parse.GetRequiredValue(file));
+                    var rules = parse.GetValue(map) is { } path ? session.Files.Read(path) : null;
+                    var paths = LogPaths.Of(parse.GetRequiredValue(file), rules is not null);
                     var options = new ReplayOptions
                     {
+                        Model = parse.GetValue(model),
+                        IsMapped = rules is not null,
                         ChecksInvariants = parse.GetValue(invariants),
                         MaxStates = parse.GetValue(maxStates),
                         Budgets = budgets.Read(parse),
                         StepsShown = page is null ? 0 : MostStepsDrawn,
                     };
-                    var (report, isPlain) = Replay(session, source, paths.Logs, options);
-                    var summary = new ReplaySummary(
-                        report,
-                        paths.Logs,
-                        isPlain,
-                        options.ChecksInvariants,
-                        [.. paths.LeftOut, .. report.LeftOut]
-                    );
-                    renderer.Replay(summary);
-                    if (page is not null && report.Run is { } run)
-                    {
-                        TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, run, source));
-                        if (report.StepsOmitted > 0)
-                            renderer.Line($"the page leaves out the first {Words.Count(report.StepsOmitted, "step")}");
-                    }
-
-                    return summary.Code;
+                    var request = new Request(source, rules, paths, options);
+                    return parse.GetValue(translated)
+                        ? PrintTranslation(session, request)
+                        : Validate(session, renderer, request, page);
                 }
             )
         );
         return command;
     }
 
-    private static (ReplayReport Report, bool IsPlain) Replay(
-        Session session,
-        SourceText program,
-        IReadOnlyList<string> paths,
-        ReplayOptions options
-    )
+    private static ExitCode PrintTranslation(Session session, Request request)
     {
-        using var progress = new ProgressLine(session.Terminal);
-        var logs = new List<LogStream>();
-        try
-        {
-            foreach (var path in paths)
-                logs.Add(new(path, session.Files.OpenUtf8(path, session.Terminal.Interrupted)));
-            var isPlain = logs.Exists(Traces.IsPlain);
-            var traces = isPlain ? [] : paths.Select(session.Files.ReadLog).ToList();
-            options.Progress = (doing, count, total) =>
-            {
-                session.Terminal.Interrupted.ThrowIfCancellationRequested();
-                progress.Show(Status(doing, count, total, isPlain ? "events" : "steps"));
-            };
-            var report = session.Compute(() =>
-                isPlain ? Traces.ReplayLogs(program, logs, options) : Traces.ReplayMerged(program, traces, options)
-            );
-            return (report, isPlain);
-        }
-        finally
-        {
-            logs.ForEach(log => log.Content.Dispose());
-        }
+        using var logs = new OpenLogs(session);
+        IReadOnlyList<Diagnostic> warnings;
+        using (var progress = new ReplayProgress(session.Terminal))
+            warnings = Open(logs, request, progress);
+        foreach (var line in logs.Events())
+            session.Terminal.Output.WriteLine(line);
+        if (warnings.Count > 0)
+            Renderers.Of("text", session.Terminal.WithErrorsAsOutput(), session.Files).Diagnostics(warnings, ExitCode.Ok);
+        return ExitCode.Ok;
     }
 
-    private static string Status(string doing, int count, int total, string unit) =>
-        total == 0
-            ? $"{doing}, line {Words.Number(count)}"
-            : $"{Words.Number(count)} of {Words.Number(total)} {unit}{(doing.Length == 0 ? "" : $": {doing}")}";
+    private static ExitCode Validate(Session session, IRenderer renderer, Request request, string? page)
+    {
+        ReplaySummary summary;
+        var progress = new ReplayProgress(session.Terminal);
+        try
+        {
+            using (progress)
+                summary = Replay(session, request, progress);
+        }
+        catch (OperationCanceledException) when (session.Terminal.Interrupted.IsCancellationRequested)
+        {
+            renderer.Diagnostics([progress.Interrupted], ExitCode.Undecided);
+            return ExitCode.Undecided;
+        }
+
+        renderer.Replay(summary);
+        if (page is not null && summary.Report.Run is { } run)
+        {
+            TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, run, request.Program));
+            if (summary.Report.StepsOmitted > 0)
+                renderer.Line($"the page leaves out the first {Words.Count(summary.Report.StepsOmitted, "step")}");
+        }
+
+        return summary.Code;
+    }
+
+    /// <summary>Opens the files, and translates them if there is a map. Returns the warnings.</summary>
+    private static IReadOnlyList<Diagnostic> Open(OpenLogs logs, Request request, ReplayProgress progress)
+    {
+        request.Options.Progress = progress.Show;
+        request.Options.OnValid = progress.OnValid;
+        logs.Open(request.Paths.Logs);
+        return request.Map is null ? [] : logs.Translate(request.Program, request.Map, request.Options);
+    }
+
+    private static ReplaySummary Replay(Session session, Request request, ReplayProgress progress)
+    {
+        var (program, _, paths, options) = request;
+        using var files = new OpenLogs(session);
+        var warnings = Open(files, request, progress);
+        var logs = files.Logs;
+        var isPlain = options.IsMapped || options.Model is not null || session.Compute(() => logs.Any(Traces.IsPlain));
+        if (options.Model is not null && logs.FirstOrDefault(Traces.IsTagged) is { } tagged)
+            throw new InputException(
+                "MOM4104",
+                tagged.LogPath,
+                "--model is for plain logs, but this is a trace, which names its own MODEL",
+                "Leave the option out."
+            );
+
+        progress.Unit = isPlain ? "events" : "steps";
+        var traces = isPlain ? [] : paths.Logs.Select(session.Files.ReadLog).ToList();
+        var report = session.Compute(() =>
+            isPlain ? Traces.ReplayLogs(program, logs, options) : Traces.ReplayMerged(program, traces, options)
+        );
+        return new(report, paths.Logs, isPlain, options.ChecksInvariants, [.. paths.LeftOut, .. report.LeftOut])
+        {
+            Diagnostics = [.. warnings, .. report.Diagnostics],
+        };
+    }
+
+    private sealed record Request(SourceText Program, SourceText? Map, LogPaths Paths, ReplayOptions Options);
 }

@@ -19,6 +19,9 @@ internal sealed record ReplaySummary(
 {
     private const int MostFieldsListed = 10;
 
+    /// <summary>The report's, after those of a map.</summary>
+    internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = Report.Diagnostics;
+
     internal ExitCode Code => ExitCodes.Of(Report.Verdict);
 
     internal IEnumerable<string> Lines => [.. Report.Accepted ? OfValid() : [], .. LeftOut.Lines(Shortfalls)];
@@ -36,6 +39,7 @@ internal sealed record ReplaySummary(
         JsonRenderer.Strings(json, "holding", Report.Holding);
         JsonRenderer.Strings(json, "unexercised", Report.Unexercised);
         JsonRenderer.Strings(json, "ignoredFields", Report.Ignored);
+        json.WriteNumber("skippedLines", Report.SkippedLines);
         LeftOut.Write(json, Shortfalls);
     }
 
@@ -58,6 +62,8 @@ internal sealed record ReplaySummary(
             yield return "the program has no INVARIANT";
         if (Report.Unexercised.Count > 0)
             yield return $"never exercised: {string.Join(", ", Report.Unexercised)}";
+        if (Report.SkippedLines > 0)
+            yield return $"skipped {Words.Count(Report.SkippedLines, "line")} without an event";
         if (Report.Ignored.Count > 0)
             yield return $"ignored fields: {string.Join(", ", Report.Ignored.Take(MostFieldsListed))}{(Report.Ignored.Count > MostFieldsListed ? ", ..." : "")}";
     }

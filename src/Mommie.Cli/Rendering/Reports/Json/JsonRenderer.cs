@@ -44,7 +44,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Write(json =>
         {
             json.WriteString("verdict", VerdictOf(summary.Code));
-            WriteDiagnostics(json, summary.Report.Diagnostics);
+            WriteDiagnostics(json, summary.Diagnostics);
             summary.Write(json);
         });
 

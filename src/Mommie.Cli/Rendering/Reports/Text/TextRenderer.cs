@@ -46,7 +46,7 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     /// <inheritdoc/>
     public void Replay(ReplaySummary summary)
     {
-        Diagnostics(summary.Report.Diagnostics, summary.Code);
+        Diagnostics(summary.Diagnostics, summary.Code);
         foreach (var line in summary.Lines)
             Line(Words.Printable(line));
     }

@@ -1,0 +1,264 @@
+/// Translates an application's logs into plain logs, by a map (docs/implementations.md, docs/adr/0097-logs-as-they-are.md). Each line stays
+/// at its number, so every later message names the line of the original.
+module Mommie.Checking.Logs.Translation
+
+open System
+open System.Collections.Generic
+open System.IO
+open System.Text.Json
+open Mommie.Core.Text
+open Mommie.Core.Semantics
+open Mommie.Checking.Runs
+open Mommie.Checking.Logs.PlainValues
+open Mommie.Checking.Logs.LogFiles
+open Mommie.Checking.Logs.MapFile
+open Mommie.Checking.Logs.Envelopes
+open Mommie.Checking.Logs.Fields
+open Mommie.Checking.Logs.Formulas
+
+/// A map whose expressions are not yet read, since they need the MODEL, which a header in the logs may name.
+[<NoEquality; NoComparison>]
+type Parsed =
+    internal
+        {
+            Start: Span
+            Sections: Section list
+            Log: Section
+            Envelope: string list
+        }
+
+/// What stands for a line without an event. The reader of plain logs counts it as the application's own.
+let private skipped: string = "-"
+
+let private attempt (read: unit -> 'a) : Result<'a, Diagnostic> =
+    try
+        Ok(read ())
+    with UnusableException problem ->
+        Error problem
+
+let parse (path: string) (text: string) : Result<Parsed, Diagnostic> =
+    attempt (fun () ->
+        let sections = MapFile.parse path text
+        let log = joined "log" sections
+        allowKeys [ "envelope"; "WHERE"; "node" ] log
+
+        let keys (entry: Entry) : string list =
+            match pathOf (fun _ -> true) (Formulas.parse entry) with
+            | Some steps when List.forall (fun (step: Step) -> step.IsKey) steps ->
+                steps |> List.map (fun step -> describe [ step ])
+            | _ -> invalid entry.Span "expected a field, such as log or log.fields"
+
+        {
+            Start = sections.Head.Heading
+            Sections = sections
+            Log = log
+            Envelope = log.TryFind "envelope" |> Option.fold (fun _ -> keys) []
+        })
+
+let private utf8: Text.UTF8Encoding = Text.UTF8Encoding(false)
+
+/// Runs `read` on a line, and blames that line for what goes wrong.
+let private atLine (line: Line) (read: unit -> 'a) : 'a =
+    try
+        decoding line read
+    with UntranslatableException(rule, message) ->
+        Diagnostic.error "MOM4116" (spanOf line) $"the map cannot translate this line: {message}"
+        |> Diagnostic.withRelated rule "the rule"
+        |> UnusableException
+        |> raise
+
+/// The first header inside the envelopes of the logs, with its place.
+let header (map: Parsed) (sources: Source list) : Result<(Header * Span) option, Diagnostic> =
+    let marker = utf8.GetBytes TraceFile.format
+
+    attempt (fun () ->
+        sources
+        |> Seq.collect lines
+        |> Seq.filter (fun (_, bytes, _) -> bytes.Span.IndexOf(ReadOnlySpan marker) >= 0)
+        |> Seq.tryPick (fun (line, bytes, _) ->
+            atLine line (fun () ->
+                match Opener(map.Envelope).Open(utf8.GetString bytes.Span) with
+                | Content.Objects(e :: _, _) when isHeader e -> Some(headerOf e, spanOf line)
+                | _ -> None)))
+
+/// The fields that a line has from its surroundings: the columns of the text before its JSON, and the name of its file.
+let private surroundings (path: string) (prefix: string) : JsonElement =
+    let columns =
+        prefix.Split(
+            (if prefix.Contains '\t' then '\t' else ' '),
+            StringSplitOptions.RemoveEmptyEntries ||| StringSplitOptions.TrimEntries
+        )
+
+    PlainJson.object
+        [
+            "prefix", PlainJson.array (Array.map PlainJson.quoted columns)
+            "file", PlainJson.quoted (LogParts.stem path)
+        ]
+    |> Envelopes.parse
+
+/// A map for one program and MODEL. It is for one thread.
+[<Sealed>]
+type Translator internal (map: Parsed, language: Language) =
+    let world: World.World = language.Started.World
+    let dialect = Dialect.Dialect(language, map.Sections)
+    let compiler = Rules.Compiler(language, dialect, map.Sections)
+    let renamer = Renaming.Renamer(world, dialect)
+    let rules: Rules.Rule[] = Array.ofList compiler.Rules
+    let selects: (Subject -> bool) option = map.Log.TryFind "WHERE" |> Option.map compiler.Condition
+    let ownNode: (Subject -> string) option = map.Log.TryFind "node" |> Option.map compiler.Principal
+    let used = HashSet<Rules.Rule>(HashIdentity.Reference)
+
+    /// `usual` is the node of the log's header.
+    let nodeOf (usual: string option) (line: Subject) : string =
+        match ownNode, find line [ Step.Key "node" ], usual with
+        | Some named, _, _ -> named line
+        | None, Some e, _ when not (isKind JsonValueKind.Null e) -> dialect.Principal(Dialect.word e)
+        | None, _, Some name -> name
+        | None, _, None -> untranslatable map.Start "it has no field 'node'; say what names the node in [log], as in node = \"file\""
+
+    let fieldsBy (applying: Rules.Rule[]) (line: Subject) : Rules.Pairs =
+        used.UnionWith applying
+
+        [
+            for field, same in Array.groupBy (fun (rule: Rules.Rule) -> rule.Field) applying do
+                match field, [ for rule in same do yield! rule.Build line ] with
+                | _, [] -> ()
+                | "restart", _ -> field, "true"
+                | "state", all -> field, PlainJson.object (List.distinct (List.concat all))
+                | _, all -> field, PlainJson.array (List.map PlainJson.object all)
+        ]
+
+    let byRules (usual: string option) (line: Subject) : string =
+        match rules |> Array.filter (fun rule -> rule.Applies line) with
+        | [||] -> skipped
+        | applying ->
+            let me = nodeOf usual line
+
+            match fieldsBy applying { line with Me = Some me } with
+            | [] -> skipped
+            | fields -> PlainJson.object (("node", PlainJson.quoted me) :: fields)
+
+    /// As without a map, a misspelt field is an error, and so is one of the wrong form in a line that names its node.
+    let asEvent (usual: string option) (line: Subject) (e: JsonElement) : string =
+        let hasNode () : bool =
+            try
+                nodeOf usual line <> ""
+            with UntranslatableException _ ->
+                false
+
+        if OtherLines.mayBeEvent e || not (OtherLines.hasOnlyOtherFields e) && hasNode () then
+            renamer.Event(nodeOf usual line, e)
+        else
+            skipped
+
+    let translated (path: string) (usual: string option) (content: Content) : string =
+        let selected (layers: JsonElement list) (prefix: string) (translate: Subject -> string) : string =
+            let outermost = lazy (surroundings path prefix)
+
+            let line =
+                {
+                    Layers = Seq.append layers (Seq.delay (fun () -> Seq.singleton outermost.Value))
+                    Me = None
+                }
+
+            if selects |> Option.forall (fun holds -> holds line) then
+                translate line
+            else
+                skipped
+
+        match content with
+        | Content.Continued -> ""
+        | Content.Broken json -> json.ReplaceLineEndings " "
+        | Content.Text(text, _) when text.Contains '\000' -> "\000"
+        | Content.Text(text, outer) when rules.Length = 0 -> selected outer text (fun _ -> text.ReplaceLineEndings " ")
+        | Content.Text(text, outer) -> selected outer text (byRules usual)
+        | Content.Objects(e :: _, _) when isHeader e -> renamer.Header e
+        | Content.Objects(layers, prefix) ->
+            selected layers prefix (fun line -> if rules.Length = 0 then asEvent usual line layers.Head else byRules usual line)
+
+    /// Translates the parts of one log, in order.
+    let translate (progress: string -> int -> unit) (parts: (Source * Stream) list) : Diagnostic list =
+        let opener = Opener map.Envelope
+        let mutable usual: string option = None
+        let mutable last: Line option = None
+
+        for source, target in parts do
+            use writer = new StreamWriter(target, utf8, 65_536, leaveOpen = true)
+            let mutable number = 1
+
+            for line, bytes, isWhole in lines source do
+                progress source.Path line.Number
+                let before = usual
+
+                let plain, node =
+                    atLine line (fun () ->
+                        let content = opener.Open(utf8.GetString bytes.Span)
+
+                        match translated source.Path before content, content with
+                        // Replacing invalid bytes could make different strings equal.
+                        | plain, _ when plain.Contains '\uFFFD' && not (Text.Unicode.Utf8.IsValid bytes.Span) ->
+                            malformed "a string is not valid Unicode; write the log as UTF-8"
+                        | plain, Content.Objects(e :: _, _) when isHeader e -> plain, tryField "node" text (Envelopes.parse plain)
+                        | plain, _ -> plain, before)
+
+                writer.Write(String('\n', line.Number - number))
+                writer.Write plain
+                writer.Write(if isWhole then "\n" else "")
+                number <- line.Number + 1
+                usual <- node
+                last <- Some line
+
+        [
+            if opener.IsInsideLine then
+                incomplete last.Value
+        ]
+
+    let forNode (me: string) (e: JsonElement) (translate: Subject -> string list) : Result<string list, Diagnostic> =
+        try
+            Ok(blaming map.Start (fun () -> translate { Layers = [ e ]; Me = Some me }))
+        with
+        | UntranslatableException(rule, message) -> Error(Diagnostic.error "MOM4116" rule message)
+        | :? InvalidOperationException -> Error(Diagnostic.error "MOM4116" map.Start "a string is not valid Unicode")
+
+    member _.Nodes: Map<string, string> = dialect.Nodes
+    member _.HasRecords: bool = compiler.HasRecords
+
+    /// The objects with `record` and `value` for a message that `me` sends or receives.
+    member _.Records(message: JsonElement, me: string) : Result<string list, Diagnostic> =
+        forNode me message (compiler.Records >> List.map PlainJson.object)
+
+    /// The `state` that an object of this node gives, if any.
+    member _.State(fields: JsonElement, me: string) : Result<string list, Diagnostic> =
+        forNode me fields (fun subject ->
+            match rules |> Array.filter (fun rule -> rule.Field = "state"), Rules.nodeAt world me with
+            | [||], Some node -> [ renamer.State(node, fields) ]
+            | own, _ -> fieldsBy (own |> Array.filter (fun rule -> rule.Applies subject)) subject |> List.map snd)
+
+    /// Writes each log's translation to its stream, and returns the warnings. `progress` takes a file's path and a line's number.
+    member _.Translate(logs: (Source * Stream) list, progress: string -> int -> unit) : Result<Diagnostic list, Diagnostic> =
+        attempt (fun () ->
+            used.Clear()
+
+            [
+                for parts in LogParts.grouped (fun (source: Source, _) -> source.Path) logs do
+                    yield! translate progress parts
+                for rule in rules do
+                    if not (used.Contains rule) then
+                        Diagnostic.warning "MOM4117" rule.At $"this rule for '{rule.Field}' applies to no line of the logs"
+                        |> Diagnostic.withMend "Check the names and values of its fields, unless the run had no such event."
+            ])
+
+/// `header` says which MODEL the logs are of, and where it says so.
+let translator
+    (written: Mommie.Core.Syntax.Tree.Program, program: Mommie.Core.Model.Tree.Program)
+    (map: Parsed)
+    (model: string option, header: (Header * Span) option)
+    : Result<Translator, Diagnostic> =
+    LogReplay.guarded program (fun () ->
+        let given, place = defaultArg header (noHeader, map.Start)
+
+        let started =
+            RealRuns.start (fun _ -> None) program { LogStart.model program model given place with Check = [] } false
+            |> Result.defaultWith (List.head >> UnusableException >> raise)
+
+        Translator(map, Language(written, started)))

@@ -1,0 +1,113 @@
+/// Tells the application's own lines and fields from events. Skipping an event would leave it unchecked, so whatever resembles one is an error.
+module internal Mommie.Checking.Logs.OtherLines
+
+open System
+open System.Collections.Concurrent
+open System.Text.Json
+open System.Text.RegularExpressions
+open Mommie.Checking.Logs.PlainValues
+
+let eventFields: string list =
+    [
+        "node"
+        "restart"
+        "received"
+        "called"
+        "dropped"
+        "transition"
+        "bindings"
+        "answers"
+        "sent"
+        "outputs"
+        "state"
+    ]
+
+/// Other names for the fields of an event.
+let private synonyms: Map<string, string> =
+    Map
+        [
+            for meant, names in
+                [
+                    "received", [ "recv"; "receipts"; "used"; "delivered" ]
+                    "called", [ "call"; "calls"; "input"; "inputs" ]
+                    "sent", [ "sends"; "published" ]
+                    "outputs", [ "emit"; "emitted" ]
+                    "state", [ "changed"; "vars"; "variables" ]
+                ] do
+                for name in names -> name, meant
+        ]
+
+/// Those that loggers add, and that only happen to resemble one of ours.
+let private harmless: Set<string> =
+    set
+        [
+            "caller"
+            "status"
+            "stats"
+            "date"
+            "code"
+            "mode"
+            "note"
+            "start"
+            "event"
+        ]
+
+/// The one of the `known` fields for which an unknown name may be meant.
+let resembled (known: string list) (name: string) : string option =
+    if harmless.Contains name then
+        None
+    else
+        synonyms.TryFind(name.ToLowerInvariant())
+        |> Option.filter (fun meant -> List.contains meant known)
+        |> Option.orElseWith (fun () -> Mommie.Core.Typing.Suggest.nearest known name)
+
+let private resembledEventFields = ConcurrentDictionary<string, string option>()
+
+/// Whether the value could be that of an event's field. `"stage": "init"` is no `state`, and `"sent": 512` no send.
+let private fits (field: string) (e: JsonElement) : bool =
+    match field, e.ValueKind with
+    | ("node" | "transition"), kind -> kind = JsonValueKind.String
+    | "restart", kind -> kind = JsonValueKind.True
+    | _, JsonValueKind.String -> (text e).AsSpan().IndexOfAny('{', '[') = 0
+    | _, kind -> kind = JsonValueKind.Object || kind = JsonValueKind.Array
+
+/// The field of an event that `e` lacks, and for which its unknown field `p` is probably meant.
+let misspelt (e: JsonElement) (p: JsonProperty) : string option =
+    if resembledEventFields.Count > 10_000 then
+        resembledEventFields.Clear()
+
+    resembledEventFields.GetOrAdd(p.Name, resembled eventFields)
+    |> Option.filter (fun meant -> fits meant p.Value && not (fst (e.TryGetProperty meant)))
+
+/// Whether a field of the object says what a node did, or would if it were spelt correctly.
+let mayBeEvent (e: JsonElement) : bool =
+    e.EnumerateObject()
+    |> Seq.exists (fun p ->
+        if List.contains p.Name eventFields then
+            p.Name <> "node" && fits p.Name p.Value
+        else
+            misspelt e p |> Option.exists ((<>) "node"))
+
+/// Whether the object has fields of its own, and none of an event but `node`.
+let hasOnlyOtherFields (e: JsonElement) : bool =
+    let names = [ for p in e.EnumerateObject() do if p.Name <> "node" then p.Name ]
+    not names.IsEmpty && names |> List.forall (fun name -> not (List.contains name eventFields))
+
+let private partOfEvent: Regex =
+    Regex(
+        """(received|called|dropped|answers|sent|outputs|state)\\*["']\s*:\s*\\*["']?[{\[]|(restart|transition|record)\\*["']\s*:|mommie-trace""",
+        RegexOptions.NonBacktracking
+    )
+
+/// Whether the line is not meant as a JSON object.
+let isText (bytes: ReadOnlyMemory<byte>) : bool =
+    bytes.Span[bytes.Span.IndexOfAnyExcept(32uy, 9uy)] <> byte '{'
+
+/// Why a line of text cannot be skipped, if so.
+let textProblem (bytes: ReadOnlyMemory<byte>) : string option =
+    if bytes.Span.Contains 0uy then
+        Some "the line has zero bytes, so a part of the log may be lost"
+    elif partOfEvent.IsMatch(Text.Encoding.UTF8.GetString bytes.Span) then
+        Some "the line is not a JSON object, but seems to have an event in it; write one object per line, or use --map"
+    else
+        None
