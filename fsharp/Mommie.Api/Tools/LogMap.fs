@@ -23,18 +23,30 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
 
     let mapped (result: Result<string list, Mommie.Core.Text.Diagnostic>) : Mapped =
         match result with
-        | Ok objects -> { Objects = Array.ofList objects; Problem = null }
-        | Error problem -> { Objects = [||]; Problem = (Convert.diagnostics [ problem ])[0] }
+        | Ok objects ->
+            {
+                Objects = Array.ofList objects
+                Problem = null
+            }
+        | Error problem ->
+            {
+                Objects = [||]
+                Problem = (Convert.diagnostics [ problem ])[0]
+            }
 
     /// Reads a map for a MODEL, or for the program's only one.
     static member Read(program: SourceText, map: SourceText, model: string | null) : LogMap =
         LogMap.ReadFor(program, map, model, [||])
 
     /// Reads a map for logs, whose header may name the MODEL.
-    static member ReadFor(program: SourceText, map: SourceText, model: string | null, logs: IReadOnlyList<LogStream>) : LogMap =
+    static member ReadFor
+        (program: SourceText, map: SourceText, model: string | null, logs: IReadOnlyList<LogStream>)
+        : LogMap =
         let compile (parsed: Translation.Parsed) (header: (LogFiles.Header * Mommie.Core.Text.Span) option) =
             let setting = header |> Option.bind (fst >> _.Setting)
-            let loaded = Load.asReleased (ReplayReports.withSetting program (defaultArg setting ""))
+
+            let loaded =
+                Load.asReleased (ReplayReports.withSetting program (defaultArg setting ""))
 
             match loaded.Written, loaded.Program with
             | Some written, Some typed ->
@@ -42,7 +54,9 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
                 |> Result.mapError List.singleton
             | _ -> Error loaded.Diagnostics
             |> Result.mapError (
-                List.map (ReplayReports.placedInHeader program (header |> Option.fold (fun _ -> snd >> _.File) map.Path))
+                List.map (
+                    ReplayReports.placedInHeader program (header |> Option.fold (fun _ -> snd >> _.File) map.Path)
+                )
             )
 
         Translation.parse map.Path map.Text
@@ -80,7 +94,9 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
         : IReadOnlyList<Diagnostic> =
         (translator ())
             .Translate(
-                [ for log, target in Seq.zip logs targets -> ReplayReports.sourceOf log, target ],
+                [
+                    for log, target in Seq.zip logs targets -> ReplayReports.sourceOf log, target
+                ],
                 fun path line -> progress.Invoke(path, line)
             )
         |> Result.defaultWith List.singleton

@@ -82,13 +82,13 @@ type Traces =
         |> Array.ofList
         :> IReadOnlyList<LogStream>
 
-    /// Whether a file has the header of a plain log before its first event.
+    /// Whether a file begins with the header of a plain log or with an event, apart from the application's own lines.
     static member IsPlain(log: LogStream) : bool =
-        Mommie.Checking.Logs.LogFiles.saysIfPlain (ReplayReports.sourceOf log) = Some true
+        Mommie.Checking.Logs.LogFiles.isPlain (ReplayReports.sourceOf log) = Some true
 
-    /// Whether it has the header of a trace there.
+    /// Whether it begins with the header of a trace instead.
     static member IsTagged(log: LogStream) : bool =
-        Mommie.Checking.Logs.LogFiles.saysIfPlain (ReplayReports.sourceOf log) = Some false
+        Mommie.Checking.Logs.LogFiles.isPlain (ReplayReports.sourceOf log) = Some false
 
     /// Validates the plain logs of an implementation.
     static member ReplayLogs

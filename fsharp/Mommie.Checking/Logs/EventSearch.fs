@@ -29,6 +29,7 @@ type Settings =
         Twins: Twins
         /// whether one order stands for all in which firings only publish. Then no log is lost, but some of its runs are.
         Commutes: bool
+        Picks: SolvedPicks.Picks
         /// the most candidates to try
         Effort: int
         /// the same, once the event is explained
@@ -218,9 +219,14 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 p.Candidate,
                 machine.MoveNamed name,
                 bindings,
-                fun attempt ->
+                (fun attempt ->
                     attempt.Result |> Result.iter (after p last attempt >> reach)
-                    isEnough ()
+                    isEnough ()),
+                // The log needs a firing that it names, also if that has no effect.
+                (if settings.Picks.IsNeeded then
+                     SolvedPicks.Picks.All
+                 else
+                     settings.Picks)
             )
             |> ignore
 
@@ -274,7 +280,7 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         moves.Value
         |> Array.exists (fun move ->
             (mayHide || move = Init || (machine.TransitionOf move).Passes.IsSome)
-            && machine.Fire(event.Ordinal, segment, p.Candidate, move, [], consider move))
+            && machine.Fire(event.Ordinal, segment, p.Candidate, move, [], consider move, settings.Picks))
         |> ignore
 
         tried <- tried + 1

@@ -119,7 +119,9 @@ let private pick (owner: string) (kind: string) (nameOf: 'a -> string) (all: 'a 
 let answerTypes (world: World) (name: string) : (Binder list * Types.Type option) option =
     match TracedHashes.hashedType world.Program name with
     | Some t -> Some([ Build.namedAt world.Model.Span "of" t ], Some(Types.TDigest t))
-    | None -> world.Program.TryFindExtern name |> Option.map (fun declared -> declared.Parameters, declared.Result)
+    | None ->
+        world.Program.TryFindExtern name
+        |> Option.map (fun declared -> declared.Parameters, declared.Result)
 
 /// The names that `bindings` may give.
 let triggerBinders (t: Transition) : Binder list =
@@ -323,7 +325,9 @@ let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
         Logged =
             entries
             |> Seq.collect _.State
-            |> Seq.fold (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all) Map.empty
+            |> Seq.fold
+                (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all)
+                Map.empty
         Next = next |> Option.map _.Line
         IsAbrupt = next |> Option.forall (fun entry -> entry.Inputs[0].IsRestart)
     }

@@ -205,15 +205,14 @@ let private satisfies (test: JsonElement -> bool) (line: Line) (bytes: ReadOnlyM
 
 let private isHeaderLine: Line -> ReadOnlyMemory<byte> -> bool = satisfies saysPlain
 
-/// Whether the first header or event is the header of a plain log; None if it is an event, or if the file has neither.
-let saysIfPlain (source: Source) : bool option =
+/// False if a trace's header comes first, true if a plain log's header or an event does, and None if the file has none of these.
+let isPlain (source: Source) : bool option =
     let isOurs (e: JsonElement) : bool = isHeader e || mayBeEvent e
 
     try
         lines source
         |> Seq.tryFind (fun (line, bytes, _) -> satisfies isOurs line bytes)
-        |> Option.filter (fun (line, bytes, _) -> satisfies isHeader line bytes)
-        |> Option.map (fun (line, bytes, _) -> isHeaderLine line bytes)
+        |> Option.map (fun (line, bytes, _) -> satisfies (fun e -> saysPlain e || not (isHeader e)) line bytes)
     with UnusableException _ ->
         None
 
@@ -257,6 +256,17 @@ let private headerFields: string list =
         "answers"
     ]
 
+let private isStartOfJson (bytes: ReadOnlyMemory<byte>) : bool =
+    let mutable reader = Utf8JsonReader(bytes.Span, false, JsonReaderState())
+
+    try
+        while reader.Read() do
+            ()
+
+        true
+    with :? JsonException ->
+        false
+
 let private firstLine (source: Source) : Line =
     {
         Source = source
@@ -277,10 +287,11 @@ type private Indexer(needsHeader: bool) =
     let mutable parts: Source list = []
     let mutable skipped: int = 0
 
-    // Of the current log: whether it has had a header, the node of the events that name none, and a line that is not JSON.
+    // Of the current log: whether it has had a header, the node of the events that name none, and a line that is not JSON, with whether it
+    // only lacks its end.
     let mutable hasHeader: bool = false
     let mutable usualNode: string option = None
-    let mutable torn: Diagnostic option = None
+    let mutable torn: (Diagnostic * bool) option = None
 
     let misspelling (owner: string) (name: string) (meant: string) : unit =
         malformed $"{owner} has no field '{name}'; did you mean '{meant}'?"
@@ -321,17 +332,17 @@ type private Indexer(needsHeader: bool) =
             snd nodes[node]
 
     let lacksHeader (line: Line) : unit =
-        Diagnostic.error
-            "MOM4105"
-            (spanOf line)
-            "the logs cannot be merged: this one does not begin with a header that has \"plain\": true"
-        |> Diagnostic.withMend "Give only plain logs. If they have no header, name their MODEL with --model."
+        Diagnostic.error "MOM4101" (spanOf line) "expected a header with \"format\": \"mommie-trace\" first"
+        |> Diagnostic.withMend "Begin each log with a header, or name the run's MODEL with --model."
         |> UnusableException
         |> raise
 
     let header (line: Line) (e: JsonElement) : unit =
         if not (saysPlain e) then
-            lacksHeader line
+            unusable
+                "MOM4105"
+                line
+                "the logs cannot be merged: this one does not begin with a header that has \"plain\": true"
 
         e
         |> field "version" (fun v ->
@@ -417,7 +428,10 @@ type private Indexer(needsHeader: bool) =
 
     let excuse (problem: Diagnostic) : unit =
         warnings.Add(
-            Diagnostic.warning "MOM4106" problem.Span "this line was cut off before the process restarted, and is ignored"
+            Diagnostic.warning
+                "MOM4106"
+                problem.Span
+                "this line was cut off before the process restarted, and is ignored"
         )
 
     let take (line: Line) (e: JsonElement) : unit =
@@ -425,8 +439,8 @@ type private Indexer(needsHeader: bool) =
             skipped <- skipped + 1
         else
             // A line that is not JSON is excused only by the start of the next process.
-            for problem in Option.toList torn do
-                if isHeader e || tryField "restart" truth e = Some true then
+            for problem, isPrefix in Option.toList torn do
+                if isHeader e || isPrefix && tryField "restart" truth e = Some true then
                     excuse problem
                 else
                     raise (UnusableException problem)
@@ -451,14 +465,14 @@ type private Indexer(needsHeader: bool) =
         try
             parse line bytes (take line)
         with UnusableException problem when (hasHeader || not needsHeader) && isCut bytes ->
-            torn |> Option.iter (UnusableException >> raise)
+            torn |> Option.iter (fst >> UnusableException >> raise)
 
             match appendedHeader line bytes with
             | _ when not isWhole -> warnings.Add(incomplete line)
             | Some(rest, header) ->
                 excuse problem
                 parse rest header (take rest)
-            | None -> torn <- Some problem
+            | None -> torn <- Some(problem, isStartOfJson bytes)
 
     /// Takes the parts of one log, in order. Only the first needs a header.
     member _.Add(log: Source list, progress: Line -> unit) : unit =
@@ -477,7 +491,7 @@ type private Indexer(needsHeader: bool) =
                 | Some _ when bytes.Span.Contains 0uy && hasHeader -> takeJson line bytes isWhole
                 | Some problem -> unusable "MOM4101" line problem
 
-        torn |> Option.iter (UnusableException >> raise)
+        torn |> Option.iter (fst >> UnusableException >> raise)
 
         if needsHeader && not hasHeader then
             if Seq.isEmpty (Seq.collect lines log) then

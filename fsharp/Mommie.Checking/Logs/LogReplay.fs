@@ -219,7 +219,8 @@ type private Validation(program: Program, index: Index, options: Options, prepar
         | None, [] -> recording (explained []) (fun _ -> None)
 
     member _.Report() : Report =
-        let stop = merger.Run(fun line -> options.OnValid merger.Order.Count total (spanOf line))
+        let stop =
+            merger.Run(fun line -> options.OnValid merger.Order.Count total (spanOf line))
 
         if stop.IsNone then
             options.OnValid total total Span.none
@@ -260,8 +261,11 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                     yield! index.Warnings
                     yield! stop |> Option.map _.Diagnostic |> Option.toList
                     if total = 0 && index.Skipped > 0 then
-                        checksNothing (spanOf index.First) $"""the logs have {Budgets.counted (int64 index.Skipped) "line"} of the application, but no event"""
-                        |> Diagnostic.withMend "If the events are in another form, or inside an envelope, describe that with --map."
+                        checksNothing
+                            (spanOf index.First)
+                            $"""the logs have {Budgets.counted (int64 index.Skipped) "line"} of the application, but no event"""
+                        |> Diagnostic.withMend
+                            "If the events are in another form, or inside an envelope, describe that with --map."
                     elif stop.IsNone && not isValid then
                         checksNothing (spanOf index.First) "no event has a send, an output, a state or a transition"
                     yield!

@@ -53,7 +53,8 @@ let model (program: Program) (chosen: string option) (header: Header) (place: Sp
     | None, (_ :: _ as models) when header.Setting.IsSome -> List.last models
     | None, [ only ] -> only
     | None, [] -> refuse "the program needs a MODEL, which lists the run's principals and constants"
-    | None, _ -> refuse $"""the header needs the field 'model', with one of {String.concat ", " names}; or use --model"""
+    | None, _ ->
+        refuse $"""the header needs the field 'model', with one of {String.concat ", " names}; or use --model"""
     | Some name, models ->
         try
             models

@@ -52,7 +52,8 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
             for KeyValue(index, lines) in prepared.Logs do
                 let node = world.Instances[index]
                 let events = ofNode prepared.Started node lines
-                let machine = NodeMachine(shared, index, Doubt = prepared.Doubt)
+                let allSent = events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent
+                let machine = NodeMachine(shared, index, allSent, Doubt = prepared.Doubt)
 
                 let sweeping (count: int) : unit =
                     progress order.Count $"trying every run of {node.Principal.Text}, at its event {count}"

@@ -77,7 +77,7 @@ let private observing (machine: NodeMachine) (values: Dictionary<Expr, Value>) :
             else
                 None
 
-    let copy = NodeMachine(machine.Shared, machine.Index)
+    let copy = NodeMachine(machine.Shared, machine.Index, machine.AllSent)
     compiler.Observe <- before
     copy
 
@@ -277,7 +277,8 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             |> List.map snd
             |> closest logged (fun v -> $"it {emits name v}")
         | Gap.State(o, logged) ->
-            let message () : string = $"it gives {contrast o attempt.After logged}"
+            let message () : string =
+                $"it gives {contrast o attempt.After logged}"
 
             match o.ValueIn attempt.After with
             | Some v -> closest logged (fun _ -> message ()) [ v ]
@@ -393,20 +394,17 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         let found = List<Distance * Reason>()
         let isAwaited = given.IsEmpty && machine.Awaits(move, segment.Opening)
 
-        machine.Fire(
-            event.Ordinal,
-            segment,
-            { c with IsCut = false },
-            move,
-            given,
-            fun attempt ->
-                if attempt.IsPrompt || not isAwaited then
-                    found.Add(assess gap move attempt)
+        let note (attempt: Attempt) : bool =
+            if attempt.IsPrompt || not isAwaited then
+                found.Add(assess gap move attempt)
 
-                evaluated.Clear()
-                found.Count > 10_000
-        )
-        |> ignore
+            evaluated.Clear()
+            found.Count > 10_000
+
+        // The values that the log shows come first, since there may be too many to try all.
+        for picks in [ SolvedPicks.Picks.Likely; SolvedPicks.Picks.All ] do
+            machine.Fire(event.Ordinal, segment, { c with IsCut = false }, move, given, note, picks)
+            |> ignore
 
         let distance, reason =
             match repeated gap given move with
@@ -468,10 +466,13 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                  else
                      $"{v.Name} is not STABLE, so a restart resets it")
         | Gap.State(o, _), _, _ when restarted && latest.IsNone ->
-            Distance.Guard, at o.Span $"{o.Name} follows from the variables, and a restart resets all but the STABLE ones"
+            Distance.Guard,
+            at o.Span $"{o.Name} follows from the variables, and a restart resets all but the STABLE ones"
         | Gap.State(o, logged), Some f, _ ->
             Distance.Values 1,
-            at (siteOf gap (machine.MoveNamed f.Name)) $"the nearest transition is {f.Name}: it gives {contrast o c.State logged}"
+            at
+                (siteOf gap (machine.MoveNamed f.Name))
+                $"the nearest transition is {f.Name}: it gives {contrast o c.State logged}"
         | _, _, Some(name, _) when not (concerns (machine.MoveNamed name)) ->
             Distance.Guard, at (spanOf (machine.MoveNamed name)) $"{name} never does that"
         | _ when moves.Length = 0 ->

@@ -108,8 +108,9 @@ let private valuesOf (view: View) : State =
 [<Literal>]
 let Init = -1
 
+/// `allSent` has the records that the node's log sends, and is read only if a complete search needs it.
 [<Sealed>]
-type NodeMachine(shared: Surroundings, index: int) =
+type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
     let world: World = shared.Started.World
     let instance: Instance = world.Instances[index]
     let node: Node = instance.Plan.Node
@@ -119,6 +120,8 @@ type NodeMachine(shared: Surroundings, index: int) =
     let triggers: Trigger.Trigger[] = (firing.Triggers Trigger.Reading.Held)[node.Role]
     let restarter: Lazy<Step.Machine> = lazy (Step.Machine shared.Started)
     let holdings = Holdings(shared.Started, instance)
+
+    let solutions = SolvedPicks.Solutions(shared.Started, instance, triggers, allSent)
 
     // Only a free term reads the history of calls, and there is none if the logs have results of every EXTERN.
     let needsHistory: bool =
@@ -446,6 +449,7 @@ type NodeMachine(shared: Surroundings, index: int) =
     member _.Shared: Surroundings = shared
     member _.Holdings: Holdings = holdings
     member _.Index: int = index
+    member _.AllSent: Value seq = allSent
     member _.Instance: Instance = instance
 
     /// Runs a search in which `mark` may change the candidate after each step. It is given the event's ordinal and the candidate before.
@@ -588,7 +592,8 @@ type NodeMachine(shared: Surroundings, index: int) =
 
         state
 
-    /// Visits each firing of a move with these bindings, until `visit` returns true. Returns whether it did.
+    /// Visits each firing of a move with these bindings, until `visit` returns true. Returns whether it did. It tries all values of FOR
+    /// names, unless `picks` says otherwise.
     member this.Fire
         (
             ordinal: int,
@@ -596,7 +601,8 @@ type NodeMachine(shared: Surroundings, index: int) =
             c: Candidate,
             move: int,
             bindings: (string * Value) list,
-            visit: Attempt -> bool
+            visit: Attempt -> bool,
+            ?picks: SolvedPicks.Picks
         ) : bool =
         let state = Plain c.State
         let stopped = ref false
@@ -648,9 +654,12 @@ type NodeMachine(shared: Surroundings, index: int) =
                     firing.EnterHolding(instance, state)
                     firing.Initialise(instance, state, (fun _ -> true), report None)
             elif this.HasStarted c || triggers[move].Plan.Transition.Passes.IsSome then
-                let t = triggers[move]
+                let narrowed = solutions.Of(defaultArg picks SolvedPicks.Picks.All, move)
+                let t = narrowed |> Option.fold (fun _ s -> s.Trigger) triggers[move]
 
                 if firing.Begin(instance, state, t) then
+                    narrowed |> Option.iter (fun s -> s.Supply segment ctx.Frame)
+
                     firing.Called(
                         index,
                         instance,

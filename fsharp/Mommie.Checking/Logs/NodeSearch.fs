@@ -10,6 +10,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Checking.Logs.Events
 open Mommie.Checking.Logs.Candidates
+open Mommie.Checking.Logs.SolvedPicks
 open Mommie.Checking.Logs.NodeMachine
 open Mommie.Checking.Logs.EventSearch
 
@@ -51,6 +52,7 @@ type Sweeper
                 Window = Holdings.everything
                 Twins = twins
                 Commutes = commutes
+                Picks = if commutes then Picks.Needed else Picks.All
                 Effort = effort
                 Patience = effort
             }
@@ -106,6 +108,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
             Window = 4 + 2 * machine.Shared.Started.World.Principals.Length
             Twins = Twins.Dropped
             Commutes = true
+            Picks = Picks.Likely
             Effort = 200
             Patience = 0
         }
@@ -113,6 +116,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
     let wide: Settings =
         { narrow with
             Window = 256 + narrow.Window
+            Picks = Picks.Needed
             Effort = 2_000
         }
 
@@ -123,7 +127,8 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
 
     let assigned: Map<int, string list> =
         let isReal (name: string) : bool =
-            machine.Instance.Plan.Node.Variables |> List.exists (fun v -> v.Name = name && not v.Ghost)
+            machine.Instance.Plan.Node.Variables
+            |> List.exists (fun v -> v.Name = name && not v.Ghost)
 
         let target (s: Statement) : string option =
             match s.Node with
@@ -156,7 +161,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         let fires (move: int) : bool =
             machine.Awaits(move, event.Entry.Inputs)
             && not (List.forall event.Segment.Logged.ContainsKey assigned[move])
-            && machine.Fire(event.Ordinal, event.Segment, c, move, [], take)
+            && machine.Fire(event.Ordinal, event.Segment, c, move, [], take, Picks.Likely)
 
         if left > 0 && event.Entry.Named.IsNone && Array.exists fires machine.Moves then
             prompted event (left - 1) found.Value.Value

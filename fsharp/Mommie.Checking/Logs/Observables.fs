@@ -32,7 +32,8 @@ let private readsOnlyVariables (node: Node) (f: Function) : bool =
     Reads.atNode node [ f.Body ] |> Set.forall _.IsVariable
 
 let private functionsOf (node: Node) : Function list =
-    node.Functions |> List.filter (fun f -> f.Parameters.IsEmpty && readsOnlyVariables node f)
+    node.Functions
+    |> List.filter (fun f -> f.Parameters.IsEmpty && readsOnlyVariables node f)
 
 let typesOf (node: Node) : (string * Type) list =
     [
@@ -56,7 +57,13 @@ let private ofFunction (started: Start.Started) (instance: Instance) (f: Functio
              let code = started.Compiler.Expr scope f.Body
 
              let ctx =
-                 Context.Context(started.World, started.Liar, Me = instance.Principal, Instance = instance, Base = instance.Base)
+                 Context.Context(
+                     started.World,
+                     started.Liar,
+                     Me = instance.Principal,
+                     Instance = instance,
+                     Base = instance.Base
+                 )
 
              fun state ->
                  ctx.State <- View.Plain state

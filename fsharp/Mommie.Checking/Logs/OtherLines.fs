@@ -90,8 +90,15 @@ let mayBeEvent (e: JsonElement) : bool =
 
 /// Whether the object has fields of its own, and none of an event but `node`.
 let hasOnlyOtherFields (e: JsonElement) : bool =
-    let names = [ for p in e.EnumerateObject() do if p.Name <> "node" then p.Name ]
-    not names.IsEmpty && names |> List.forall (fun name -> not (List.contains name eventFields))
+    let names =
+        [
+            for p in e.EnumerateObject() do
+                if p.Name <> "node" then
+                    p.Name
+        ]
+
+    not names.IsEmpty
+    && names |> List.forall (fun name -> not (List.contains name eventFields))
 
 let private partOfEvent: Regex =
     Regex(

@@ -254,14 +254,22 @@ and private ofPairs (world: World) (given: (Value * Value) list) : Value =
     result
 
 /// The values of a record's fields or a call's parameters, from an object that names each of them once.
-and private named (custom: Custom option) (world: World) (owner: string) (kind: string) (declared: Binder list) (e: JsonElement) : Value[] =
+and private named
+    (custom: Custom option)
+    (world: World)
+    (owner: string)
+    (kind: string)
+    (declared: Binder list)
+    (e: JsonElement)
+    : Value[] =
     let values: Value[] = Array.zeroCreate declared.Length
 
     for p in e.EnumerateObject() do
         match declared |> List.tryFindIndex (fun b -> p.NameEquals b.Name) with
         | None -> unknown owner kind (declared |> List.map _.Name) p.Name
         | Some i when not (isAbsent values[i]) -> malformed $"the key '{p.Name}' occurs twice"
-        | Some i -> values[i] <- within (fun () -> "." + p.Name) (fun () -> valueBy custom world declared[i].Type p.Value)
+        | Some i ->
+            values[i] <- within (fun () -> "." + p.Name) (fun () -> valueBy custom world declared[i].Type p.Value)
 
     match Array.tryFindIndex isAbsent values with
     | Some i ->

@@ -128,7 +128,7 @@ let private losesRuns (program: Program) (lines: string list) : bool =
     let prepared =
         LogStart.prepare
             program
-            { LogStart.model program index with
+            { LogStart.model program None index.Header Span.none with
                 Check = []
             }
             index
@@ -146,7 +146,7 @@ let private losesRuns (program: Program) (lines: string list) : bool =
             fun _ _ -> ()
         )
 
-    merger.Run().IsNone
+    (merger.Run ignore).IsNone
     && merger.Searches
        |> List.exists (fun search ->
            search.Sweeper(commutes = true).Through(prepared.Logs[search.Machine.Index].Count).IsExhausted)

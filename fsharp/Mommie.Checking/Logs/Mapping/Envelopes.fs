@@ -21,7 +21,10 @@ let private tryParse (json: string) : JsonElement option =
 
 /// The object or array that a string spells, since many loggers can only write strings. Any other value is unchanged.
 let unquoted (e: JsonElement) : JsonElement =
-    if isKind JsonValueKind.String e && (text e).AsSpan().TrimStart().IndexOfAny('{', '[') = 0 then
+    if
+        isKind JsonValueKind.String e
+        && (text e).AsSpan().TrimStart().IndexOfAny('{', '[') = 0
+    then
         defaultArg (tryParse (text e)) e
     else
         e
@@ -57,7 +60,9 @@ let private objectStart: Regex =
 /// The object with which the text begins, if only text without a further object follows it.
 let private leadingObject (json: string) : JsonElement option =
     let bytes = Encoding.UTF8.GetBytes json
-    let mutable reader = Utf8JsonReader(ReadOnlySpan bytes, JsonReaderOptions(MaxDepth = deepest))
+
+    let mutable reader =
+        Utf8JsonReader(ReadOnlySpan bytes, JsonReaderOptions(MaxDepth = deepest))
 
     try
         let found = JsonElement.ParseValue &reader
@@ -87,7 +92,10 @@ type Opener(path: string list) =
         match List.tryHead steps |> Option.bind (fun step -> fieldOf step e) with
         | Some inner when isKind JsonValueKind.Object inner -> ofObject steps.Tail (e :: outer) prefix inner
         | Some inner when isKind JsonValueKind.String inner ->
-            let stream = fieldOf "stream" e |> Option.map _.GetRawText() |> Option.filter (fun _ -> outer.IsEmpty)
+            let stream =
+                fieldOf "stream" e
+                |> Option.map _.GetRawText()
+                |> Option.filter (fun _ -> outer.IsEmpty)
 
             let line =
                 match stream |> Option.map (fun name -> pending.TryGetValue name) with

@@ -84,7 +84,12 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
 
     let generators (all: Generator list) : Generator list =
         let bound = List.map (fun (g: Generator) -> g.Variable) all
-        all |> List.mapi (fun i g -> { g with Source = under (List.take i bound) g.Source })
+
+        all
+        |> List.mapi (fun i g ->
+            { g with
+                Source = under (List.take i bound) g.Source
+            })
 
     let qualifiers (all: Qualifier list) : Qualifier list * Name list =
         all
@@ -111,7 +116,7 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
     match pathOf isField e, e.Node with
     | Some steps, _ -> field (Origin.Path steps) None
     | _, Me -> field Origin.Me None
-    | _, BuiltinCall(Builtin.Get, [ whole; key; fallback ]) when isPath (node (Index(whole, key))) ->
+    | _, Call({ Text = "GET" }, [ whole; key; fallback ]) when isPath (node (Index(whole, key))) ->
         field (Origin.Path (pathOf isField (node (Index(whole, key)))).Value) (Some(go fallback))
     // The right operand takes its type from the left one, so a field goes to the right.
     | _, Binary((BinaryOp.Equal | BinaryOp.NotEqual as op), a, b) when isPath a && not (isPath b) ->

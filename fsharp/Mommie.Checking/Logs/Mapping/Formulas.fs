@@ -35,7 +35,13 @@ let blaming (span: Span) (read: unit -> 'a) : 'a =
 
 let private refuse (problem: Diagnostic) : 'a =
     // The text of a fix would have the placeholders in it.
-    raise (LogFiles.UnusableException { problem with Fix = None; Related = [] })
+    raise (
+        LogFiles.UnusableException
+            { problem with
+                Fix = None
+                Related = []
+            }
+    )
 
 let parse (entry: MapFile.Entry) : S.Expr =
     let placed =
@@ -46,7 +52,9 @@ let parse (entry: MapFile.Entry) : S.Expr =
     match Mommie.Core.Syntax.Parser.parseExpression entry.Span.File placed with
     | _ when System.String.IsNullOrWhiteSpace entry.Text -> MapFile.invalid entry.Span "expected an expression"
     | _, problems when List.exists Diagnostic.isError problems -> refuse (List.find Diagnostic.isError problems)
-    | parsed, _ -> parsed |> Option.defaultWith (fun () -> MapFile.invalid entry.Span "expected an expression")
+    | parsed, _ ->
+        parsed
+        |> Option.defaultWith (fun () -> MapFile.invalid entry.Span "expected an expression")
 
 /// The type of JSON whose parts differ in type. Such values can only be compared.
 let private anyJson: Type = TOpaque "JSON"
@@ -87,14 +95,18 @@ let rec private completed (asked: Type) (e: JsonElement) : Type =
 /// The program and MODEL whose names a map uses.
 [<Sealed>]
 type Language(written: S.Program, started: Start.Started) =
-    let symbols: Symbols.Symbols = fst (Declarations.symbols (Symbols.Reporter()) written)
+    let symbols: Symbols.Symbols =
+        fst (Declarations.symbols (Symbols.Reporter()) written)
+
     let model: M.Model = started.World.Model
 
     let principals: Map<string, Symbols.Atom * Span> =
         Map
             [
-                for name, roles in model.Principals |> List.collect (fun (role, all) -> [ for p in all -> p, role ]) |> List.groupBy fst ->
-                    name, (Symbols.PrincipalName(List.map snd roles), model.Span)
+                for name, roles in
+                    model.Principals
+                    |> List.collect (fun (role, all) -> [ for p in all -> p, role ])
+                    |> List.groupBy fst -> name, (Symbols.PrincipalName(List.map snd roles), model.Span)
             ]
 
     member _.Started: Start.Started = started
@@ -194,7 +206,10 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         // Errors of names and of the number of arguments do not depend on the types of fields.
         for problem in errors do
             if problem.Code.StartsWith "MOM20" || problem.Code = "MOM2104" then
-                refuse { problem with Span = placed problem.Span }
+                refuse
+                    { problem with
+                        Span = placed problem.Span
+                    }
 
         for e in Walk.all typed do
             match e.Node, indexOf e.Span with
@@ -212,7 +227,11 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
 
     let compile (types: Type list) : Result<Type * (Value[] -> Value), Diagnostic> =
         match language.Type(types |> List.mapi (fun i t -> nameOf i, TOption t), wanted, named) with
-        | _, problem :: _ -> Error { problem with Span = placed problem.Span }
+        | _, problem :: _ ->
+            Error
+                { problem with
+                    Span = placed problem.Span
+                }
         | typed, [] when not (Reads.inProgram started.World.Program [ typed ]).IsEmpty ->
             Error(Diagnostic.error "MOM4115" source.Span "a map cannot call a FUNCTION that reads a state or an EXTERN")
         | typed, [] ->
@@ -227,7 +246,8 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
                     code ctx
             )
 
-    let compiled = Dictionary<Type list, Result<Type * (Value[] -> Value), Diagnostic>>(HashIdentity.Structural)
+    let compiled =
+        Dictionary<Type list, Result<Type * (Value[] -> Value), Diagnostic>>(HashIdentity.Structural)
 
     let compiledFor (types: Type list) : Result<Type * (Value[] -> Value), Diagnostic> =
         if not (compiled.ContainsKey types) then
@@ -257,7 +277,12 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
                     t, Ok(some (decode steps.IsEmpty t e))
                 with MalformedException(path, message) ->
                     let reason = $"in {describe steps}{path}: {message}"
-                    t, (if field.Default.IsSome then untranslatable field.At reason else Error reason)
+
+                    t,
+                    (if field.Default.IsSome then
+                         untranslatable field.At reason
+                     else
+                         Error reason)
 
     let readAll (subject: Subject) : (Type * Result<Value, string>)[] =
         for name in constants do

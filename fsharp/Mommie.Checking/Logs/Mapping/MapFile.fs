@@ -236,7 +236,12 @@ type private Scanner(path: string, text: string) =
             advance ()
 
         if sections.IsEmpty then
-            invalid { here () with StartLine = 1; EndLine = 1 } "the map has no section, such as [log] or [records]"
+            invalid
+                { here () with
+                    StartLine = 1
+                    EndLine = 1
+                }
+                "the map has no section, such as [log] or [records]"
 
         [
             for section in List.rev sections ->

@@ -8,13 +8,17 @@ open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 
 let quoted (text: string) : string =
-    "\"" + JsonEncodedText.Encode(text, JavaScriptEncoder.UnsafeRelaxedJsonEscaping).Value + "\""
+    "\""
+    + JsonEncodedText.Encode(text, JavaScriptEncoder.UnsafeRelaxedJsonEscaping).Value
+    + "\""
 
 let array (items: string seq) : string = "[" + String.concat "," items + "]"
 
 /// An object, from its keys and the JSON of their values.
 let object (fields: (string * string) seq) : string =
-    "{" + String.concat "," [ for key, json in fields -> quoted key + ":" + json ] + "}"
+    "{"
+    + String.concat "," [ for key, json in fields -> quoted key + ":" + json ]
+    + "}"
 
 let rec ofValue (program: Program) (v: Value) : string =
     let items: string seq = v.Items |> Seq.map (ofValue program)

@@ -25,13 +25,19 @@ type Renamer(world: World, dialect: Dialect) =
         | JsonValueKind.Object ->
             PlainJson.object
                 [
-                    for p in e.EnumerateObject() -> p.Name, within (fun () -> "." + p.Name) (fun () -> translate e p.Name p.Value)
+                    for p in e.EnumerateObject() ->
+                        p.Name, within (fun () -> "." + p.Name) (fun () -> translate e p.Name p.Value)
                 ]
         | _ -> verbatim e
 
     let principals (e: JsonElement) : string =
         let one (name: JsonElement) : string =
-            PlainJson.quoted (if word name = "ANYONE" then "ANYONE" else dialect.Principal(word name))
+            PlainJson.quoted (
+                if word name = "ANYONE" then
+                    "ANYONE"
+                else
+                    dialect.Principal(word name)
+            )
 
         match Envelopes.unquoted e with
         | all when isKind JsonValueKind.Array all -> PlainJson.array (oneOrMany one all)
@@ -58,7 +64,10 @@ type Renamer(world: World, dialect: Dialect) =
         | "from"
         | "to"
         | "auditors" -> principals e
-        | "value" when world.Records.ContainsKey(nameIn "record" whole) && not (isKind JsonValueKind.Null e) ->
+        | "value" when
+            world.Records.ContainsKey(nameIn "record" whole)
+            && not (isKind JsonValueKind.Null e)
+            ->
             typed (TRecord(nameIn "record" whole)) e
         | _ -> verbatim e
 
@@ -85,7 +94,9 @@ type Renamer(world: World, dialect: Dialect) =
             | "outputs", Some node -> objects (call node.Outputs) v
             | "state", Some node -> this.State(node, v)
             | "bindings", Some node ->
-                let named = node.Transitions |> List.filter (fun t -> t.Name = nameIn "transition" e)
+                let named =
+                    node.Transitions |> List.filter (fun t -> t.Name = nameIn "transition" e)
+
                 byName (signature (List.collect Events.triggerBinders named)) v
             | _ -> verbatim v
 

@@ -81,7 +81,11 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
 
     let principals (e: S.Expr) : Subject -> string list =
         words e
-        >> List.map (fun (name, isKnown) -> if isKnown then name else blaming e.Span (fun () -> dialect.Principal name))
+        >> List.map (fun (name, isKnown) ->
+            if isKnown then
+                name
+            else
+                blaming e.Span (fun () -> dialect.Principal name))
 
     let single (span: Span) (found: 'a list) : 'a =
         match found with
@@ -93,8 +97,15 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         match e.Node with
         | S.Nil -> fun _ -> []
         | S.IfThenElse(test, a, b) ->
-            let holds, whenTrue, whenFalse = dialect.Formula(Some TBool, test), records a, records b
-            fun subject -> (if isTrue (holds.Evaluate subject) then whenTrue else whenFalse) subject
+            let holds, whenTrue, whenFalse =
+                dialect.Formula(Some TBool, test), records a, records b
+
+            fun subject ->
+                (if isTrue (holds.Evaluate subject) then
+                     whenTrue
+                 else
+                     whenFalse)
+                    subject
         | S.Tuple items ->
             let all = List.map records items
             fun subject -> all |> List.collect (fun each -> each subject)
@@ -102,7 +113,10 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
             let formula = dialect.Formula(None, e)
             let notRecord = "expected a RECORD, as in Vote(term), or NIL"
 
-            if formula.Result |> Option.exists (_.IsTRecord >> not) || (pathOf language.IsField e).IsSome then
+            if
+                formula.Result |> Option.exists (_.IsTRecord >> not)
+                || (pathOf language.IsField e).IsSome
+            then
                 invalid e.Span notRecord
 
             fun subject ->
@@ -125,7 +139,17 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         | Some entry -> parse entry
         | None ->
             {
-                Node = S.Index({ Node = S.Identifier "it"; Span = table.Heading }, { Node = S.StringLiteral "type"; Span = table.Heading })
+                Node =
+                    S.Index(
+                        {
+                            Node = S.Identifier "it"
+                            Span = table.Heading
+                        },
+                        {
+                            Node = S.StringLiteral "type"
+                            Span = table.Heading
+                        }
+                    )
                 Span = table.Heading
             }
 
@@ -133,7 +157,11 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
 
     /// serde writes a variant of an enum as an object with one key.
     let variant (message: JsonElement) : (string * JsonElement) option =
-        if isKind JsonValueKind.Object message && (table.TryFind "BY").IsNone && message.GetPropertyCount() = 1 then
+        if
+            isKind JsonValueKind.Object message
+            && (table.TryFind "BY").IsNone
+            && message.GetPropertyCount() = 1
+        then
             message.EnumerateObject()
             |> Seq.tryFind (fun p -> p.Name <> "type")
             |> Option.map (fun p -> p.Name, p.Value)
@@ -189,10 +217,18 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 for message in messages line do
                     for record in build message do
                         let found =
-                            peers { line with Layers = Seq.append line.Layers message.Layers }
+                            peers
+                                { line with
+                                    Layers = Seq.append line.Layers message.Layers
+                                }
                             |> List.map PlainJson.quoted
 
-                        (peer, (if peer = "to" then PlainJson.array found else single named.Span found)) :: record
+                        (peer,
+                         (if peer = "to" then
+                              PlainJson.array found
+                          else
+                              single named.Span found))
+                        :: record
             ]
 
     /// The name and the arguments in the key `call`.
@@ -208,11 +244,18 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         if given.Length <> parameters.Length then
             invalid name.Span $"""expected {name.Text}({String.concat ", " [ for p in parameters -> p.Name ]})"""
 
-        let all = List.map2 (fun (p: Binder) e -> dialect.Formula(Some p.Type, e)) parameters given
+        let all =
+            List.map2 (fun (p: Binder) e -> dialect.Formula(Some p.Type, e)) parameters given
+
         fun subject -> PlainJson.array [ for formula in all -> json (formula.Evaluate subject) ]
 
     /// NODEs may declare one name with different types, so a rule is compiled for each that has it.
-    let byNode (name: S.Name) (kind: string) (declared: Node -> (string * 'a) list) (compile: 'a -> 'b) : Subject -> 'b option =
+    let byNode
+        (name: S.Name)
+        (kind: string)
+        (declared: Node -> (string * 'a) list)
+        (compile: 'a -> 'b)
+        : Subject -> 'b option =
         let compiled =
             Map
                 [
@@ -223,9 +266,17 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 ]
 
         if compiled.IsEmpty then
-            unknownAt name.Span "the program" kind (List.collect declared nodes |> List.map fst |> List.distinct) name.Text
+            unknownAt
+                name.Span
+                "the program"
+                kind
+                (List.collect declared nodes |> List.map fst |> List.distinct)
+                name.Text
 
-        fun subject -> subject.Me |> Option.bind (nodeAt world) |> Option.bind (fun node -> compiled.TryFind node.Role)
+        fun subject ->
+            subject.Me
+            |> Option.bind (nodeAt world)
+            |> Option.bind (fun node -> compiled.TryFind node.Role)
 
     let port (section: Section) (kind: string) (ports: Node -> Port list) : Subject -> Pairs list =
         allowKeys [ "WHERE"; "call" ] section
@@ -250,10 +301,18 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         let declared =
             world.Program.TryFindExtern name.Text
             |> Option.defaultWith (fun () ->
-                unknownAt name.Span "the program" "EXTERN" (List.map (fun (e: Extern) -> e.Name) world.Program.Externs) name.Text)
+                unknownAt
+                    name.Span
+                    "the program"
+                    "EXTERN"
+                    (List.map (fun (e: Extern) -> e.Name) world.Program.Externs)
+                    name.Text)
 
         let all = arguments name declared.Parameters given
-        let result = declared.Result |> Option.map (fun t -> dialect.Formula(Some t, parse (required "value" section)))
+
+        let result =
+            declared.Result
+            |> Option.map (fun t -> dialect.Formula(Some t, parse (required "value" section)))
 
         fun subject ->
             [
@@ -270,15 +329,26 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         let formulas = ResizeArray<Formula>()
 
         let own =
-            byNode { Text = entry.Key; Span = entry.KeySpan } "variable" Observables.typesOf (fun t ->
-                formulas.Add(dialect.Formula(Some t, parse entry))
-                Seq.last formulas)
+            byNode
+                {
+                    Text = entry.Key
+                    Span = entry.KeySpan
+                }
+                "variable"
+                Observables.typesOf
+                (fun t ->
+                    formulas.Add(dialect.Formula(Some t, parse entry))
+                    Seq.last formulas)
 
         {
             Field = "state"
             At = entry.KeySpan
             Applies = defaultArg selects formulas[0].IsPresent
-            Build = fun subject -> [ for formula in Option.toList (own subject) -> [ entry.Key, json (formula.Evaluate subject) ] ]
+            Build =
+                fun subject ->
+                    [
+                        for formula in Option.toList (own subject) -> [ entry.Key, json (formula.Evaluate subject) ]
+                    ]
         }
 
     let rulesOf (section: Section) : Rule list =
@@ -304,7 +374,10 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         | "answers" -> rule (answer section)
         | "state" ->
             let selects = section.TryFind "WHERE" |> Option.map (parse >> condition)
-            section.Entries |> List.filter (fun entry -> entry.Key <> "WHERE") |> List.map (variable selects)
+
+            section.Entries
+            |> List.filter (fun entry -> entry.Key <> "WHERE")
+            |> List.map (variable selects)
         | _ -> []
 
     member val Rules: Rule list = List.collect rulesOf sections

@@ -104,8 +104,13 @@ type Translator internal (map: Parsed, language: Language) =
     let compiler = Rules.Compiler(language, dialect, map.Sections)
     let renamer = Renaming.Renamer(world, dialect)
     let rules: Rules.Rule[] = Array.ofList compiler.Rules
-    let selects: (Subject -> bool) option = map.Log.TryFind "WHERE" |> Option.map compiler.Condition
-    let ownNode: (Subject -> string) option = map.Log.TryFind "node" |> Option.map compiler.Principal
+
+    let selects: (Subject -> bool) option =
+        map.Log.TryFind "WHERE" |> Option.map compiler.Condition
+
+    let ownNode: (Subject -> string) option =
+        map.Log.TryFind "node" |> Option.map compiler.Principal
+
     let used = HashSet<Rules.Rule>(HashIdentity.Reference)
 
     /// `usual` is the node of the log's header.
@@ -114,14 +119,21 @@ type Translator internal (map: Parsed, language: Language) =
         | Some named, _, _ -> named line
         | None, Some e, _ when not (isKind JsonValueKind.Null e) -> dialect.Principal(Dialect.word e)
         | None, _, Some name -> name
-        | None, _, None -> untranslatable map.Start "it has no field 'node'; say what names the node in [log], as in node = \"file\""
+        | None, _, None ->
+            untranslatable map.Start "it has no field 'node'; say what names the node in [log], as in node = \"file\""
 
     let fieldsBy (applying: Rules.Rule[]) (line: Subject) : Rules.Pairs =
         used.UnionWith applying
 
         [
             for field, same in Array.groupBy (fun (rule: Rules.Rule) -> rule.Field) applying do
-                match field, [ for rule in same do yield! rule.Build line ] with
+                match
+                    field,
+                    [
+                        for rule in same do
+                            yield! rule.Build line
+                    ]
+                with
                 | _, [] -> ()
                 | "restart", _ -> field, "true"
                 | "state", all -> field, PlainJson.object (List.distinct (List.concat all))
@@ -174,7 +186,11 @@ type Translator internal (map: Parsed, language: Language) =
         | Content.Text(text, outer) -> selected outer text (byRules usual)
         | Content.Objects(e :: _, _) when isHeader e -> renamer.Header e
         | Content.Objects(layers, prefix) ->
-            selected layers prefix (fun line -> if rules.Length = 0 then asEvent usual line layers.Head else byRules usual line)
+            selected layers prefix (fun line ->
+                if rules.Length = 0 then
+                    asEvent usual line layers.Head
+                else
+                    byRules usual line)
 
     /// Translates the parts of one log, in order.
     let translate (progress: string -> int -> unit) (parts: (Source * Stream) list) : Diagnostic list =
@@ -198,7 +214,8 @@ type Translator internal (map: Parsed, language: Language) =
                         // Replacing invalid bytes could make different strings equal.
                         | plain, _ when plain.Contains '\uFFFD' && not (Text.Unicode.Utf8.IsValid bytes.Span) ->
                             malformed "a string is not valid Unicode; write the log as UTF-8"
-                        | plain, Content.Objects(e :: _, _) when isHeader e -> plain, tryField "node" text (Envelopes.parse plain)
+                        | plain, Content.Objects(e :: _, _) when isHeader e ->
+                            plain, tryField "node" text (Envelopes.parse plain)
                         | plain, _ -> plain, before)
 
                 writer.Write(String('\n', line.Number - number))
@@ -232,10 +249,14 @@ type Translator internal (map: Parsed, language: Language) =
         forNode me fields (fun subject ->
             match rules |> Array.filter (fun rule -> rule.Field = "state"), Rules.nodeAt world me with
             | [||], Some node -> [ renamer.State(node, fields) ]
-            | own, _ -> fieldsBy (own |> Array.filter (fun rule -> rule.Applies subject)) subject |> List.map snd)
+            | own, _ ->
+                fieldsBy (own |> Array.filter (fun rule -> rule.Applies subject)) subject
+                |> List.map snd)
 
     /// Writes each log's translation to its stream, and returns the warnings. `progress` takes a file's path and a line's number.
-    member _.Translate(logs: (Source * Stream) list, progress: string -> int -> unit) : Result<Diagnostic list, Diagnostic> =
+    member _.Translate
+        (logs: (Source * Stream) list, progress: string -> int -> unit)
+        : Result<Diagnostic list, Diagnostic> =
         attempt (fun () ->
             used.Clear()
 
@@ -244,8 +265,12 @@ type Translator internal (map: Parsed, language: Language) =
                     yield! translate progress parts
                 for rule in rules do
                     if not (used.Contains rule) then
-                        Diagnostic.warning "MOM4117" rule.At $"this rule for '{rule.Field}' applies to no line of the logs"
-                        |> Diagnostic.withMend "Check the names and values of its fields, unless the run had no such event."
+                        Diagnostic.warning
+                            "MOM4117"
+                            rule.At
+                            $"this rule for '{rule.Field}' applies to no line of the logs"
+                        |> Diagnostic.withMend
+                            "Check the names and values of its fields, unless the run had no such event."
             ])
 
 /// `header` says which MODEL the logs are of, and where it says so.
@@ -258,7 +283,13 @@ let translator
         let given, place = defaultArg header (noHeader, map.Start)
 
         let started =
-            RealRuns.start (fun _ -> None) program { LogStart.model program model given place with Check = [] } false
+            RealRuns.start
+                (fun _ -> None)
+                program
+                { LogStart.model program model given place with
+                    Check = []
+                }
+                false
             |> Result.defaultWith (List.head >> UnusableException >> raise)
 
         Translator(map, Language(written, started)))

@@ -25,7 +25,9 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
 
     internal static LogPaths Of(IEnumerable<string> arguments, bool isMapped = false)
     {
-        var each = arguments.Select(path => Directory.Exists(path) ? In(path, isMapped) : new LogPaths([path], [])).ToList();
+        var each = arguments
+            .Select(path => Directory.Exists(path) ? In(path, isMapped) : new LogPaths([path], []))
+            .ToList();
         return new([.. each.SelectMany(paths => paths.Logs)], [.. each.SelectMany(paths => paths.Skipped)]);
     }
 

@@ -12,7 +12,12 @@ internal sealed class OpenLogs(Session session) : IDisposable
     internal IReadOnlyList<LogStream> Logs { get; private set; } = [];
 
     internal void Open(IEnumerable<string> paths) =>
-        Logs = [.. paths.Select(path => new LogStream(path, Own(session.Files.OpenUtf8(path, session.Terminal.Interrupted))))];
+        Logs = [
+            .. paths.Select(path => new LogStream(
+                path,
+                Own(session.Files.OpenUtf8(path, session.Terminal.Interrupted))
+            )),
+        ];
 
     /// <summary>Replaces each log by its translation, and returns the warnings.</summary>
     internal IReadOnlyList<Diagnostic> Translate(SourceText program, SourceText mapText, ReplayOptions options)
@@ -22,7 +27,8 @@ internal sealed class OpenLogs(Session session) : IDisposable
             throw new InputException(map.Diagnostics);
         try
         {
-            var targets = Logs.Select(_ => Own(File.Create(Path.GetTempFileName(), 1 << 16, FileOptions.DeleteOnClose))).ToList();
+            var targets = Logs.Select(_ => Own(File.Create(Path.GetTempFileName(), 1 << 16, FileOptions.DeleteOnClose)))
+                .ToList();
             var found = session.Compute(() =>
                 map.Translate(Logs, targets, (path, line) => options.Progress($"translating {path}", line, 0))
             );

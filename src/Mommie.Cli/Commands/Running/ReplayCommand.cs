@@ -110,7 +110,9 @@ internal static class ReplayCommand
         foreach (var line in logs.Events())
             session.Terminal.Output.WriteLine(line);
         if (warnings.Count > 0)
-            Renderers.Of("text", session.Terminal.WithErrorsAsOutput(), session.Files).Diagnostics(warnings, ExitCode.Ok);
+            Renderers
+                .Of("text", session.Terminal.WithErrorsAsOutput(), session.Files)
+                .Diagnostics(warnings, ExitCode.Ok);
         return ExitCode.Ok;
     }
 

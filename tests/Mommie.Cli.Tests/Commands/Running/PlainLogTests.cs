@@ -134,7 +134,7 @@ public sealed class PlainLogTests
             { Total.Replace("total", "sum"), "NODE Server has no variable 'sum'; it has total" },
             { "{'state':{}}", "the field 'node' is missing" },
             { Reply.Replace("'to'", "'state':{},'to'"), "'state' is a field of the event" },
-            { "listening on port 80", "invalid JSON" },
+            { "{listening on port 80", "invalid JSON" },
         };
 
     [Theory]

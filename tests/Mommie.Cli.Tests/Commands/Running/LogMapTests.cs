@@ -1,0 +1,269 @@
+using System.Text;
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Mommie.Api;
+using Mommie.Seeding;
+using Xunit;
+using static Mommie.Cli.Tests.Commands.Running.LoggerForms;
+
+namespace Mommie.Cli.Tests.Commands.Running;
+
+/// <summary><c>replay --map</c> validates logs as loggers write them, and never skips an event in silence.</summary>
+public sealed class LogMapTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    public void Dispose() => scratch.Dispose();
+
+    [Theory]
+    [InlineData("zap", 6, 4, "\"match\":1", "\"match\":2", 9)]
+    [InlineData("zap", 6, 4, "true,\"status\":{\"last\":1", "true,\"status\":{\"last\":0", 10)]
+    [InlineData("zap", 6, 4, "\"match\":1", "\"reject\":true", 9)]
+    [InlineData("console", 2, 1, "\"first\": 0", "\"first\": 1", 3)]
+    [InlineData("tracing", 5, 1, "\"len\":1", "\"len\":2", 5)]
+    [InlineData("docker", 4, 2, "\\\"source\\\":\\\"copies-1", "\\\"source\\\":\\\"copies-2", 7)]
+    [InlineData("compose", 2, 1, "\"length\":1", "\"length\":2", 3)]
+    public void A_log_is_valid_as_it_is_and_a_fault_is_refused_at_its_line(
+        string form,
+        int events,
+        int skipped,
+        string right,
+        string wrong,
+        int line
+    )
+    {
+        var (map, log) = All[form];
+        var valid = Replay(map, log);
+        Assert.Contains($"{events} events of MODEL two, all valid", valid.Output);
+        Assert.Matches($"skipped {skipped} lines? without an event", valid.Output);
+        Assert.DoesNotContain("warning", valid.Output);
+
+        var faulty = Replay(map, Changed(log, right, wrong));
+        Assert.Contains($"run.log({line},1,{line},1): error MOM4102", faulty.Output);
+    }
+
+    [Fact]
+    public void The_translation_is_a_plain_log()
+    {
+        var plain = Replay(ZapMap, Zap, "--translated").Output;
+        Assert.Equal(
+            """{"node":"p1","sent":[{"to":["p2"],"record":"Ship","value":{"first":0,"entries":[{"index":0,"command":"é=1"}]}}],"state":{"length":1,"mode":"Busy","source":null}}""",
+            plain.Split('\n')[1]
+        );
+        var again = Tool.RunWith(plain, "replay", scratch.PathOf("Copies.mommie"), "-", "--model", "two");
+        Assert.Contains("6 events of MODEL two, all valid", again.Output);
+    }
+
+    [Theory]
+    [InlineData("\"match\":1", "\"matched\":1", 9, 17, "the field 'match' is missing")]
+    [InlineData("\"match\":1", "\"match\":1.5", 9, 17, "in match: expected a 64-bit integer, found 1.5")]
+    [InlineData("\"match\":1", "\"match\":1,\"match\":2", 9, 17, "the key 'match' occurs twice")]
+    [InlineData("\"match\":1", "\"match\":1,\"reject\":\"no\"", 9, 16, "in reject: expected true or false")]
+    [InlineData("\"ping\"", "\"pong\"", 5, 14, "[records] has no key 'pong'")]
+    [InlineData("StateBusy", "StateLost", 6, 12, "StateLost")]
+    [InlineData("\"lead\":\"10.0.0.1:4321\"", "\"lead\":\"10.0.0.9\"", 8, 44, "rename it in [nodes]")]
+    [InlineData("\"prev\":1", "\"prev\":-9223372036854775808", 6, 15, "")]
+    public void A_line_that_cannot_be_translated_names_both_files(
+        string right,
+        string wrong,
+        int logLine,
+        int mapLine,
+        string message
+    )
+    {
+        var outcome = Replay(ZapMap, Changed(Zap, right, wrong));
+        Assert.Equal(ExitCode.Input, outcome.Code);
+        Assert.Matches($@"run.log\({logLine},.*error MOM4116.*{Regex.Escape(message)}", outcome.Output);
+        Assert.Contains($"run.map({mapLine},", outcome.Output);
+    }
+
+    [Theory]
+    [InlineData("[records]", "[record]", 14, "did you mean 'records'?")]
+    [InlineData("\"NIL\"", "NIL", 18, "expected a value in straight quotes")]
+    [InlineData("\"NIL\"", "\"NIL", 18, "lacks its closing")]
+    [InlineData("\"NIL\"", "\"1 + 2\"", 18, "expected a RECORD")]
+    [InlineData("ping =", "ship =", 18, "the key 'ship' twice")]
+    [InlineData("Ship(prev", "Shop(prev", 15, "Shop")]
+    [InlineData("prev - 1, entries", "prev - 1", 15, "expected 2 arguments")]
+    [InlineData("prev - 1,", "TRUE,", 15, "expected Int")]
+    [InlineData("prev - 1,", "prev - ,", 15, "error MOM1")]
+    [InlineData("= \"p2\"", "= \"p3\"", 8, "MODEL two has no principal 'p3'")]
+    [InlineData("to = \"peer\"", "too = \"peer\"", 29, "[sent] has no key 'too'")]
+    [InlineData("WHERE = 'msg == \"step\"'", "", 32, "[received] needs the key 'WHERE'")]
+    [InlineData("propose(data)", "propose()", 25, "expected propose(c)")]
+    [InlineData("length =", "lenght =", 42, "did you mean 'length'?")]
+    public void An_error_in_the_map_names_its_line(string right, string wrong, int line, string message)
+    {
+        var outcome = Replay(Changed(ZapMap, right, wrong), Zap);
+        Assert.Equal(ExitCode.Input, outcome.Code);
+        Assert.Matches($@"run.map\({line},.*{Regex.Escape(message)}", outcome.Output);
+    }
+
+    [Fact]
+    public void A_rule_that_never_applies_is_reported() =>
+        Assert.Matches(
+            @"run.map\(42,.*warning MOM4117",
+            Replay(Changed(ZapMap, "status.last", "status.lats"), Zap).Output
+        );
+
+    [Fact]
+    public void A_field_named_like_a_constant_is_not_taken_for_it()
+    {
+        var log = Changed(Zap, "\"match\":1", "\"batch\":1");
+        Assert.Contains("both a field and a constant", Replay(Changed(ZapMap, "(match)", "(batch)"), log).Output);
+        Assert.Equal(ExitCode.Ok, Replay(Changed(ZapMap, "(match)", "(it.batch)"), log).Code);
+    }
+
+    [Theory]
+    [InlineData("zap", "\"match\":1}}", "\"match\":1}}{\"logger\":\"copies\"}", "invalid JSON")]
+    [InlineData("zap", "\"data\":\"é=1\"}", "\"data\":\"é", "invalid JSON")]
+    [InlineData("compose", "\"state\"", "\"stat\"", "did you mean 'state'?")]
+    [InlineData("compose", "{\"state\":{\"length\":1}}", "{'state':{'length':1}}", "not a JSON object")]
+    public void A_damaged_event_is_not_skipped(string form, string right, string wrong, string message)
+    {
+        var outcome = Replay(All[form].Map, Changed(All[form].Log, right, wrong));
+        Assert.Equal(ExitCode.Input, outcome.Code);
+        Assert.Contains(message, outcome.Output);
+    }
+
+    [Fact]
+    public void Files_name_their_nodes_and_a_header_in_an_envelope_names_the_model()
+    {
+        const string Header =
+            """{"format":"mommie-trace","version":1,"plain":true,"setting":"MODEL own { P = { a, b }; Command = { x }; batch = 1; }"}""";
+        static string Wrapped(params string[] lines) =>
+            string.Concat(lines.Select(line => JsonSerializer.Serialize(new { log = line + "\n" }) + "\n"));
+        scratch.Write(
+            "logs/a-2027-01-02T10-00-00.000.log",
+            Wrapped(Header, """{"called":{"name":"propose","arguments":["a"]}}""")
+        );
+        scratch.Write("logs/a.log", Wrapped("""{"state":{"length":1}}"""));
+        scratch.Write("logs/b.log", Wrapped("""{"state":{"length":0}}"""));
+        var map = scratch.Write("run.map", "[log]\nenvelope = 'log'\nnode = 'file'");
+
+        var outcome = Tool.Run(
+            "replay",
+            scratch.Write("Copies.mommie", LoggerForms.Program),
+            scratch.PathOf("logs"),
+            "--map",
+            map
+        );
+        Assert.Contains("3 logs merged: 3 events, all valid\n", outcome.Output);
+    }
+
+    [Fact]
+    public void A_caller_gets_the_records_of_a_message_and_the_state_of_a_node()
+    {
+        var map = Read(Changed(ZapMap, "\"NIL\"", "\"(Gap(), Stored(batch + COUNT(P MINUS { ME })))\""));
+        Assert.Equal(
+            ["""{"record":"Gap","value":{}}""", """{"record":"Stored","value":{"count":101}}"""],
+            map.Records(JsonElement.Parse("""{"type":"ping"}"""), "p1").Objects
+        );
+        Assert.Equal(["""{"length":3}"""], map.State(JsonElement.Parse("""{"status":{"last":3}}"""), "p1").Objects);
+        Assert.Equal("MOM4116", map.Records(JsonElement.Parse("7"), "p1").Problem?.Code);
+    }
+
+    [Fact]
+    public void A_rule_for_a_type_may_read_the_value_as_that_type()
+    {
+        var map = Read("[types]\nEntry = 'IF TRUE THEN it ELSE Entry(0, NIL)'\n[records]\nship = 'Ship(0, entries)'");
+        var mapped = map.Records(JsonElement.Parse("""{"type":"ship","entries":[{"index":4,"command":null}]}"""), "p1");
+        Assert.Contains("\"index\":4", Assert.Single(mapped.Objects));
+    }
+
+    [Fact, Campaign(Campaigns.Fuzz)]
+    public void Mutated_maps_and_logs_get_an_error_or_a_translation()
+    {
+        var forms = All.Values.ToList();
+        foreach (var seed in Seeds.Draw(150))
+        {
+            var random = new Random(seed);
+            var (text, log) = forms[random.Next(forms.Count)];
+            var map = Read(random.Next(3) == 0 ? text : Mutated(random, text));
+            if (map.Diagnostics.Count > 0)
+            {
+                Assert.All(
+                    map.Diagnostics,
+                    d => Assert.True(d.Span is { File: "run.map", StartLine: > 0 }, $"seed {seed}: {d}")
+                );
+            }
+            else
+            {
+                for (var round = 0; round < 10; round++)
+                    ExpectLineForLine(map, round == 0 ? log : Mutated(random, log), seed);
+            }
+
+            Seeds.Judged();
+        }
+    }
+
+    private static void ExpectLineForLine(LogMap map, string log, int seed)
+    {
+        using var source = new MemoryStream(Encoding.UTF8.GetBytes(log));
+        using var target = new MemoryStream();
+        if (map.Translate([new("run.log", source)], [target], (_, _) => { }).Any(d => d.Severity == Severity.Error))
+            return;
+        static int Lines(string text) => Regex.Split(text.TrimEnd(' ', '\t', '\r', '\n'), "\r\n|\r|\n").Length;
+        Assert.True(Lines(Encoding.UTF8.GetString(target.ToArray())) <= Lines(log), $"seed {seed}");
+        var report = Traces.ReplayLogs(Source, [new("run.log", target)], new() { Model = "two", IsMapped = true });
+        Assert.True(report.Accepted || report.Diagnostics.Count > 0, $"seed {seed}");
+    }
+
+    private static SourceText Source { get; } = new("Copies.mommie", LoggerForms.Program);
+
+    private static readonly string[] Pieces =
+    [
+        .. "\" ' ''' \\ \\u \\ud800 \n \r [ ] [[ { } ( ) = # , . : - \0 é 😀 0 -1 1e400 9223372036854775807 null [] {} \"\"".Split(
+            ' '
+        ),
+        .. "it ME NIL P batch WHERE BY Quiet p1 LEN( GET( VALUE( SOME( DIGEST( DOMAIN( Entry( SEQ{} MAP{} || && / .. ==".Split(
+            ' '
+        ),
+        " IN ",
+        " WITH { index = it }",
+        "LET v = it : ",
+        "FORALL v IN 0 .. 3 : ",
+        "KNOWN [_, ME, NOONE] Gap",
+    ];
+
+    /// <summary>Deletes, repeats, swaps or inserts a few tokens.</summary>
+    private static string Mutated(Random random, string text)
+    {
+        var tokens = Regex.Matches(text, @"\w+|\W").Select(m => m.Value).ToList();
+        for (var left = 1 + random.Next(3); left > 0; left--)
+        {
+            var at = random.Next(tokens.Count);
+            var piece = Pieces[random.Next(Pieces.Length)];
+            tokens[at] = random.Next(6) switch
+            {
+                0 => "",
+                1 => tokens[random.Next(tokens.Count)],
+                2 => string.Concat(Enumerable.Repeat(tokens[at], random.Next(2, 3000))),
+                3 => piece + tokens[at],
+                _ => piece,
+            };
+        }
+
+        return string.Concat(tokens);
+    }
+
+    private static LogMap Read(string map) => LogMap.Read(Source, new("run.map", map), "two");
+
+    private static string Changed(string text, string old, string replacement)
+    {
+        Assert.Contains(old, text);
+        return text.Replace(old, replacement);
+    }
+
+    private Outcome Replay(string map, string log, params string[] options) =>
+        Tool.Run([
+            "replay",
+            scratch.Write("Copies.mommie", LoggerForms.Program),
+            scratch.Write("run.log", log),
+            "--map",
+            scratch.Write("run.map", map),
+            "--model",
+            "two",
+            .. options,
+        ]);
+}
