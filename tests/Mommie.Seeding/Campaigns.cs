@@ -27,7 +27,7 @@ public enum Campaigns
     /// <summary>The simulator on the programs and deployments of specs/</summary>
     Simulate,
 
-    /// <summary>The command line: shards, imports, traces, signals, the optimizer, the gate and etcd's logs</summary>
+    /// <summary>The command line: shards, imports, traces, signals, the optimizer, the gate and driven nodes</summary>
     Commands,
 
     /// <summary>Generated state machines through snapshots, restarts and upgrades</summary>

@@ -37,19 +37,31 @@ type Outside internal (started: Start.Started, model: Model) =
         let inner: Type -> (JsonNode | null) = draw below (depth + 1)
 
         let name (names: string list) : JsonNode | null =
-            JsonValue.Create(if names.IsEmpty then $"v{below mostMembers}" else names[below names.Length])
+            JsonValue.Create(
+                if names.IsEmpty then
+                    $"v{below mostMembers}"
+                else
+                    names[below names.Length]
+            )
 
         let some (element: Type) : (JsonNode | null) list =
             List.init (if depth >= deepest then 0 else below (mostMembers + 1)) (fun _ -> inner element)
 
         let distinct (element: Type) : (JsonNode | null) list =
-            some element |> List.distinctBy (fun v -> System.Text.Json.JsonSerializer.Serialize v)
+            some element
+            |> List.distinctBy (fun v -> System.Text.Json.JsonSerializer.Serialize v)
 
         let array (items: (JsonNode | null) list) : JsonNode | null = JsonArray(Array.ofList items)
 
         match t with
         | TBool -> JsonValue.Create((below 2 = 1))
-        | TInt -> JsonValue.Create(if world.Ints.Length = 0 then 0L else world.Ints[below world.Ints.Length].Number)
+        | TInt ->
+            JsonValue.Create(
+                if world.Ints.Length = 0 then
+                    0L
+                else
+                    world.Ints[below world.Ints.Length].Number
+            )
         | TString -> name [ for s in world.Strings -> s.Text ]
         | TPrincipal -> name [ for p in world.Principals -> p.Text ]
         | TRole role -> name (members role)
@@ -69,7 +81,8 @@ type Outside internal (started: Start.Started, model: Model) =
 
     /// Each principal that runs a NODE, with that NODE. Logs address the first of a principal's NODEs.
     member val Nodes: (string * Node) list =
-        [ for i in world.Instances -> i.Principal.Text, i.Plan.Node ] |> List.distinctBy fst
+        [ for i in world.Instances -> i.Principal.Text, i.Plan.Node ]
+        |> List.distinctBy fst
 
     /// Whether FAULTS lets the principal restart after these have.
     member _.MayRestart(principal: string, restarted: string seq) : bool =

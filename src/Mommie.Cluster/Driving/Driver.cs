@@ -39,10 +39,7 @@ internal sealed class Driver(
             else
                 Search();
             if (options.StepsShown > 0 && shown is not null)
-                shown = shown with
-                {
-                    Replay = judge.Of(shown.Run, stepsShown: options.StepsShown).Replay,
-                };
+                shown = shown with { Replay = judge.Of(shown.Run, stepsShown: options.StepsShown).Replay };
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)
         {
@@ -83,7 +80,10 @@ internal sealed class Driver(
             show(
                 $"seed {seed}: {Words.Count(events, "event")} so far, {exercised} of {Words.Count(coverage.Counts.Count, "transition")} exercised"
             );
-            Count(judge.Of(DrivenRun.Record(subject, seed, run => environment.Play(run, options.Moves, cancel))), swarm);
+            Count(
+                judge.Of(DrivenRun.Record(subject, seed, run => environment.Play(run, options.Moves, cancel))),
+                swarm
+            );
         } while (shown!.Failure is null && runs < options.Runs && Stopwatch.GetElapsedTime(began) < options.TimeLimit);
 
         // Each attempt to shrink a hang would wait for the timeout.

@@ -39,8 +39,12 @@ internal sealed class PageRun : IDisposable
             words.Contains("--update") && words[1] != "keys" && !NamesOwnDirectory(words),
             $"{command} writes files of the clone: say beside it that it is not run"
         );
-        // `node` is ended by a signal, and `new` makes a folder where it is.
-        if (words[0] is not ("mommie" or "./mommie") || words[1] is "node" or "new" || Words.NeedsAShell(command))
+        // `node` is ended by a signal, and `new` and `drive` make a folder where they are.
+        if (
+            words[0] is not ("mommie" or "./mommie")
+            || words[1] is "node" or "new" or "drive"
+            || Words.NeedsAShell(command)
+        )
             return await InAShellAsync(command, ending);
 
         var placed = words

@@ -81,7 +81,10 @@ internal sealed class DriveCommand
             program,
             words,
         };
-        foreach (var option in (Option[])[model, setting, fifo, .. search.All, stepTimeout, maxStates, schedule, output, html])
+        foreach (
+            var option in (Option[])
+                [model, setting, fifo, .. search.All, stepTimeout, maxStates, schedule, output, html]
+        )
             command.Add(option);
         schedule.Validators.Add(result =>
         {
@@ -105,7 +108,9 @@ internal sealed class DriveCommand
         var subject = SubjectOf(parse, source);
         var options = search.Read(parse) with
         {
-            Schedule = parse.GetValue(schedule) is { } file ? Schedule.Read(session.Files.Read(file), subject.Model) : null,
+            Schedule = parse.GetValue(schedule) is { } file
+                ? Schedule.Read(session.Files.Read(file), subject.Model)
+                : null,
             LogPath = Path.Combine(directory, "run.ndjson"),
             MaxStates = parse.GetValue(maxStates) ?? new ReplayOptions().MaxStates,
             StepsShown = page is null ? 0 : ReplayCommand.MostStepsDrawn,
@@ -132,9 +137,14 @@ internal sealed class DriveCommand
         if (driven.Nodes.Count == 0)
             throw Misuse($"no principal of MODEL {driven.Name} has a NODE", "Give a role with a NODE some members.");
         if (driven.Principals.Contains(Protocol.Driver))
-            throw Misuse($"the name {Protocol.Driver} stands for the driver itself", "Rename that principal in the MODEL.");
+            throw Misuse(
+                $"the name {Protocol.Driver} stands for the driver itself",
+                "Rename that principal in the MODEL."
+            );
         var command = parse.GetRequiredValue(words);
-        var timeout = TimeSpan.FromMilliseconds(Math.Min(parse.GetValue(stepTimeout) ?? UsualStepMilliseconds, int.MaxValue));
+        var timeout = TimeSpan.FromMilliseconds(
+            Math.Min(parse.GetValue(stepTimeout) ?? UsualStepMilliseconds, int.MaxValue)
+        );
         var isFifo = parse.GetValue(fifo);
         return new(
             driven,

@@ -67,7 +67,7 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
         var last = moves.Count > MostMovesListed ? $"; the last {MostMovesListed} are" : "";
         yield return $"seed {seed} fails in {Words.Count(moves.Count, "move")}{shrunk}{last}:";
         foreach (var (i, move) in moves.Index().TakeLast(MostMovesListed))
-            yield return $"{i + 1,4}. {move.Text}";
+            yield return $"{i + 1, 4}. {move.Text}";
     }
 
     private IEnumerable<string> OfSearch()

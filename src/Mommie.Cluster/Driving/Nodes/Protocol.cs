@@ -173,7 +173,12 @@ internal static class Protocol
             throw Broken("printed a `done` whose `timers` is not an array of strings");
         return new(
             body,
-            timers?.EnumerateArray().Select(timer => timer.GetString()!).Distinct().Order(StringComparer.Ordinal).ToList(),
+            timers
+                ?.EnumerateArray()
+                .Select(timer => timer.GetString()!)
+                .Distinct()
+                .Order(StringComparer.Ordinal)
+                .ToList(),
             Field(body, "rejected")?.GetBoolean() ?? false
         );
     }

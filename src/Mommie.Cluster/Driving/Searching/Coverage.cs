@@ -24,7 +24,11 @@ internal sealed class Coverage(IReadOnlyList<string> transitions)
     /// </summary>
     internal Dice NextSwarm(Dice dice)
     {
-        var exercised = transitions.Select(t => swarms[t]).Where(runs => runs.Count > 0).OrderBy(runs => runs.Count).ToList();
+        var exercised = transitions
+            .Select(t => swarms[t])
+            .Where(runs => runs.Count > 0)
+            .OrderBy(runs => runs.Count)
+            .ToList();
         var hasRare = exercised.Count > 0 && 2 * exercised[0].Count <= exercised[^1].Count;
         return hasRare && dice.Chance(1 / 3.0) ? dice.Of(exercised[0]) : dice.Other(0);
     }

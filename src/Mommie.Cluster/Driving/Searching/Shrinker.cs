@@ -9,7 +9,13 @@ namespace Mommie.Cluster.Driving;
 /// <param name="found">The failing run.</param>
 /// <param name="mostAttempts">The most candidates to run.</param>
 /// <param name="progress">Is called before each.</param>
-internal sealed class Shrinker(Subject subject, Judge judge, JudgedRun found, int mostAttempts, Action<Shrinker> progress)
+internal sealed class Shrinker(
+    Subject subject,
+    Judge judge,
+    JudgedRun found,
+    int mostAttempts,
+    Action<Shrinker> progress
+)
 {
     private const string Violation = "MOM4108";
 
@@ -74,7 +80,10 @@ internal sealed class Shrinker(Subject subject, Judge judge, JudgedRun found, in
         progress(this);
         var recording = DrivenRun.Record(subject, Best.Run.Schedule.Seed, run => Play(run, kept, substitutes));
         var judged = judge.Of(recording, checksInvariants: Best.Failure == Violation);
-        if ((judged.Failure, judged.Code, judged.Mishap?.Cause.Kind) != (Best.Failure, Best.Code, Best.Mishap?.Cause.Kind))
+        if (
+            (judged.Failure, judged.Code, judged.Mishap?.Cause.Kind)
+            != (Best.Failure, Best.Code, Best.Mishap?.Cause.Kind)
+        )
             return;
         Best = judged;
         CutAtError();
@@ -91,7 +100,10 @@ internal sealed class Shrinker(Subject subject, Judge judge, JudgedRun found, in
         {
             var move = Moves[i];
             if (move.Kind == MoveKind.Deliver)
-                move = move with { Message = move.Message with { Move = renumbered.GetValueOrDefault(move.Message.Move, -1) } };
+                move = move with
+                {
+                    Message = move.Message with { Move = renumbered.GetValueOrDefault(move.Message.Move, -1) },
+                };
             if (run.TryMake(move) || (substitutes && Substitute(run, move) is { } other && run.TryMake(other)))
                 renumbered[i + 1] = run.Count;
         }
