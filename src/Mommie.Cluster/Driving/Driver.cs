@@ -197,7 +197,7 @@ internal sealed class Driver(
             Diagnostic.Create(
                 shown.Failure!,
                 Severity.Error,
-                SourceSpan.WholeFile(""),
+                mishap.Cause.Place,
                 $"{when}, {mishap.Node} {mishap.Cause.Message}",
                 mishap.Cause.Fix
             ),

@@ -145,6 +145,39 @@ public sealed class DriveCommandTests : IDisposable
         Assert.Equal((ExitCode.Input, false), (result.Code, File.Exists(place.PathOf("pids"))));
     }
 
+    [Theory]
+    [InlineData("ask", 1, ExitCode.Ok, "all valid")]
+    [InlineData("ask", 2, ExitCode.Refuted, "p1 sends Ask(term = 2) to p2")]
+    [InlineData("other", 1, ExitCode.Input, "p1 printed a message that the map cannot translate")]
+    public void A_map_translates_messages_receivers_and_state(string type, int round, object code, string message)
+    {
+        var map = place.Write(
+            "node.map",
+            """
+            [nodes]
+            "node-two" = "p2"
+            [records]
+            ask = "Ask(round)"
+            [state]
+            term = "epoch"
+            """
+        );
+        var script = $$$"""
+            read -r line
+            epoch=0
+            case $line in *'"dest":"p1"'*)
+                epoch=1
+                echo '{"dest":"node-two","body":{"type":"{{{type}}}","round":{{{round}}} }}'
+                echo '{"dest":"p3","body":{"type":"ask","round":1}}'
+            esac
+            finish $epoch | sed s/term/epoch/
+            while read -r line; do echo '{"dest":"mommie","body":{"type":"done"}}'; done
+            """;
+        var result = Drive(script, "--map", map, "--runs", "1", "--moves", "3");
+        Assert.Contains(message, result.Output);
+        Assert.Equal(code, result.Code);
+    }
+
     [Fact]
     public void A_missing_program_is_named()
     {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Mommie.Api;
 using Mommie.Cluster.Driving;
 using Mommie.Tooling.Input;
 using Xunit;
@@ -32,6 +33,12 @@ public sealed class DriveFuzzTests
     public void Damaged_output_of_a_node_gets_a_diagnostic()
     {
         var codes = new HashSet<string>();
+        var map = LogMap.Read(
+            new("P.mommie", Terms),
+            new("m", "[records]\nAsk = 'Ask(term)'\n[state]\nled = 'led + 0'\n"),
+            null
+        );
+        Assert.Empty(map.Diagnostics);
         foreach (var seed in Seeds.Draw(150))
         {
             var random = new Random(seed);
@@ -49,7 +56,10 @@ public sealed class DriveFuzzTests
                 ShrinkRuns = 2,
                 StepsShown = 5,
             };
-            var report = Guarded(seed, () => Drive(Terms, Start, options, _ => seed % 2 == 0));
+            var report = Guarded(
+                seed,
+                () => Drive(Terms, Start, options, _ => seed % 2 == 0, seed % 3 == 0 ? map : null)
+            );
             Assert.True(report.Code == ExitCode.Ok || report.Diagnostics.Count > 0, $"seed {seed}: no diagnostic");
             codes.UnionWith(report.Diagnostics.Select(d => d.Code));
             Seeds.Judged();

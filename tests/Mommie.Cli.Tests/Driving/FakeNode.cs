@@ -58,12 +58,19 @@ internal sealed class FakeNode(Func<JsonNode, IEnumerable<byte[]>> step) : INode
         string program,
         Func<Func<JsonNode, IEnumerable<byte[]>>> start,
         DriveOptions options,
-        Func<Message, bool>? keepsOrder = null
+        Func<Message, bool>? keepsOrder = null,
+        LogMap? map = null
     )
     {
         var source = new SourceText("P.mommie", program);
         var model = Model(program);
-        var subject = new Subject(model, null, new(model), keepsOrder ?? (_ => false), () => new FakeNode(start()));
+        var subject = new Subject(
+            model,
+            null,
+            new(model, map),
+            keepsOrder ?? (_ => false),
+            () => new FakeNode(start())
+        );
         return new Driver(source, subject, options, _ => { }, TestContext.Current.CancellationToken).Run();
     }
 

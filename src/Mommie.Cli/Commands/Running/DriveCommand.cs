@@ -35,6 +35,11 @@ internal sealed class DriveCommand
         Description = "The whole text of such a MODEL, if the program lacks it",
         HelpName = "TEXT",
     };
+    private readonly Option<string?> map = new("--map")
+    {
+        Description = "Translate the nodes' messages and state by this file",
+        HelpName = "FILE",
+    };
     private readonly Option<bool> fifo = new("--fifo")
     {
         Description = "Deliver each link's messages once and in order, as TCP does; only a restart loses any",
@@ -83,7 +88,7 @@ internal sealed class DriveCommand
         };
         foreach (
             var option in (Option[])
-                [model, setting, fifo, .. search.All, stepTimeout, maxStates, schedule, output, html]
+                [model, setting, map, fifo, .. search.All, stepTimeout, maxStates, schedule, output, html]
         )
             command.Add(option);
         schedule.Validators.Add(result =>
@@ -149,10 +154,20 @@ internal sealed class DriveCommand
         return new(
             driven,
             text,
-            new(driven),
+            new(driven, MapOf(parse, source, driven)),
             KeepsOrder: _ => isFifo,
             Start: () => new ProcessGroup(command, timeout, session.Terminal.Interrupted)
         );
+    }
+
+    private LogMap? MapOf(ParseResult parse, SourceText source, DrivenModel driven)
+    {
+        if (parse.GetValue(map) is not { } path)
+            return null;
+        var file = session.Files.Read(path);
+        var whole = parse.GetValue(setting) is { } text ? source.WithText($"{source.Text}\n{text}\n") : source;
+        var read = session.Compute(() => LogMap.Read(whole, file, driven.Name));
+        return read.Diagnostics.Count == 0 ? read : throw new InputException(read.Diagnostics);
     }
 
     /// <summary>Writes the log and the schedule of the run that is shown, if they are wanted.</summary>
@@ -172,7 +187,7 @@ internal sealed class DriveCommand
 
     private string RepeatCommand(ParseResult parse, string moves)
     {
-        var kept = new Option[] { model, setting, fifo, stepTimeout, maxStates, output }.SelectMany(option =>
+        var kept = new Option[] { model, setting, map, fifo, stepTimeout, maxStates, output }.SelectMany(option =>
             parse.GetResult(option) is { Implicit: false } given
                 ? given.Tokens.Select(token => token.Value).Prepend(option.Name)
                 : []

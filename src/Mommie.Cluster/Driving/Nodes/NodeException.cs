@@ -1,3 +1,5 @@
+using Mommie.Api;
+
 namespace Mommie.Cluster.Driving;
 
 /// <summary>How a node has misbehaved.</summary>
@@ -19,4 +21,7 @@ internal sealed class NodeException(Misbehaviour kind, string message, string fi
     internal Misbehaviour Kind { get; } = kind;
 
     internal string Fix { get; } = fix;
+
+    /// <summary>The line of a map that it concerns, if any.</summary>
+    internal SourceSpan Place { get; init; } = SourceSpan.WholeFile("");
 }
