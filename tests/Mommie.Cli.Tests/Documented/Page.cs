@@ -48,7 +48,8 @@ internal static partial class Page
             var name = FileName().Matches(before).LastOrDefault()?.Groups["name"].Value;
             switch (block.Groups["kind"].Value)
             {
-                case "mommie" or "python" when name is not null:
+                case "mommie" or "python" or "toml" when name is not null:
+                case "json" when name?.EndsWith(".log", StringComparison.Ordinal) is true:
                     parts.Add(new WrittenFile(line, name, block.Groups["text"].Value));
                     break;
                 case "diff":
@@ -131,7 +132,7 @@ internal static partial class Page
     [GeneratedRegex(@"^ *```(?<kind>\w*)\n(?<text>.*?)^ *```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex Block();
 
-    [GeneratedRegex(@"`(?<name>[\w.-]+\.(mommie|proof|deploy|py))`")]
+    [GeneratedRegex(@"`(?<name>[\w.-]+\.(mommie|proof|deploy|py|toml|log))`")]
     private static partial Regex FileName();
 
     [GeneratedRegex(@"(^<!-- [^\n]* -->\n)*\z", RegexOptions.Multiline)]

@@ -348,6 +348,61 @@ let private campaign (first: int) (count: int) : unit =
         Expect.isGreaterThan tally["altered", "invalid"] (count / 4) "altered logs are refused"
         Expect.isGreaterThan tally["claims", "violated"] 0 "some claims are violated"
 
+/// Transitions whose FORs can be solved, beside others that only resemble them: a RECORD with two sites, a statement that its issuer
+/// holds too, a body that also assigns, and a SLICE that is cut short.
+let private solvable: string =
+    """PROGRAM Parts
+    ROLE Peer P; DURATION tick; FAULTS { P RESTART; }
+    RECORD Part { Int round; Int first; SEQ<Int> items; }
+    RECORD Twice { Int n; } RECORD Own { Int n; } RECORD Moved { Int n; }
+    NODE Peer IN P {
+      STABLE VAR SEQ<Int> log <- SEQ{};
+      VAR Int round <- 0;
+      VAR Int seen <- 0;
+      INPUT add(Int item);
+      TRANSITION Add ON add(item) @@{ log <- APPEND(log, item); round <- round + 1; @@}
+      TRANSITION Ship FOR Int first IN 0 .. LEN(log) FOR Int size IN { 1, 3 } EVERY tick
+      @@{ PUBLISH [ME, P MINUS { ME }, NOONE] Part(round, first, SLICE(log, first, first + size)); @@}
+      TRANSITION One FOR Int n IN 0 .. 1 EVERY tick @@{ PUBLISH [ME, P MINUS { ME }, NOONE] Twice(n); @@}
+      TRANSITION Other WHEN [_, ME, NOONE] Part p @@{ seen <- p.first; PUBLISH [ME, P MINUS { ME }, NOONE] Twice(p.first); @@}
+      TRANSITION Note FOR Int n IN 0 .. LEN(log) EVERY tick @@{ PUBLISH [ME, {ME} UNION {}, NOONE] Own(n); @@}
+      TRANSITION Recall WHEN [_, ME, NOONE] Own o WHERE o.n > seen @@{ seen <- o.n; @@}
+      TRANSITION Move FOR Int n IN 0 .. 2 EVERY tick @@{ round <- n; PUBLISH [ME, P MINUS { ME }, NOONE] Moved(n); @@}
+    }
+    MODEL two { P = { p1, p2 }; INPUT add AT MOST 3; RESTARTS AT MOST 3; }"""
+
+let private solvedPicks () : unit =
+    let program = Random.Programs.typed solvable |> Result.defaultWith failtest
+    let tally = Campaign.Tally<string * string>()
+
+    for seed in Seeds.Draw 8 do
+        let random = Random seed
+
+        let fail (why: string) (lines: string list) : unit =
+            failtest (String.concat "\n" ($"seed {seed}, {why}" :: lines))
+
+        examine tally fail random program (RandomRuns.ofProgram random 25 program).Value
+        Seeds.Judged()
+
+    Expect.isGreaterThan tally["hidden steps", "valid"] 0 "some logs are valid"
+
+/// The restart excuses the missing send. The statement cannot be published again, since the round is lost.
+let private sentAfterRestart () : unit =
+    let program = Random.Programs.typed solvable |> Result.defaultWith failtest
+
+    let lines =
+        [
+            "{'format':'mommie-trace','version':1,'plain':true}"
+            "{'node':'p1','called':{'name':'add','arguments':[0]},'state':{'round':1}}"
+            "{'node':'p1','restart':true}"
+            "{'node':'p1','sent':{'to':'p2','record':'Part','value':{'round':1,'first':0,'items':[0]}}}"
+            "{'node':'p1','called':{'name':'add','arguments':[1]}}"
+        ]
+        |> List.map _.Replace(''', '"')
+
+    Expect.equal (verdictOf (replay options program lines)) "valid" "verdict"
+    Expect.isFalse (losesRuns program lines) "the complete search has that run"
+
 [<Tests>]
 let tests: Test =
 
@@ -356,6 +411,8 @@ let tests: Test =
         Tier.integration
         "logs of generated programs"
         [
+            oracleTest Campaigns.Soundness Tier.quick "are valid if their FORs are solved" { solvedPicks () }
+            test "may send after a restart what a solved FOR has published before" { sentAfterRestart () }
             for name, from in CampaignTests.kinds do
                 oracleTest Campaigns.Soundness Tier.quick $"are valid in every style, {name}" {
                     CampaignTests.requireKind from

@@ -37,10 +37,34 @@ let private round (answers: bool) (n: int) : string list =
     ]
     |> List.map _.Replace("N", string n)
 
-let private allocated (text: string) (ending: string list) (rounds: int) : float =
+/// A source ships any part of its growing log, and marks any later position. Both are FORs over sets that grow.
+let private feed: string =
+    """PROGRAM Feed
+    ROLE Source S; ROLE Reader R; DURATION tick;
+    RECORD Part { Int from; SEQ<Int> items; }
+    NODE Source IN S {
+      VAR Int count <- 0;
+      VAR Int mark <- 0;
+      INPUT add();
+      TRANSITION Add ON add() @@{ count <- count + 1; @@}
+      TRANSITION Ship FOR Int first IN 0 .. count FOR Int size IN 0 .. 3 EVERY tick
+      @@{ PUBLISH [ME, R, NOONE] Part(first, SLICE(SEQ{7, 7, 7}, 0, size)); @@}
+      TRANSITION Mark FOR Int last IN (IF mark < count THEN mark .. 9 * count ELSE {}) WHERE last == count - 1 EVERY tick
+      @@{ Int next <- last + 1; mark <- next; @@}
+    }
+    MODEL one { S = { s }; R = { r }; }"""
+
+let private feedRound (n: int) : string list =
+    [
+        "{'node':'s','called':{'name':'add'},'state':{'count':N,'mark':N}}"
+        "{'node':'s','sent':{'to':'r','record':'Part','value':{'from':N,'items':[7,7]}}}"
+    ]
+    |> List.map _.Replace("N", string n)
+
+let private allocated (text: string, linesOf: int -> string list) (ending: string list) (rounds: int) : float =
     let lines =
         "{'format':'mommie-trace','version':1,'plain':true}"
-        :: List.collect (round (text.Contains "execute(r.n)")) [ 1..rounds ]
+        :: List.collect linesOf [ 1..rounds ]
         @ ending
 
     use content =
@@ -96,13 +120,28 @@ let tests: Test =
             "a refusal at the end", ("", "WHERE r.n > last", ""), [ "{'node':'s','state':{'last':0}}" ]
         ]
 
+    let growing =
+        [
+            "FORs over growing sets", (feed, feedRound), []
+            "a refusal after a FOR over a growing set",
+            (feed.Replace("9 * count", "mark"), feedRound),
+            [ "{'node':'s','state':{'count':0}}" ]
+        ]
+
+    let all =
+        [
+            for name, (_, _, body as server), ending in cases ->
+                name, (program server, round (body.Contains "execute")), ending
+        ]
+        @ growing
+
     listIn
         Tier.integration
         "long logs"
         [
-            for (name, server, ending), (tier, rounds) in List.allPairs cases [ Tier.quick, 250; Tier.long, 1_500 ] do
+            for (name, subject, ending), (tier, rounds) in List.allPairs all [ Tier.quick, 250; Tier.long, 1_500 ] do
                 testIn tier $"take linear work with {name}, from {rounds} rounds" {
-                    let work = allocated (program server) ending
+                    let work = allocated subject ending
                     work 10 |> ignore
                     Expect.isLessThan (work (10 * rounds) / work rounds) 15.0 "ten times the events"
                 }

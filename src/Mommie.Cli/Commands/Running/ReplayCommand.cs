@@ -108,7 +108,7 @@ internal static class ReplayCommand
         using (var progress = new ReplayProgress(session.Terminal))
             warnings = Open(logs, request, progress);
         foreach (var line in logs.Events())
-            session.Terminal.Output.WriteLine(line);
+            session.Terminal.Output.WriteLine(line.Any(char.IsControl) ? Words.Printable(line) : line);
         if (warnings.Count > 0)
             Renderers
                 .Of("text", session.Terminal.WithErrorsAsOutput(), session.Files)
