@@ -354,7 +354,7 @@ type private Indexer(needsHeader: bool) =
                 ignored.Add p.Name |> ignore
 
                 resembled headerFields p.Name
-                |> Option.filter (fun meant -> not (fst (e.TryGetProperty meant)))
+                |> Option.filter (lacks e)
                 |> Option.iter (misspelling "a header" p.Name)
 
         let given = headerOf e

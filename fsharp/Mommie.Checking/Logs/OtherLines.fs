@@ -71,13 +71,17 @@ let private fits (field: string) (e: JsonElement) : bool =
     | _, JsonValueKind.String -> (text e).AsSpan().IndexOfAny('{', '[') = 0
     | _, kind -> kind = JsonValueKind.Object || kind = JsonValueKind.Array
 
+let lacks (e: JsonElement) (name: string) : bool =
+    let isThere, _ = e.TryGetProperty name
+    not isThere
+
 /// The field of an event that `e` lacks, and for which its unknown field `p` is probably meant.
 let misspelt (e: JsonElement) (p: JsonProperty) : string option =
     if resembledEventFields.Count > 10_000 then
         resembledEventFields.Clear()
 
     resembledEventFields.GetOrAdd(p.Name, resembled eventFields)
-    |> Option.filter (fun meant -> fits meant p.Value && not (fst (e.TryGetProperty meant)))
+    |> Option.filter (fun meant -> fits meant p.Value && lacks e meant)
 
 /// Whether a field of the object says what a node did, or would if it were spelt correctly.
 let mayBeEvent (e: JsonElement) : bool =

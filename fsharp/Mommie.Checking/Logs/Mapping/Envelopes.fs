@@ -74,11 +74,31 @@ let private leadingObject (json: string) : JsonElement option =
     with :? JsonException ->
         None
 
+/// Docker divides a line into pieces of 16 KiB, and ends only the last with a line end. A shorter piece is never continued: some
+/// collectors drop all line ends, and one damaged line would then swallow the rest of the log.
+let private isFullPiece (piece: string) : bool =
+    not (piece.EndsWith '\n') && Encoding.UTF8.GetByteCount piece >= 16_000
+
 /// Opens the lines of one log, in order. `path` leads from a line to the application's part of it.
 [<Sealed>]
 type Opener(path: string list) =
-    /// By stream: the start of a long line. Docker divides those, and ends only the last piece with a line end.
-    let pending = Dictionary<string, string>()
+    /// by stream: the pieces of a divided line so far
+    let pending = Dictionary<string, StringBuilder>()
+
+    let joined (stream: string) (piece: string) (opened: string -> Content) : Content =
+        match pending.TryGetValue stream with
+        | true, start when isFullPiece piece && start.Length < LogFiles.longestLine ->
+            start.Append piece |> ignore
+            Content.Continued
+        | true, start ->
+            pending.Remove stream |> ignore
+            opened (start.ToString() + piece)
+        | _ ->
+            match opened piece with
+            | Content.Broken _ when isFullPiece piece ->
+                pending[stream] <- StringBuilder piece
+                Content.Continued
+            | content -> content
 
     let rec ofText (steps: string list) (outer: JsonElement list) (prefix: string) (line: string) : Content =
         match objectStart.Match line with
@@ -92,23 +112,12 @@ type Opener(path: string list) =
         match List.tryHead steps |> Option.bind (fun step -> fieldOf step e) with
         | Some inner when isKind JsonValueKind.Object inner -> ofObject steps.Tail (e :: outer) prefix inner
         | Some inner when isKind JsonValueKind.String inner ->
-            let stream =
-                fieldOf "stream" e
-                |> Option.map _.GetRawText()
-                |> Option.filter (fun _ -> outer.IsEmpty)
+            let opened (line: string) : Content =
+                ofText steps.Tail (e :: outer) prefix (line.TrimEnd('\n', '\r'))
 
-            let line =
-                match stream |> Option.map (fun name -> pending.TryGetValue name) with
-                | Some(true, start) -> start + text inner
-                | _ -> text inner
-
-            stream |> Option.iter (fun name -> pending.Remove name |> ignore)
-
-            match ofText steps.Tail (e :: outer) prefix (line.TrimEnd('\n', '\r')), stream with
-            | Content.Broken _, Some name when not (line.EndsWith '\n') && line.Length < LogFiles.longestLine ->
-                pending[name] <- line
-                Content.Continued
-            | content, _ -> content
+            match fieldOf "stream" e with
+            | Some stream when outer.IsEmpty -> joined (stream.GetRawText()) (text inner) opened
+            | _ -> opened (text inner)
         | _ -> Content.Objects(e :: outer, prefix)
 
     member _.Open(line: string) : Content = ofText path [] "" line

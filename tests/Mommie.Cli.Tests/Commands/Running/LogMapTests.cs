@@ -117,6 +117,7 @@ public sealed class LogMapTests : IDisposable
     [Theory]
     [InlineData("zap", "\"match\":1}}", "\"match\":1}}{\"logger\":\"copies\"}", "invalid JSON")]
     [InlineData("zap", "\"data\":\"é=1\"}", "\"data\":\"é", "invalid JSON")]
+    [InlineData("docker", "[\\\"a\\\"]}}\\n", "[", "run.log(2,1,2,1): error MOM4101: invalid JSON")]
     [InlineData("compose", "\"state\"", "\"stat\"", "did you mean 'state'?")]
     [InlineData("compose", "{\"state\":{\"length\":1}}", "{'state':{'length':1}}", "not a JSON object")]
     public void A_damaged_event_is_not_skipped(string form, string right, string wrong, string message)

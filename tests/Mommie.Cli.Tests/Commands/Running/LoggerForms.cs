@@ -175,7 +175,7 @@ internal static class LoggerForms
     internal const string Docker = """
         {"log":"listening on :4321\n","stream":"stderr","time":"2027-01-02T10:00:00Z"}
         {"log":"{\"node\":\"copies-1\",\"called\":{\"name\":\"propose\",\"arguments\":[\"a\"]}}\n","stream":"stdout","time":"2027-01-02T10:00:01Z"}
-        {"log":"{\"node\":\"copies-1\",\"sent\":{\"to\":[\"copies-2\"],\"record\":\"Sh","stream":"stdout","time":"2027-01-02T10:00:02Z"}
+        {"log":"{\"node\":\"copies-1\",\"sent\":{\"to\":[\"copies-2\"],PADDING\"record\":\"Sh","stream":"stdout","time":"2027-01-02T10:00:02Z"}
         {"log":"a warning\n","stream":"stderr","time":"2027-01-02T10:00:02Z"}
         {"log":"ip\",\"value\":{\"first\":0,\"entries\":[{\"index\":0,\"command\":\"a\"}]}}}\n","stream":"stdout","time":"2027-01-02T10:00:02Z"}
         {"log":"{\"node\":\"copies-2\",\"received\":{\"from\":\"copies-1\",\"record\":\"Ship\",\"value\":{\"first\":0,\"entries\":[{\"index\":0,\"command\":\"a\"}]}}}\n","stream":"stdout","time":"2027-01-02T10:00:03Z"}
@@ -204,7 +204,7 @@ internal static class LoggerForms
             ["zap"] = (ZapMap, Zap),
             ["console"] = (ConsoleMap, Console),
             ["tracing"] = (TracingMap, Tracing),
-            ["docker"] = (DockerMap, Docker),
+            ["docker"] = (DockerMap, Docker.Replace("PADDING", new string(' ', 16_384))),
             ["compose"] = (ComposeMap, Compose),
         };
 }
