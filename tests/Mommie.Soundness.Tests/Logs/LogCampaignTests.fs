@@ -388,15 +388,17 @@ let private solvedPicks () : unit =
 
 /// The restart excuses the missing send. The statement cannot be published again, since the round is lost.
 let private sentAfterRestart () : unit =
-    let program = Random.Programs.typed solvable |> Result.defaultWith failtest
+    let onlyShips = Regex.Replace(solvable, @"(?s)TRANSITION One.*(?=\}\s*MODEL)", "")
+    let program = Random.Programs.typed onlyShips |> Result.defaultWith failtest
 
     let lines =
         [
             "{'format':'mommie-trace','version':1,'plain':true}"
-            "{'node':'p1','called':{'name':'add','arguments':[0]},'state':{'round':1}}"
+            "{'node':'p1','called':{'name':'add','arguments':[0]}}"
+            "{'node':'p1','called':{'name':'add','arguments':[0]}}"
+            "{'node':'p1','called':{'name':'add','arguments':[0]},'state':{'round':3}}"
             "{'node':'p1','restart':true}"
-            "{'node':'p1','sent':{'to':'p2','record':'Part','value':{'round':1,'first':0,'items':[0]}}}"
-            "{'node':'p1','called':{'name':'add','arguments':[1]}}"
+            "{'node':'p1','sent':{'to':'p2','record':'Part','value':{'round':3,'first':0,'items':[0]}}}"
         ]
         |> List.map _.Replace(''', '"')
 
