@@ -29,6 +29,7 @@ type Settings =
         Twins: Twins
         /// whether one order stands for all in which firings only publish. Then no log is lost, but some of its runs are.
         Commutes: bool
+        Picks: SolvedPicks.Picks
         /// the most candidates to try
         Effort: int
         /// the same, once the event is explained
@@ -49,7 +50,7 @@ type Notes =
 type Gap =
     | Send of Send
     | Output of name: string * arguments: Value
-    | Variable of place: int * logged: Value
+    | State of Observables.Observable * logged: Value
 
 /// A candidate within an event.
 [<NoEquality; NoComparison>]
@@ -93,9 +94,9 @@ let gaps (machine: NodeMachine) (event: Event) (notes: Notes) (c: Candidate) : G
         for KeyValue(name, count) in event.Emitted do
             for i in c.EmittedOf name .. count - 1 do
                 Gap.Output(name, event.Segment.Emissions[name][i])
-        for place, logged in event.Entry.Variables do
-            if not (Value.Same(c.State[place], logged)) then
-                Gap.Variable(place, logged)
+        for observable, logged in event.Entry.State do
+            if not (observable.Is(c.State, logged)) then
+                Gap.State(observable, logged)
     ]
 
 /// In the order of the search, one gap weighs as much as this many firings.
@@ -218,9 +219,14 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 p.Candidate,
                 machine.MoveNamed name,
                 bindings,
-                fun attempt ->
+                (fun attempt ->
                     attempt.Result |> Result.iter (after p last attempt >> reach)
-                    isEnough ()
+                    isEnough ()),
+                // The log needs a firing that it names, also if that has no effect.
+                (if settings.Picks.IsNeeded then
+                     SolvedPicks.Picks.All
+                 else
+                     settings.Picks)
             )
             |> ignore
 
@@ -274,7 +280,7 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         moves.Value
         |> Array.exists (fun move ->
             (mayHide || move = Init || (machine.TransitionOf move).Passes.IsSome)
-            && machine.Fire(event.Ordinal, segment, p.Candidate, move, [], consider move))
+            && machine.Fire(event.Ordinal, segment, p.Candidate, move, [], consider move, settings.Picks))
         |> ignore
 
         tried <- tried + 1

@@ -44,6 +44,15 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Write(json =>
         {
             json.WriteString("verdict", VerdictOf(summary.Code));
+            WriteDiagnostics(json, summary.Diagnostics);
+            summary.Write(json);
+        });
+
+    /// <inheritdoc/>
+    public void Drive(DriveSummary summary) =>
+        Write(json =>
+        {
+            json.WriteString("verdict", VerdictOf(summary.Report.Code));
             WriteDiagnostics(json, summary.Report.Diagnostics);
             summary.Write(json);
         });

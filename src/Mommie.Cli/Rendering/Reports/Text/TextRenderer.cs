@@ -46,7 +46,15 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     /// <inheritdoc/>
     public void Replay(ReplaySummary summary)
     {
-        Diagnostics(summary.Report.Diagnostics, summary.Code);
+        Diagnostics(summary.Diagnostics, summary.Code);
+        foreach (var line in summary.Lines)
+            Line(Words.Printable(line));
+    }
+
+    /// <inheritdoc/>
+    public void Drive(DriveSummary summary)
+    {
+        Diagnostics(summary.Report.Diagnostics, summary.Report.Code);
         foreach (var line in summary.Lines)
             Line(Words.Printable(line));
     }
