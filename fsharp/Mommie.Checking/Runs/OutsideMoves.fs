@@ -48,8 +48,7 @@ type Outside internal (started: Start.Started, model: Model) =
             List.init (if depth >= deepest then 0 else below (mostMembers + 1)) (fun _ -> inner element)
 
         let distinct (element: Type) : (JsonNode | null) list =
-            some element
-            |> List.distinctBy (fun v -> System.Text.Json.JsonSerializer.Serialize v)
+            some element |> List.distinctBy (Option.ofObj >> Option.map _.ToJsonString())
 
         let array (items: (JsonNode | null) list) : JsonNode | null = JsonArray(Array.ofList items)
 
