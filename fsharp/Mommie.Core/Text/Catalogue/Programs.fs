@@ -272,7 +272,7 @@ let private links: CatalogueEntry list =
             "misplaced pattern on a linked type",
             "A message is consumed by the firing that matches it. So a linked type stands only in one WHEN or ANDWHEN \
              of a trigger, with one issuer, ME and NOONE. Keep what you need later in a variable.",
-            "PROGRAM P\nROLE Node N;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  WHEN [N >= 2, ME, NOONE] X @@{ @@}\n}"
+            "PROGRAM P\nROLE Node N;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  WHEN [N >= 2, ME, NOONE] X @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}"
             "MOM2922",
             "message with auditors, UNTIL or CITING",
             "A message goes to its verifiers alone, and is retransmitted until they have it. Use a record that is \
@@ -282,7 +282,7 @@ let private links: CatalogueEntry list =
             "two NODEs share an end of a LINK",
             "Queues belong to principals. Two NODEs that one principal may run cannot both send on a LINK, or both \
              receive.",
-            "PROGRAM P\nROLE Node N;\nROLE Head H SUBSET OF N;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nNODE Head IN H {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}"
+            "PROGRAM P\nROLE Node N;\nROLE Head H SUBSET OF N;\nROLE Tail T SUBSET OF N;\nRECORD X { }\nLINK X;\nNODE Tail IN T {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nNODE Head IN H {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}"
         ]
 
 /// In the order of their codes.

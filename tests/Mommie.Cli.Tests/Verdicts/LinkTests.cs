@@ -1,0 +1,122 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Verdicts;
+
+/// <summary>The verdicts on programs with a LINK, and the advice for programs that lack one.</summary>
+public sealed partial class LinkTests : IDisposable
+{
+    private const string Stream = """
+        PROGRAM Stream
+        ROLE Sender S;
+        ROLE Receiver R;
+        CONST Sender SENDER;
+        RECORD Item { Int value; }
+        LINK Item;
+        NODE Sender IN S {
+          VAR SEQ<Int> sent <- SEQ{};
+          INPUT send(Int v);
+          TRANSITION Send ON send(v) @@{ PUBLISH [ME, R, NOONE] Item(v); sent <- APPEND(sent, v); @@}
+        }
+        NODE Receiver IN R {
+          VAR SEQ<Int> received <- SEQ{};
+          TRANSITION Receive WHEN [SENDER, ME, NOONE] Item i @@{ received <- APPEND(received, i.value); @@}
+        }
+        INVARIANT InOrder : FORALL r IN R : r.received == SLICE(SENDER.sent, 0, LEN(r.received))
+        MODEL m { S = { s }; R = { r1 }; SENDER = s; INPUT send AT MOST 3; }
+        """;
+
+    private readonly Scratch scratch = new();
+
+    public static TheoryData<string> Cases =>
+        [.. Directory.GetFiles(Repository.PathOf("tests", "cases", "links"), "*.mommie").Select(f => Path.GetFileName(f))];
+
+    public void Dispose() => scratch.Dispose();
+
+    // A comment before each MODEL gives its verdict, or the claim that it violates.
+    [Theory]
+    [MemberData(nameof(Cases))]
+    public void Each_MODEL_has_the_verdict_that_its_comment_states(string file)
+    {
+        var path = Repository.PathOf("tests", "cases", "links", file);
+        using var report = JsonDocument.Parse(Tool.Run("verify", path, "--format", "json").Output);
+        Assert.Equal(
+            Expectation().Matches(File.ReadAllText(path)).Select(found => found.Groups[1].Value),
+            report
+                .RootElement.GetProperty("models")
+                .EnumerateArray()
+                .Select(m => m.GetProperty("violated") is { ValueKind: JsonValueKind.Object } violated ? violated.GetProperty("property") : m.GetProperty("verdict"))
+                .Select(verdict => verdict.GetString())
+        );
+    }
+
+    [Fact]
+    public void A_counterexample_that_needs_overtaking_proposes_a_LINK()
+    {
+        var said = Run("verify", Stream.Replace("LINK Item;", ""), ExitCode.Refuted);
+        Assert.Contains("MOM4061", said);
+        Assert.Contains("declare `LINK Item;` (tried: the MODEL then holds)", said);
+    }
+
+    [Fact]
+    public void A_counterexample_that_a_LINK_would_keep_proposes_none() =>
+        Assert.DoesNotContain(
+            "MOM4061",
+            Run("verify", Stream.Replace("LINK Item;", "").Replace("i.value)", "1 - i.value)"), ExitCode.Refuted)
+        );
+
+    [Fact]
+    public void Equal_statements_that_seem_meant_to_count_get_a_proposal()
+    {
+        var counting = Stream.Replace("LINK Item;", "").Replace("r.received == SLICE(SENDER.sent, 0, LEN(r.received))", "LEN(r.received) < 3");
+        Assert.Contains(
+            "declare `LINK Item UNORDERED;` (tried: MODEL m then violates InOrder)",
+            Run("verify", counting, ExitCode.Ok)
+        );
+    }
+
+    [Theory]
+    [InlineData("WHERE i.value == 0", true)]
+    [InlineData("", false)]
+    public void A_guard_that_ignores_a_message_gets_a_warning(string guard, bool warns) =>
+        Assert.Equal(warns, Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), ExitCode.Ok).Contains("MOM4060"));
+
+    [Theory]
+    [Integration]
+    [InlineData("LINK Item;", true)]
+    [InlineData("LINK Item UNORDERED;", false)]
+    public void Delivery_in_order_is_proved_without_a_written_lemma(string link, bool holds) =>
+        Assert.DoesNotContain(" written", Run("prove", Stream.Replace("LINK Item;", link), holds ? ExitCode.Ok : ExitCode.Refuted));
+
+    [Theory]
+    [InlineData("prove")]
+    [InlineData("generate")]
+    public void Numbers_cannot_stand_for_a_link_whose_end_restarts(string command)
+    {
+        var program = scratch.Write("Stream.mommie", Stream + "\nFAULTS { R RESTART; }");
+        var outcome = command == "prove" ? Tool.Run(command, program) : Tool.Run(command, program, "--explain");
+        Assert.NotEqual(ExitCode.Ok, outcome.Code);
+        Assert.Contains("delivery without gaps", outcome.Output + outcome.Error);
+    }
+
+    [Theory]
+    [InlineData("[SENDER, ME, NOONE] Item i", "[S >= 1, ME, NOONE] Item i", "in a quorum")]
+    [InlineData("[SENDER, ME, NOONE] Item i", "[SENDER, _, R] Item i", "with these slots")]
+    [InlineData("Item i @@", "Item i ANDWHEN [_, ME, NOONE] Item j @@", "beside another message")]
+    [InlineData("Item i @@", "Item i WHERE KNOWN [_, ME, NOONE] Item(1) @@", "in KNOWN")]
+    [InlineData("[ME, R, NOONE]", "[ME, R, R]", "with auditors")]
+    [InlineData("LINK Item;", "LINK Item; LINK Item;", "already on a LINK")]
+    public void A_use_that_no_queue_can_serve_is_an_error(string old, string replacement, string reason) =>
+        Assert.Contains(reason, Run("verify", Stream.Replace(old, replacement), ExitCode.Input));
+
+    [GeneratedRegex(@"// expect (\w+)")]
+    private static partial Regex Expectation();
+
+    private string Run(string command, string text, ExitCode expected)
+    {
+        var outcome = Tool.Run(command, scratch.Write("Stream.mommie", text));
+        Assert.True(outcome.Code == expected, outcome.Output + outcome.Error);
+        return outcome.Output + outcome.Error;
+    }
+}
