@@ -291,7 +291,7 @@ let private explored
             @ eager
             @ (if e.Cut then
                    [
-                       "BOUND cut off some runs: states outside it were checked, but not explored further"
+                       $"{Mommie.Core.Model.Links.cutsIn model} cut off some runs: states outside it were checked, but not explored further"
                    ]
                else
                    [])

@@ -12,6 +12,8 @@ type Doubts =
                 // No size of the MODEL adds some behaviour; no lie passes a trigger.
                 "MOM4033"
                 "MOM4034"
+                // A message blocks its link.
+                "MOM4060"
             ]
 
     /// Whether a warning with this code leaves `verify --strict` undecided, and fails `gate --strict`.

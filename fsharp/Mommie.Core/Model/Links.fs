@@ -79,6 +79,13 @@ let limitIn (model: Model) : Expr option =
         | Binary(_, { Node = Variable Longest }, most) -> Some most
         | _ -> None)
 
+/// The items that can cut off the MODEL's runs, for a report.
+let cutsIn (model: Model) : string =
+    match limitIn model with
+    | None -> "BOUND"
+    | Some _ when model.Bounds.IsEmpty && model.GlobalBounds.Length = 1 -> "LINK AT MOST"
+    | Some _ -> "BOUND or LINK AT MOST"
+
 /// The program whose machines keep the linked statements of these types in `published`, besides those that they keep already.
 let record (isRead: string -> bool) (program: Program) : Program =
     if program.Links.IsEmpty then

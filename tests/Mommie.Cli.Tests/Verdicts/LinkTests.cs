@@ -82,6 +82,22 @@ public sealed partial class LinkTests : IDisposable
     public void A_guard_that_ignores_a_message_gets_a_warning(string guard, bool warns) =>
         Assert.Equal(warns, Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), ExitCode.Ok).Contains("MOM4060"));
 
+    [Fact]
+    public void A_blocked_link_fails_strict()
+    {
+        var program = scratch.Write("Stream.mommie", Stream.Replace("Item i @@", "Item i WHERE i.value == 0 @@"));
+        Assert.Equal(ExitCode.Undecided, Tool.Run("verify", program, "--strict").Code);
+    }
+
+    [Theory]
+    [InlineData("WHERE i.value == 0", true)]
+    [InlineData("", false)]
+    public void Deferred_messages_may_grow(string guard, bool grows)
+    {
+        var program = scratch.Write("Stream.mommie", Stream.Replace("Item i @@", $"Item i {guard} @@"));
+        Assert.Equal(grows, Tool.Run("generate", program, "--explain").Output.Contains("no guard takes"));
+    }
+
     [Theory]
     [Integration]
     [InlineData("LINK Item;", true)]

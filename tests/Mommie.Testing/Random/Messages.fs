@@ -28,7 +28,7 @@ let declare (choices: Choices) (schema: Schema) : Schema =
     { schema with
         Extras =
             { schema.Extras with
-                Links = [ for types in groups -> types, choices.Chance 70 ]
+                Links = [ for types in groups -> types, choices.Chance 60 ]
             }
     }
 
@@ -69,6 +69,16 @@ let send (outer: Scope) : string =
 
     $"PUBLISH [ME, {verifiers}, NOONE] {call r.Name fields};"
 
+let private recording (binder: string) (r: Signature) : string =
+    let digit =
+        match r.Parameters with
+        | (name, TBool) :: _ -> $"(IF {binder}.{name} THEN 1 ELSE 2)"
+        | (name, TInt) :: _ -> $"(IF {binder}.{name} == 0 THEN 1 ELSE 2)"
+        | (name, _) :: _ -> $"(IF {binder}.{name} IN ({{ ME }} UNION B) THEN 1 ELSE 2)"
+        | [] -> "3"
+
+    $"{trail} <- 4 * ({trail} %% 4) + {digit};"
+
 /// A pattern that takes a message, the scope with its names, and the statement that records the message.
 let take (outer: Scope) : string * Scope * string =
     let scope = enter Position.Trigger outer
@@ -91,16 +101,7 @@ let take (outer: Scope) : string * Scope * string =
         | (name, t) :: _ when choices.Chance 15 -> $" {{{{ {name} == {Expressions.expr scope t 0}; }}}}"
         | _ -> ""
 
-    let digit =
-        match fields with
-        | (path, TBool) :: _ -> $"(IF {path} THEN 1 ELSE 2)"
-        | (path, TInt) :: _ -> $"(IF {path} == 0 THEN 1 ELSE 2)"
-        | (path, _) :: _ -> $"(IF {path} IN {{ ME }} UNION A THEN 1 ELSE 2)"
-        | [] -> "3"
-
-    $"[{issuer}, ME, NOONE] {r.Name} {binder}{constraints}",
-    bind (issuers @ fields) scope,
-    $"{trail} <- 4 * ({trail} %% 4) + {digit};"
+    $"[{issuer}, ME, NOONE] {r.Name} {binder}{constraints}", bind (issuers @ fields) scope, recording binder r
 
 /// The bits of a node's trail.
 let observations (schema: Schema) (node: string) : string list =
@@ -110,13 +111,22 @@ let observations (schema: Schema) (node: string) : string list =
                 $"({node}.{trail} / {bit} %% 2 == 1)"
     ]
 
-/// Sometimes the MODEL's items for losses, and for a cut.
-let items (choices: Choices) (schema: Schema) : string list =
+/// Often a transition that takes every message of a type, so that few links block.
+let takers (scope: Scope) : string list =
+    [
+        for r in typesOf scope.Schema do
+            if scope.Choices.Chance 65 then
+                let binder = scope.Choices.Fresh "m"
+                $"""TRANSITION {scope.Choices.Fresh "T"} WHEN [_, ME, NOONE] {r.Name} {binder} @@{{ {recording binder r} @@}}"""
+    ]
+
+/// Sometimes the MODEL's items for losses, and for a cut. A program with EVERY may need that.
+let items (choices: Choices) (schema: Schema) (isPeriodic: bool) : string list =
     [
         if not schema.Extras.Links.IsEmpty then
             if not schema.Extras.Loses && choices.Chance 15 then
                 "LOSSES AT MOST 1;"
 
-            if choices.Chance 12 then
+            if isPeriodic || choices.Chance 12 then
                 $"LINK AT MOST {1 + choices.Below 3};"
     ]

@@ -571,6 +571,7 @@ let node (outer: Scope) (role: string) (published: Signature list) (transitions:
         for i in 0 .. transitions - 1 do
             transition scope procedures (if hasInput && i = 0 then Some input else None) (List.tryItem i flags)
         yield! Timing.exchange scope
+        yield! Messages.takers scope
         match init () with
         | [] -> ()
         | statements -> "INIT @@{ " + String.concat " " statements + " @@}"

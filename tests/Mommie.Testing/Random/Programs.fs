@@ -385,7 +385,7 @@ let private nodes (scope: Scope) : string list =
             // Features bring variables and statements of their own.
             let transitions =
                 if isCrowded || schema.Extras.Exchange.IsSome then 1
-                elif not schema.Extras.Links.IsEmpty then 2
+                elif not schema.Extras.Links.IsEmpty then 1 + choices.Below 3 / 2
                 elif schema.IsTimed then 3 - schema.Nodes.Length
                 elif schema.Extras.Features.IsEmpty then 2 + choices.Below 2
                 else 2
@@ -465,8 +465,9 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
         if isLive then
             Properties.temporal scope inputs
         let restrictions = Properties.restrictions scope inputs definesReads
+        let isPeriodic = behaviour |> List.exists _.Contains("EVERY")
         let timing = Timing.items choices schema restrictions
-        yield! model scope (faulty @ restrictions @ timing @ Messages.items choices schema)
+        yield! model scope (faulty @ restrictions @ timing @ Messages.items choices schema isPeriodic)
 
         if choices.Chance 25 then
             Properties.reachable scope

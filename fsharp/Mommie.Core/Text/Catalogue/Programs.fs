@@ -283,6 +283,11 @@ let private links: CatalogueEntry list =
             "Queues belong to principals. Two NODEs that one principal may run cannot both send on a LINK, or both \
              receive.",
             "PROGRAM P\nROLE Node N;\nROLE Head H SUBSET OF N;\nROLE Tail T SUBSET OF N;\nRECORD X { }\nLINK X;\nNODE Tail IN T {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nNODE Head IN H {\n  INIT @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}"
+            "MOM2924",
+            "MODEL without a limit on its queues",
+            "A transition with EVERY that sends on a link fills any queue, so the search needs LINK AT MOST. It has no \
+             default, because a limit below the protocol's longest burst of messages would hide its bugs.",
+            "PROGRAM P\nROLE Node N;\nDURATION d;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  EVERY d @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nMODEL m { N = { a }; }"
         ]
 
 /// In the order of their codes.

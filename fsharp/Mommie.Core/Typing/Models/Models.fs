@@ -328,8 +328,10 @@ let model
         number "LINK" (function
             | S.LinkAtMost(e, at) -> Some(e, at)
             | _ -> None)
-        |> Option.orElse (Linking.defaultLimit d.Links d.Nodes |> Option.map integer)
         |> Option.filter (fun _ -> not d.Links.IsEmpty)
+
+    if queueLimit.IsNone then
+        Linking.requireLimit ctx d.Links d.Nodes name
 
     let restrictions =
         items

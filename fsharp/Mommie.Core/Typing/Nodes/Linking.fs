@@ -161,17 +161,15 @@ let check (ctx: Context) (program: Program) : unit =
 
         List.iter (checkEnds ctx program) program.Links
 
-/// The length at which a MODEL without LINK AT MOST cuts its search. Only a periodic sender needs a cut, since it fills any queue.
-/// Two messages may wait behind the longest run of PUBLISHes in one body.
-let defaultLimit (links: Link list) (nodes: Node list) : int64 option =
-    let burst (body: Statement list) : int =
-        (Links.publishesIn (fun record -> links |> List.exists (_.Carries >> List.contains record)) body).Length
+/// Reports a MODEL without LINK AT MOST whose search would not end, since a timer fills any queue. There is no default: one that is
+/// too small for the protocol hides its bugs, and the text does not show how many messages a loop or a window sends.
+let requireLimit (ctx: Context) (links: Link list) (nodes: Node list) (model: S.Name) : unit =
+    let isLinked (record: string) : bool =
+        links |> List.exists (_.Carries >> List.contains record)
 
-    if
-        nodes
-        |> List.collect _.Transitions
-        |> List.exists (fun t -> isPeriodic t && burst t.Body > 0)
-    then
-        Some(2L + int64 (nodes |> List.collect Walk.bodies |> List.map burst |> List.max))
-    else
-        None
+    for t in nodes |> List.collect _.Transitions |> List.filter (fun t -> isPeriodic t && not (Links.publishesIn isLinked t.Body).IsEmpty) |> List.truncate 1 do
+        Diagnostic.error "MOM2924" model.Span $"MODEL {model.Text} does not limit its queues, which {t.Name} can fill without end"
+        |> Diagnostic.withMend
+            "Add `LINK AT MOST n;`. Runs with a longer queue on any link are cut off, so choose n above the most messages that a node sends before it waits, such as a window."
+        |> Diagnostic.withRelated t.Span "this transition has EVERY, and sends a message"
+        |> report ctx

@@ -98,18 +98,23 @@ and private step (s: Statement) (r: Run) : Run =
 
         let key = "published " + p.RecordType
 
-        (if Links.isPooled em.Program p.RecordType then
-             { r with
-                 Pool = Map.add key (Infix("\\cup", pool em r key, Set [ statement ])) r.Pool
-             }
-         else
-             r)
-        |> Channels.send p.RecordType values[0] values[2]
-        |> promise p
-        |> Retires.holdOwn p.RecordType statement
-        |> Retires.publish p.RecordType statement
-        |> Losses.renew p.RecordType statement
-        |> Cites.publish p statement
+        let pooled =
+            if Links.isPooled em.Program p.RecordType then
+                { r with
+                    Pool = Map.add key (Infix("\\cup", pool em r key, Set [ statement ])) r.Pool
+                }
+            else
+                r
+
+        if Links.isLinked em.Program p.RecordType then
+            Channels.send p.RecordType values[0] values[2] pooled
+        else
+            pooled
+            |> promise p
+            |> Retires.holdOwn p.RecordType statement
+            |> Retires.publish p.RecordType statement
+            |> Losses.renew p.RecordType statement
+            |> Cites.publish p statement
     | Emit(_, args) ->
         // What is emitted is not state, but an argument without a value ends the run.
         snd (arguments args r)

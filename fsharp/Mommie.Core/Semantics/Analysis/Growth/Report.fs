@@ -296,6 +296,21 @@ let private ofPublished (analysis: Analysis) (record: string) : Verdict =
     | p :: _, None ->
         MayGrow($"the RETIRE at {line analysis p.Span} can miss some of its own", retireFix analysis "ME" record)
 
+let private ofMessages (analysis: Analysis) (record: string) : Verdict =
+    let takesAny (t: Transition) : bool =
+        match t.When with
+        | [ p ] when p.Record = record ->
+            t.On.IsNone && t.Picks.IsEmpty && t.Where.IsNone && t.Unless.IsNone && p.Where.IsEmpty && p.Is.IsEmpty && p.Fields |> List.forall _.IsUnivalent
+        | _ -> false
+
+    if List.exists takesAny analysis.Node.Transitions then
+        Bounded "a transition that takes every message"
+    else
+        MayGrow(
+            "a message that no guard takes stays, with those behind it",
+            "Take every message and decide in the body, or let the sender wait for an answer."
+        )
+
 let private ofRecord (analysis: Analysis) (isRead: bool) (isPublished: bool) (record: string) : Verdict =
     let size = ofSize analysis (Sizes.Origin.Record record) |> Option.filter _.IsMayGrow
 
@@ -308,7 +323,7 @@ let private ofRecord (analysis: Analysis) (isRead: bool) (isPublished: bool) (re
             if not isRead then
                 None
             elif isMessage then
-                Some(Bounded "its link, as long as each message is taken")
+                Some(ofMessages analysis record)
             else
                 Some(ofReceived analysis record)
 
