@@ -66,8 +66,42 @@ public sealed class LinkTests
             sender.Call("send(7)");
         var receiver = new SingleNode(Program, "n2");
         receiver.Core.Revise(Program.Setting.Durations, 1024);
-        Assert.Contains(Intake.OverBudget, sender.Published.Skip(1).Select(m => receiver.Core.Deliver(m, cited: false)).ToList());
+        Assert.Contains(
+            Intake.OverBudget,
+            sender.Published.Skip(1).Select(m => receiver.Core.Deliver(m, cited: false)).ToList()
+        );
         Assert.Equal(200, Deliver(receiver, [.. Enumerable.Range(0, 200)]).Outputs.Count);
+    }
+
+    [Fact]
+    public void A_backlog_that_joins_many_statements_does_not_fill_the_quota_of_joins()
+    {
+        const int Count = 300;
+        var program = Generated.Of(
+            """
+            PROGRAM Sequencer
+            ROLE T N;
+            RECORD Request { Int id; }
+            RECORD Order { Int k; }
+            LINK Order;
+            NODE T IN N {
+              INPUT order(Int k);
+              OUTPUT executed(Int id);
+              TRANSITION Sequence ON order(k) @@{ PUBLISH [ME, N MINUS { ME }, NOONE] Order(k); PUBLISH [ME, N, NOONE] Request(k); @@}
+              TRANSITION Execute WHEN [_, ME, NOONE] Order o ANDWHEN [_, ME, NOONE] Request r WHERE r.id * r.id == o.k * o.k
+              @@{ EMIT executed(r.id); @@}
+            }
+            """,
+            "N=n1 n2"
+        );
+        var leader = Enumerable
+            .Range(0, Count)
+            .Aggregate(new SingleNode(program, "n1"), (node, k) => node.Call($"order({k})"));
+        var follower = new SingleNode(program, "n2");
+        follower.Core.Revise(program.Setting.Durations, 1 << 20);
+        Enumerable.Reverse(leader.Published).ToList().ForEach(statement => Deliver(follower, statement));
+        Assert.Equal(Enumerable.Range(0, Count).Select(k => $"executed({k})"), follower.Outputs);
+        Assert.Equal(0, follower.Core.Counters.Cuts);
     }
 
     [Fact]
@@ -115,7 +149,10 @@ public sealed class LinkTests
             """;
         var node = new SingleNode(Generated.Of(Text, "N=n1 n2", bodies: body, byHand: "T.Send"), "n1");
         if (isRight)
-            Assert.Equal(["got(7)", "got(-1)"], node.Call("send(7)").Published.Aggregate(new SingleNode(Program, "n2"), Deliver).Outputs);
+            Assert.Equal(
+                ["got(7)", "got(-1)"],
+                node.Call("send(7)").Published.Aggregate(new SingleNode(Program, "n2"), Deliver).Outputs
+            );
         else
             Assert.Contains("body spec", Assert.ThrowsAny<Exception>(() => node.Call("send(7)")).Message);
     }

@@ -28,7 +28,8 @@ let private fixOf (kind: ErrorKind) : string =
     | ErrorKind.EmptyUniverse ->
         "In the MODEL, define the EXTERN (`f(x) = e;`), or widen the universe: `INT a .. b;`, `SEQ AT MOST n;`, `DEPTH n;`, or values for a TYPE (`T = {x, y};`)."
     | ErrorKind.UnrecordedResult -> "Add the result to the `answers` of a step of the trace."
-    | ErrorKind.OrderDependence -> "Make the iterations commute, or iterate over a sequence, such as `ORDER(R)` or `SORT i IN S BY i`."
+    | ErrorKind.OrderDependence ->
+        "Make the iterations commute, or iterate over a sequence, such as `ORDER(R)` or `SORT i IN S BY i`."
     | ErrorKind.RetiredStatement ->
         "Narrow the RETIRE pattern, or guard the trigger with a condition that excludes what is retired."
     | ErrorKind.InvalidModel -> "Correct this item of the MODEL."

@@ -384,11 +384,16 @@ let private nodes (scope: Scope) : string list =
 
             // Features bring variables and statements of their own.
             let transitions =
-                if isCrowded || schema.Extras.Exchange.IsSome then 1
-                elif not schema.Extras.Links.IsEmpty then 1 + choices.Below 3 / 2
-                elif schema.IsTimed then 3 - schema.Nodes.Length
-                elif schema.Extras.Features.IsEmpty then 2 + choices.Below 2
-                else 2
+                if isCrowded || schema.Extras.Exchange.IsSome then
+                    1
+                elif not schema.Extras.Links.IsEmpty then
+                    1 + choices.Below 3 / 2
+                elif schema.IsTimed then
+                    3 - schema.Nodes.Length
+                elif schema.Extras.Features.IsEmpty then
+                    2 + choices.Below 2
+                else
+                    2
 
             yield! Nodes.node scope role published transitions
     ]

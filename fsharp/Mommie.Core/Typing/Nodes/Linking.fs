@@ -167,8 +167,15 @@ let requireLimit (ctx: Context) (links: Link list) (nodes: Node list) (model: S.
     let isLinked (record: string) : bool =
         links |> List.exists (_.Carries >> List.contains record)
 
-    for t in nodes |> List.collect _.Transitions |> List.filter (fun t -> isPeriodic t && not (Links.publishesIn isLinked t.Body).IsEmpty) |> List.truncate 1 do
-        Diagnostic.error "MOM2924" model.Span $"MODEL {model.Text} does not limit its queues, which {t.Name} can fill without end"
+    for t in
+        nodes
+        |> List.collect _.Transitions
+        |> List.filter (fun t -> isPeriodic t && not (Links.publishesIn isLinked t.Body).IsEmpty)
+        |> List.truncate 1 do
+        Diagnostic.error
+            "MOM2924"
+            model.Span
+            $"MODEL {model.Text} does not limit its queues, which {t.Name} can fill without end"
         |> Diagnostic.withMend
             "Add `LINK AT MOST n;`. Runs with a longer queue on any link are cut off, so choose n above the most messages that a node sends before it waits, such as a window."
         |> Diagnostic.withRelated t.Span "this transition has EVERY, and sends a message"

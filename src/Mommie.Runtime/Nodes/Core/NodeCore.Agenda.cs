@@ -129,7 +129,7 @@ public abstract partial class NodeCore
         match.LeaveWaitLists();
         try
         {
-            return match.Message?.Admits(match) != false && match.Find();
+            return match.Message?.IsHead != false && match.Find();
         }
         catch (Exception e) when (IsMissing(e))
         {

@@ -21,8 +21,7 @@ internal sealed class LinkEnd(NodeCore core, string name, bool isOrdered) : Vari
     private readonly Dictionary<Principal, long> sent = [];
     private readonly Dictionary<Principal, UsedNumbers> used = [];
 
-    // The messages held, each with the matches that wait for it to become the head.
-    private readonly Dictionary<(Principal Issuer, long Number), Waits?> held = [];
+    private readonly Dictionary<(Principal Issuer, long Number), IHeldMessage> held = [];
 
     /// <summary>The statements for the verifiers of a PUBLISH.</summary>
     internal IEnumerable<WireStatement> Number(WireStatement published)
@@ -46,20 +45,11 @@ internal sealed class LinkEnd(NodeCore core, string name, bool isOrdered) : Vari
     internal bool IsOldest(Principal issuer, ReadOnlySpan<byte> message) =>
         SequenceNumber.Of(message) == UsedBy(issuer).Next;
 
-    internal void Hold(Principal issuer, ReadOnlySpan<byte> message) =>
-        held.Add((issuer, SequenceNumber.Of(message)), null);
+    internal void Hold(Principal issuer, ReadOnlySpan<byte> bytes, IHeldMessage message) =>
+        held.Add((issuer, SequenceNumber.Of(bytes)), message);
 
-    /// <summary>Whether a held message is a head. If not, the match waits until it is.</summary>
-    internal bool Admits(Match match, Principal issuer, ReadOnlySpan<byte> message)
-    {
-        if (!isOrdered || IsOldest(issuer, message))
-        {
-            return true;
-        }
-
-        match.WaitFor(held[(issuer, SequenceNumber.Of(message))] ??= Waits.OfGroup(core));
-        return false;
-    }
+    /// <summary>Whether a held message may be taken now.</summary>
+    internal bool IsHead(Principal issuer, ReadOnlySpan<byte> message) => !isOrdered || IsOldest(issuer, message);
 
     internal void Consume(Principal issuer, ReadOnlySpan<byte> message)
     {
@@ -68,7 +58,10 @@ internal sealed class LinkEnd(NodeCore core, string name, bool isOrdered) : Vari
         held.Remove((issuer, number));
         numbers.Add(number, number);
         Charge(issuer, numbers.Intervals.Count - before);
-        held.GetValueOrDefault((issuer, numbers.Next))?.Changed();
+        if (isOrdered)
+        {
+            held.GetValueOrDefault((issuer, numbers.Next))?.Offer();
+        }
     }
 
     /// <summary>Forgets the messages held, after the node has emptied its tables and its quotas.</summary>

@@ -300,7 +300,13 @@ let private ofMessages (analysis: Analysis) (record: string) : Verdict =
     let takesAny (t: Transition) : bool =
         match t.When with
         | [ p ] when p.Record = record ->
-            t.On.IsNone && t.Picks.IsEmpty && t.Where.IsNone && t.Unless.IsNone && p.Where.IsEmpty && p.Is.IsEmpty && p.Fields |> List.forall _.IsUnivalent
+            t.On.IsNone
+            && t.Picks.IsEmpty
+            && t.Where.IsNone
+            && t.Unless.IsNone
+            && p.Where.IsEmpty
+            && p.Is.IsEmpty
+            && p.Fields |> List.forall _.IsUnivalent
         | _ -> false
 
     if List.exists takesAny analysis.Node.Transitions then
@@ -320,12 +326,9 @@ let private ofRecord (analysis: Analysis) (isRead: bool) (isPublished: bool) (re
         Bounded "its finitely many values"
     else
         let received =
-            if not isRead then
-                None
-            elif isMessage then
-                Some(ofMessages analysis record)
-            else
-                Some(ofReceived analysis record)
+            if not isRead then None
+            elif isMessage then Some(ofMessages analysis record)
+            else Some(ofReceived analysis record)
 
         let own =
             if isPublished then

@@ -20,8 +20,14 @@ internal interface IHeldStatement
 /// <summary>A held statement whose type is on a LINK.</summary>
 internal interface IHeldMessage
 {
-    /// <summary>Whether the match may take it now. If it may later, the match waits for that.</summary>
-    bool Admits(Match match);
+    /// <summary>
+    /// Whether it may be taken now. Only a head has matches. Those of a backlog would wait in their thousands, and the quota of joins
+    /// could drop the one that the link needs.
+    /// </summary>
+    bool IsHead { get; }
+
+    /// <summary>Makes its matches, now that it is the head.</summary>
+    void Offer();
 
     void Report();
 
@@ -115,7 +121,9 @@ public sealed class Held<TRecord> : MatchElement, IHeldStatement, IHeldMessage
     /// <returns>Whether it is.</returns>
     public bool HasIssuerIn(ValueSet<Principal> issuers) => Envelope.HasIssuerIn(issuers);
 
-    bool IHeldMessage.Admits(Match match) => !IsGone && Envelope.Table.Link!.Admits(match, Issuer, Bytes.Span);
+    bool IHeldMessage.IsHead => !IsGone && Envelope.Table.Link!.IsHead(Issuer, Bytes.Span);
+
+    void IHeldMessage.Offer() => ((StatementTable<TRecord>)Envelope.Table).Arrived?.Invoke(this);
 
     void IHeldMessage.Report() => ((StatementTable<TRecord>)Envelope.Table).Report(this);
 

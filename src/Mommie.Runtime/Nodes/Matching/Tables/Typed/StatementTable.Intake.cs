@@ -245,7 +245,7 @@ public sealed partial class StatementTable<TRecord>
     private void Add(Held<TRecord> held, int entry, bool wakes)
     {
         DropUnusedIndices();
-        Link?.Hold(held.Issuer, held.Bytes.Span);
+        Link?.Hold(held.Issuer, held.Bytes.Span, held);
         held.Group = statements.FirstOf(entry)?.Group;
         statements.Add(held, entry, mayChain: core.Rules.KeepsArrivalOrder);
         ordered.Add(held, held.Arrival = core.NextArrival());
@@ -266,7 +266,11 @@ public sealed partial class StatementTable<TRecord>
             Changes.Changed();
         }
 
-        Arrived?.Invoke(held);
+        if (Link?.IsHead(held.Issuer, held.Bytes.Span) != false)
+        {
+            Arrived?.Invoke(held);
+        }
+
         if (!held.IsRetired)
         {
             Show(held, wakes);
