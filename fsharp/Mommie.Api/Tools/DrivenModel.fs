@@ -1,6 +1,7 @@
 namespace Mommie.Api
 
 open System.Collections.Generic
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Checking.Runs
 
@@ -85,6 +86,18 @@ type DrivenModel private (program: Program, model: Model, outside: OutsideMoves.
 
     member _.HasRecord(name: string) : bool =
         program.TryFindRecord name |> Option.exists _.Origin.IsDeclared
+
+    member _.IsLinked(record: string) : bool = Links.isLinked program record
+
+    /// The name of the LINK that keeps the RECORD's messages in order. Null if there is none.
+    member _.OrderedLink(record: string) : string | null =
+        Links.tryFind program record |> Option.filter _.IsOrdered |> Option.map Links.name |> Option.toObj
+
+    /// Whether the MODEL has LOSSES, which apply to the messages of LINKs.
+    member _.LinksLose: bool = outside.LinksLose
+
+    /// Whether it has DUPLICATES.
+    member _.LinksDuplicate: bool = outside.LinksDuplicate
 
     /// Whether FAULTS lets the node restart after these have.
     member _.MayRestart(node: string, restarted: IEnumerable<string>) : bool = outside.MayRestart(node, restarted)

@@ -63,6 +63,8 @@ type Firing =
         Details: Firing.Details
         /// every statement that the body published, new or not
         Statements: Value list
+        /// the logged sends of messages that it explains
+        Departures: Ticket list
     }
 
     member this.Name: string = this.Transition |> Option.fold (fun _ t -> t.Name) "INIT"
@@ -108,6 +110,13 @@ type Candidate =
         PublishedHash: uint64
         /// by OUTPUT: how many of the current segment's it has emitted
         Emitted: Map<string, int>
+        /// by channel: how many of the log's sends of messages it has explained
+        Posted: ImmutableDictionary<Value, int>
+        PostedHash: uint64
+        /// its messages to itself whose receipts the log has yet to show, oldest first
+        Looping: Value list
+        /// the messages of Byzantine issuers that it has received and not taken, as sorted statements
+        Lies: Value list
         /// whether the node stopped before it had logged all of its last firing
         IsCut: bool
         /// the set of statements that such firings have published, but not sent. They are not in `Published`.
@@ -136,6 +145,11 @@ type Candidate =
     member this.EmittedOf(output: string) : int =
         defaultArg (this.Emitted.TryFind output) 0
 
+    member this.PostedOn(channel: Value) : int =
+        match this.Posted.TryGetValue channel with
+        | true, count -> count
+        | _ -> 0
+
 let initial (instance: Instance) (state: State) : Candidate =
     {
         State = state
@@ -147,6 +161,10 @@ let initial (instance: Instance) (state: State) : Candidate =
         Published = ImmutableDictionary<Value, Value list>.Empty
         PublishedHash = 0UL
         Emitted = Map.empty
+        Posted = ImmutableDictionary<Value, int>.Empty
+        PostedHash = 0UL
+        Looping = []
+        Lies = []
         IsCut = false
         Unsent = emptySet
         Mark = nil

@@ -81,16 +81,21 @@ let gaps (machine: NodeMachine) (event: Event) (notes: Notes) (c: Candidate) : G
         for i in 0 .. event.Entry.Sends.Length - 1 do
             let send = event.Entry.Sends[i]
 
-            let statements = statementsFor c send
+            match send.Departure with
+            | Some ticket ->
+                if c.PostedOn ticket.Channel <= ticket.Index then
+                    Gap.Send send
+            | None ->
+                let statements = statementsFor c send
 
-            if statements.Items.Length = 0 then
-                Gap.Send send
-            elif not (subset notes.Pins[i] statements) then
-                machine.Doubt <-
-                    Some
-                        $"the program may publish {send.Sent.Text} with different verifiers or auditors; log its 'auditors'"
+                if statements.Items.Length = 0 then
+                    Gap.Send send
+                elif not (subset notes.Pins[i] statements) then
+                    machine.Doubt <-
+                        Some
+                            $"the program may publish {send.Sent.Text} with different verifiers or auditors; log its 'auditors'"
 
-                Gap.Send send
+                    Gap.Send send
         for KeyValue(name, count) in event.Emitted do
             for i in c.EmittedOf name .. count - 1 do
                 Gap.Output(name, event.Segment.Emissions[name][i])

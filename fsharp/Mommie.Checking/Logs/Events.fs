@@ -13,6 +13,26 @@ open Mommie.Checking.Logs.PlainValues
 open Mommie.Checking.Logs.LogFiles
 open Mommie.Checking.Logs.Observables
 
+/// The place of a message among the sends or the receipts that a log has on one channel, from 0.
+[<Struct>]
+type Ticket = { Channel: Value; Index: int }
+
+let queueOf (world: World) (issuer: Value) (verifier: Value) (message: Value) : LinkQueue option =
+    world.LinkQueues
+    |> Array.tryFind (fun q ->
+        Value.Same(q.From, issuer)
+        && Value.Same(q.To, verifier)
+        && List.contains message.Text q.Link.Carries)
+
+/// A channel has the messages whose order counts: those of one ordered queue, or else the copies of one message. None for a statement.
+let channelOf (world: World) (issuer: Value) (verifier: Value) (message: Value) : Value option =
+    Links.tryFind world.Program message.Text
+    |> Option.map (fun link ->
+        if link.IsOrdered && (queueOf world issuer verifier message).IsSome then
+            tuple [| issuer; verifier; ofString (Links.name link) |]
+        else
+            tuple [| issuer; verifier; message |])
+
 type Receipt =
     {
         From: Value
@@ -20,6 +40,8 @@ type Receipt =
         Auditors: Value option
         /// whether the node is only an auditor, if the log says
         IsAudited: bool option
+        /// None unless it is a message
+        Arrival: Ticket option
     }
 
 /// What happens to a node from outside.
@@ -36,6 +58,8 @@ type Send =
         To: Value
         Sent: Value
         Audience: Value option
+        /// None unless it is a message
+        Departure: Ticket option
     }
 
 /// An EXTERN, its arguments and its result.
@@ -62,6 +86,9 @@ type Segment =
         Opening: Input[]
         /// by record: to whom it is sent
         Receivers: Dictionary<Value, Value>
+        /// the messages that it sends
+        Messages: Dictionary<Ticket, Value>
+        NamesTransition: bool
         /// by OUTPUT, the arguments in order; and under `application`, the stateful calls
         Emissions: Map<string, Value[]>
         /// the results of READS EXTERNs, each with the number of the segment's stateful calls before it
@@ -126,7 +153,7 @@ let answerTypes (world: World) (name: string) : (Binder list * Types.Type option
 /// The names that `bindings` may give.
 let triggerBinders (t: Transition) : Binder list =
     List.collect snd (Option.toList t.On)
-    @ List.collect patternBinders t.When
+    @ (List.collect patternBinders t.When |> List.filter (isHiddenIssuer >> not))
     @ [ for g in t.Picks -> g.Binder ]
 
 /// An entry of `answers`.
@@ -175,6 +202,13 @@ type private Decoder(started: Start.Started, instance: Instance) =
     let auditors: JsonElement -> Value option =
         tryField "auditors" (oneOrMany (fun a -> if text a = "ANYONE" then anyone else principalOf a) >> set)
 
+    let requireDirect (record: Value) (isIndirect: bool) (audience: Value option) : unit =
+        if
+            Links.isLinked world.Program record.Text
+            && (isIndirect || audience |> Option.exists ((<>) emptySet))
+        then
+            malformed $"{record.Text} is carried by a LINK, so it has no auditors and is not forwarded"
+
     let receipt (e: JsonElement) : Input =
         if
             tryField "to" (oneOrMany principalOf) e
@@ -182,13 +216,17 @@ type private Decoder(started: Start.Started, instance: Instance) =
         then
             malformed $"'to' does not include {instance.Principal.Text}, the node that received this"
 
-        Input.Receive
+        let r =
             {
                 From = field "from" principalOf e
                 Received = recordOf e
                 Auditors = auditors e
                 IsAudited = tryField "audited" truth e
+                Arrival = None
             }
+
+        requireDirect r.Received (r.IsAudited = Some true) r.Auditors
+        Input.Receive r
 
     /// The node's own sends, or else what it forwards. That is no step of the program.
     let sends (e: JsonElement) : Send[] * (Value * Value)[] =
@@ -196,14 +234,19 @@ type private Decoder(started: Start.Started, instance: Instance) =
             recordOf e, auditors e, field "to" (oneOrMany principalOf) e
 
         match tryField "from" principalOf e with
-        | Some issuer when issuer <> instance.Principal -> [||], [| issuer, sent |]
+        | Some issuer when issuer <> instance.Principal ->
+            requireDirect sent true audience
+            [||], [| issuer, sent |]
         | _ ->
+            requireDirect sent false audience
+
             [|
                 for target in targets ->
                     {
                         To = target
                         Sent = sent
                         Audience = audience
+                        Departure = None
                     }
             |],
             [||]
@@ -290,10 +333,45 @@ type private Decoder(started: Start.Started, instance: Instance) =
 
         read decode line
 
+/// A function that gives the messages of a node's entries their tickets. It must see each entry once, in order.
+let private ticketing (world: World) (node: Value) : Entry -> Entry =
+    let sends, receipts = Dictionary<Value, int>(), Dictionary<Value, int>()
+
+    let next (counts: Dictionary<Value, int>) (channel: Value) : Ticket =
+        let index = counts.GetValueOrDefault(channel, 0)
+        counts[channel] <- index + 1
+        { Channel = channel; Index = index }
+
+    let arriving (input: Input) : Input =
+        match input with
+        | Input.Receive r ->
+            Input.Receive
+                { r with
+                    Arrival = channelOf world r.From node r.Received |> Option.map (next receipts)
+                }
+        | _ -> input
+
+    let departing (send: Send) : Send =
+        { send with
+            Departure = channelOf world node send.To send.Sent |> Option.map (next sends)
+        }
+
+    if world.Program.Links.IsEmpty then
+        id
+    else
+        fun entry ->
+            { entry with
+                Inputs = Array.map arriving entry.Inputs
+                Sends = Array.map departing entry.Sends
+            }
+
 let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
     let receivers = Dictionary<Value, Value>()
+    let messages = Dictionary<Ticket, Value>()
 
     for send in entries |> Seq.collect _.Sends do
+        send.Departure |> Option.iter (fun ticket -> messages[ticket] <- send.Sent)
+
         receivers[send.Sent] <-
             add
                 (if receivers.ContainsKey send.Sent then
@@ -305,6 +383,8 @@ let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
     {
         Opening = if entries.Count = 0 then [||] else entries[0].Inputs
         Receivers = receivers
+        Messages = messages
+        NamesTransition = entries |> Seq.exists _.Named.IsSome
         Emissions =
             entries
             |> Seq.collect _.Outputs
@@ -337,9 +417,11 @@ let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : E
     let decoder = Decoder(started, instance)
 
     seq {
+        let decode = decoder.Entry >> ticketing started.World instance.Principal
+
         let mutable next =
             if lines.Count > 0 then
-                Some(decoder.Entry lines[0])
+                Some(decode lines[0])
             else
                 None
 
@@ -358,7 +440,7 @@ let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : E
 
                 next <-
                     if following < lines.Count then
-                        Some(decoder.Entry lines[following])
+                        Some(decode lines[following])
                     else
                         None
 

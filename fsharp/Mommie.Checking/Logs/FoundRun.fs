@@ -3,6 +3,7 @@ module internal Mommie.Checking.Logs.FoundRun
 
 open System.Collections.Generic
 open Mommie.Core.Text
+open Mommie.Core.Model
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
@@ -105,7 +106,10 @@ type private Recorder(world: World, start: State) =
             Transition = f.Name
             Span = f.Transition |> Option.fold (fun _ t -> t.Span) node.Plan.Node.Span
             Bindings = [ for name, v in f.Details.Bindings -> { Name = name; Value = data v } ]
-            Published = List.map statement fresh
+            Published =
+                List.filter (fun s -> not (Links.isLinked world.Program (Pool.record s).Text)) fresh
+                @ f.Details.Sent
+                |> List.map statement
             Used = List.map (TraceBuilder.used world node.Principal.Text) f.Details.Used
             Emitted =
                 [

@@ -27,6 +27,7 @@ type Prepared =
         Lasting: Answer list
         /// why the initial state may be another
         Doubt: string option
+        Faults: RealRuns.LinkFaults
     }
 
 let private orUnusable (line: Line) (compute: unit -> 'a) : 'a =
@@ -209,6 +210,7 @@ let prepare (program: Program) (model: Model) (index: Index) : Prepared =
         Logs = logs world liars index
         Answered = Set [ for struct (name, _, _), _ in answers -> name ]
         AtStart = ctx.Told
+        Faults = RealRuns.linkFaults started model
         Lasting =
             List.distinct
                 [

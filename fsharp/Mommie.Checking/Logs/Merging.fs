@@ -39,21 +39,40 @@ type private Cursor(search: NodeSearch, events: Event seq) =
 type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progress: int -> string -> unit) =
     let world: World = prepared.Started.World
     let show: Value -> string = ValueText.show world.Program
-    let order = List<int>()
+    let mutable order = List<int>()
     let mutable restarted: Value = emptySet
     let histories = Determinism.Histories world
-    let causes = List<struct (int * int * int)>()
+    let mutable causes = List<struct (int * int * int)>()
     let received = HashSet<struct (Value * Value * Value)>()
     let trusted = SortedSet<Value>()
     let mutable hasChecked: bool = false
 
+    let logs: (int * Event seq) list =
+        [
+            for KeyValue(index, lines) in prepared.Logs -> index, ofNode prepared.Started world.Instances[index] lines
+        ]
+
+    let channels: Channels.Channel list =
+        (Channels.collect world prepared.Faults logs).Values
+        |> Seq.filter (fun c -> c.Receipts.Count > 0)
+        |> List.ofSeq
+
+    let earliest: IDictionary<Value, int -> Result<int, Diagnostic>> =
+        dict [ for c in channels -> c.Key, Channels.earliest show c ]
+
+    // The order of sends and restarts depends on the events in which the messages' firings happen.
+    let surroundings: Surroundings =
+        { shared with
+            KeepsRuns =
+                shared.KeepsRuns
+                || channels |> List.exists (_.Receipts >> Seq.exists _.Restart.IsSome)
+        }
+
     let cursors: Cursor[] =
         [|
-            for KeyValue(index, lines) in prepared.Logs do
+            for index, events in logs do
                 let node = world.Instances[index]
-                let events = ofNode prepared.Started node lines
-                let allSent = events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent
-                let machine = NodeMachine(shared, index, allSent, Doubt = prepared.Doubt)
+                let machine = NodeMachine(surroundings, index, events, Doubt = prepared.Doubt)
 
                 let sweeping (count: int) : unit =
                     progress order.Count $"trying every run of {node.Principal.Text}, at its event {count}"
@@ -72,10 +91,6 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
                 | _ -> ()
         ]
 
-    let awaited (cursor: Cursor) : Receipt option =
-        receiptsOf cursor
-        |> List.tryFind (fun r -> deliveries.Resolve(cursor.Node, r).IsNone)
-
     let refused (cursor: Cursor) (message: string) (fix: string) : Stop =
         {
             Diagnostic =
@@ -88,9 +103,56 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
         cursors
         |> Array.tryFind (fun other -> other.Node = r.From && not other.IsFinished)
 
+    /// How many of its issuer's events precede the receipt of a message, or why no send fits it.
+    let precedes (cursor: Cursor) (r: Receipt) (ticket: Ticket) : Result<int, Diagnostic> =
+        let takes (q: LinkQueue) : bool =
+            q.To = cursor.Node && List.contains r.Received.Text q.Link.Carries
+
+        if contains logged r.From then
+            earliest[ticket.Channel] ticket.Index
+        elif
+            isByzantine prepared.Initial r.From
+            || (queueOf world r.From cursor.Node r.Received).IsSome
+            || not (Array.exists takes world.LinkQueues)
+        then
+            Ok 0
+        else
+            Error
+                (refused
+                    cursor
+                    $"{cursor.Node.Text} receives {show r.Received} from {r.From.Text}, which runs no NODE that sends on that LINK"
+                    "Correct 'from'. For a Byzantine node, list it under 'byzantine' in a header.")
+                    .Diagnostic
+
+    /// The delivery of another node's statement or message, if that has been sent yet.
+    let resolve (cursor: Cursor) (r: Receipt) : Delivery option =
+        match r.Arrival with
+        | None -> deliveries.Resolve(cursor.Node, r)
+        | Some ticket ->
+            precedes cursor r ticket
+            |> Result.toOption
+            |> Option.filter (fun count -> waitingIssuer r |> Option.forall (fun issuer -> issuer.Event.Ordinal >= count))
+            |> Option.map (fun count ->
+                {
+                    Held = nil
+                    IsGuess = false
+                    Follows = count
+                })
+
+    let awaited (cursor: Cursor) : Receipt option =
+        receiptsOf cursor |> List.tryFind (resolve cursor >> Option.isNone)
+
+    /// Why the message that the node awaits will never come.
+    let unpaired (cursor: Cursor) : Diagnostic option =
+        let r = (awaited cursor).Value
+
+        match r.Arrival |> Option.map (precedes cursor r) with
+        | Some(Error why) -> Some why
+        | _ -> None
+
     /// Whether a send that is already logged could have transmitted the awaited statement, in another run of its issuer.
     let mayBeSent (r: Receipt) : bool =
-        not (deliveries.Addressees r).IsEmpty && deliveries.IsOpen(r.Received, None)
+        r.Arrival.IsNone && not (deliveries.Addressees r).IsEmpty && deliveries.IsOpen(r.Received, None)
 
     /// Follows the waits to a node whose issuer has nothing more to send, or round a cycle. A cycle refutes the logs only if each of its
     /// waits is certain, so an uncertain one is blamed first.
@@ -108,7 +170,7 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
         let r = (awaited cursor).Value
         let receipt = $"{cursor.Node.Text} receives {show r.Received} from {r.From.Text}"
 
-        match waitingIssuer r, deliveries.Addressees r with
+        match waitingIssuer r, (if r.Arrival.IsSome then [] else deliveries.Addressees r) with
         | _ when mayBeSent r ->
             let message =
                 $"{receipt}, which has not sent it that in the run that was tried, although the program may choose other verifiers or auditors"
@@ -151,12 +213,15 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
 
         match unfinished |> Array.tryFind (awaited >> Option.isNone) with
         | Some cursor -> Some(Ok cursor)
-        | None -> Array.tryHead unfinished |> Option.map (blamed [] >> deadlock >> Error)
+        | None ->
+            match Array.tryPick unpaired unfinished with
+            | Some why -> Some(Error { Diagnostic = why; Partial = None })
+            | None -> Array.tryHead unfinished |> Option.map (blamed [] >> deadlock >> Error)
 
     let deliver (cursor: Cursor) (input: Input) : Value =
         match input with
         | Input.Receive r when r.From <> cursor.Node ->
-            let delivery = deliveries.Resolve(cursor.Node, r).Value
+            let delivery = (resolve cursor r).Value
 
             received.Add(struct (cursor.Node, r.From, r.Received)) |> ignore
 
@@ -173,6 +238,11 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
                         $"the program may publish {r.Received.Text} with different verifiers or auditors; log 'auditors' and 'audited' with its receipts"
 
             delivery.Held
+        | Input.Receive r when r.Arrival.IsSome && prepared.Faults.Duplicates ->
+            cursor.Search.Machine.Doubt <-
+                Some $"the search duplicates no message that {cursor.Node.Text} sends to itself, although the MODEL may"
+
+            nil
         | _ -> nil
 
     let unexplained (cursor: Cursor) (delivered: Value[]) (stuck: Stuck) : Stop =
@@ -269,7 +339,9 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
             | Error stuck -> Some(unexplained cursor delivered stuck)
             | Ok statements ->
                 Array.iter2
-                    (fun send all -> deliveries.Add(cursor.Node, cursor.Event.Ordinal, send, all))
+                    (fun (send: Send) all ->
+                        if send.Departure.IsNone then
+                            deliveries.Add(cursor.Node, cursor.Event.Ordinal, send, all))
                     entry.Sends
                     statements
 
@@ -284,10 +356,50 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
                 cursor.Advance()
                 stop
 
+    /// Reorders the events, once all are explained, so that each message reaches its receipt.
+    let arrange () : Stop option =
+        let firings: Lazy<IDictionary<Ticket, int>> =
+            lazy
+                (dict
+                    [
+                        for cursor in cursors do
+                            for step in cursor.Search.Found.Run do
+                                match step.Cause with
+                                | Cause.Firing f -> yield! [ for ticket in f.Departures -> ticket, step.Explains ]
+                                | Cause.Input _ -> ()
+                    ])
+
+        match
+            LinkOrder.find
+                world.Instances.Length
+                { Order = order; Causes = causes }
+                (fun ticket -> firings.Value[ticket])
+                channels
+        with
+        | Ok found ->
+            order <- found.Order
+            causes <- found.Causes
+            None
+        | Error(c, i) ->
+            Some
+                {
+                    Diagnostic =
+                        Diagnostic.warning
+                            "MOM4107"
+                            (spanOf c.Receipts[i].Moment.At)
+                            $"{Channels.describe show c i}, and no order of the events that was tried delivers all messages"
+                        |> Diagnostic.withConsequence
+                            "a restart loses all that is on its way to the node, and nothing that is sent later"
+                        |> Diagnostic.withMend
+                            "Check that no message outlives a restart of its receiver. Log each restart and each step as an event of its own."
+                    Partial = None
+                }
+
     /// The node of each event that is explained, in the merged order.
     member _.Order: IReadOnlyList<int> = order
 
     /// For each receipt from a logged node, in order: its event's position in `Order`, the issuer, and how many of its events it follows.
+    /// A restart and the sends of messages to its node have such causes too.
     member _.Causes: IReadOnlyList<struct (int * int * int)> = causes
 
     /// The honest principals without a log, whose statements some node has received.
@@ -301,7 +413,7 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
     /// Explains all events, or says where that fails. `reached` takes each event's line before it is tried.
     member this.Run(reached: Line -> unit) : Stop option =
         match next () with
-        | None -> None
+        | None -> arrange ()
         | Some(Error stop) -> Some stop
         | Some(Ok cursor) ->
             reached cursor.Event.Entry.Line

@@ -77,7 +77,7 @@ let private observing (machine: NodeMachine) (values: Dictionary<Expr, Value>) :
             else
                 None
 
-    let copy = NodeMachine(machine.Shared, machine.Index, machine.AllSent)
+    let copy = NodeMachine(machine.Shared, machine.Index, machine.Events)
     compiler.Observe <- before
     copy
 
@@ -151,20 +151,29 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                 (fun _ line -> $" before the next receipt, call or restart of {me}, on line {line.Number}")
                 ""
 
+        let publishing (record: Value) : Span =
+            siteOf
+                (Gap.Send
+                    {
+                        To = nil
+                        Sent = record
+                        Audience = None
+                        Departure = None
+                    })
+                move
+
         match objection with
         | Objection.Fails failure -> at failure.Span $"it fails: {failure.Message}"
+        | Objection.Unposted missing ->
+            let instead =
+                missing.Instead
+                |> Option.fold
+                    (fun _ (v: Value) -> $"where the log's next message on that link is {show v}")
+                    $"which the log does not send{until}"
+
+            at (publishing missing.Message) $"it sends {show missing.Message} to {missing.Verifier.Text}, {instead}"
         | Objection.Unsent s ->
             let record = Pool.record s
-
-            let site =
-                siteOf
-                    (Gap.Send
-                        {
-                            To = nil
-                            Sent = record
-                            Audience = None
-                        })
-                    move
 
             let similar =
                 segment.Receivers.Keys
@@ -174,7 +183,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                     ""
 
             at
-                site
+                (publishing record)
                 $"it publishes {show record} to {show (Pool.verifiers s)}, which the log does not send{until}{similar}"
         | Objection.Unlogged(name, given, logged) ->
             let instead =
@@ -545,6 +554,8 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         let inNode: string -> Reason = at instance.Plan.Node.Span
 
         match Array.tryItem position.Phase event.Entry.Inputs, event.Entry.Named, gaps machine event notes c with
+        | Some(Input.Receive r), _, _ when r.Arrival.IsSome ->
+            diagnosis $"{me} receives {show r.Received} from itself" (inNode "that is not its next message to itself")
         | Some(Input.Receive r), _, _ ->
             diagnosis $"{me} receives {show r.Received} from itself" (inNode "it has not published that to itself")
         | Some(Input.Drop name), _, _ -> diagnosis $"{me} drops a call of {name}" (inNode "no such call is waiting")

@@ -18,6 +18,7 @@ open Mommie.Checking.Logs.Holdings
 type Objection =
     | Fails of Firing.Failure
     | Unsent of statement: Value
+    | Unposted of Mailbox.Unposted
     /// with the arguments that the log has next, if any
     | Unlogged of output: string * arguments: Value * logged: Value option
     | Unanswered of name: string * arguments: Value[]
@@ -108,9 +109,9 @@ let private valuesOf (view: View) : State =
 [<Literal>]
 let Init = -1
 
-/// `allSent` has the records that the node's log sends, and is read only if a complete search needs it.
+/// `events` is the node's log. It is read only if a search needs to know what that sends or receives anywhere.
 [<Sealed>]
-type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
+type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let world: World = shared.Started.World
     let instance: Instance = world.Instances[index]
     let node: Node = instance.Plan.Node
@@ -121,7 +122,11 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
     let restarter: Lazy<Step.Machine> = lazy (Step.Machine shared.Started)
     let holdings = Holdings(shared.Started, instance)
 
-    let solutions = SolvedPicks.Solutions(shared.Started, instance, triggers, allSent)
+    let mailbox = Mailbox.Mailbox(world, instance, events)
+    let hasLinks: bool = not world.Program.Links.IsEmpty
+
+    let solutions =
+        SolvedPicks.Solutions(shared.Started, instance, triggers, events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent)
 
     // Only a free term reads the history of calls, and there is none if the logs have results of every EXTERN.
     let needsHistory: bool =
@@ -129,7 +134,11 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
         |> List.exists (fun e -> not e.Kind.IsPure && e.Result.IsSome && not (shared.Answered.Contains e.Name))
 
     let pool: int[] =
-        [| for p in RetireCheck.publishes node -> world.PublishedAt[p.RecordType] |]
+        [|
+            for p in RetireCheck.publishes node do
+                if Links.isPooled world.Program p.RecordType then
+                    world.PublishedAt[p.RecordType]
+        |]
         |> Array.distinct
 
     /// The places that distinguish candidates.
@@ -139,6 +148,7 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
             yield! [ instance.Started; instance.History; instance.Retired ]
             yield! instance.Queues
             yield! holdings.Places
+            yield! mailbox.Places
         |]
         |> Array.filter (fun place -> place >= 0)
 
@@ -168,7 +178,7 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
         Set
             [
                 for record, sites in List.groupBy (fun (p: Publish) -> p.RecordType) (RetireCheck.publishes node) do
-                    if not (isFixed sites) then
+                    if not (isFixed sites || Links.isLinked world.Program record) then
                         record
             ]
 
@@ -300,6 +310,7 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
         match objection with
         | Objection.Unsent _
         | Objection.Unlogged(_, _, None) -> true
+        | Objection.Unposted missing -> missing.Instead.IsNone
         | Objection.Unlogged _
         | Objection.Unanswered _
         | Objection.Fails _ -> false
@@ -325,6 +336,9 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
         : Attempt =
         let after = if failure.IsSome then c.State else valuesOf view
 
+        let details = firing.Details
+        let posting = mailbox.Post(segment, c, (if failure.IsSome then [] else details.Sent))
+
         let fired: Firing =
             {
                 Transition =
@@ -333,14 +347,17 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
                     else
                         Some triggers[move].Plan.Transition
                 Details =
-                    { firing.Details with
+                    { details with
                         Answers = List.ofSeq calls
                     }
                 Statements =
                     [
                         for place in pool do
-                            yield! after[place].Items
+                            for s in after[place].Items do
+                                if Value.Same(Pool.issuer s, me) then
+                                    s
                     ]
+                Departures = posting.Tickets
             }
 
         // The carriers of RELAY and GOSSIP are read by no node, and no implementation knows of them.
@@ -350,7 +367,9 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
 
         let due =
             fresh
-            |> List.filter (fun s -> (Pool.verifiers s).Items |> Array.exists ((<>) me))
+            |> List.filter (fun s ->
+                (Pool.verifiers s).Items |> Array.exists ((<>) me)
+                && not (Links.isLinked world.Program (Pool.record s).Text))
 
         // A loop that publishes one record to each peer is a broadcast too, and one of its sends suffices.
         let sent = due |> List.filter (reachesVerifier segment) |> List.map Pool.record
@@ -376,9 +395,16 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
             Option.toList (Option.map Objection.Fails failure)
             @ Option.toList unanswered
             @ omission segment c move unsent emitted
+            @ List.map Objection.Unposted posting.Unposted
 
         let next () : Candidate =
-            { List.fold publish (absorb c after) (List.except unsent fresh) with
+            let absorbed =
+                if hasLinks then
+                    mailbox.AfterFiring(c, fired, absorb c after)
+                else
+                    absorb c after
+
+            { List.fold publish absorbed (List.except unsent fresh) with
                 Unsent = union c.Unsent (set unsent)
                 Fired = key |> Option.fold (fun (all: HashedSet) k -> all.Add k) c.Fired
                 Emitted =
@@ -449,7 +475,7 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
     member _.Shared: Surroundings = shared
     member _.Holdings: Holdings = holdings
     member _.Index: int = index
-    member _.AllSent: Value seq = allSent
+    member _.Events: Event seq = events
     member _.Instance: Instance = instance
 
     /// Runs a search in which `mark` may change the candidate after each step. It is given the event's ordinal and the candidate before.
@@ -525,6 +551,9 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
         for KeyValue(name, count) in c.Emitted do
             h <- mix (mix h (ofString name).Hash) (uint64 count)
 
+        if hasLinks then
+            h <- mix (mix (mix h c.PostedHash) (ofSeq (Array.ofList c.Looping)).Hash) (ofSeq (Array.ofList c.Lies)).Hash
+
         mix h c.PublishedHash
 
     /// Whether some firing that is possible before the input may be impossible, or have another effect, after it.
@@ -541,6 +570,15 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
             noted event.Ordinal (Cause.Input(input, held)) c next
 
         match input with
+        | Input.Receive r when r.Arrival.IsSome ->
+            [
+                for next in Option.toList (mailbox.Receive(c, r)) do
+                    // A message that has no queue here is no step of the program.
+                    if isByzantine c.State r.From || (Events.queueOf world r.From me r.Received).IsSome then
+                        after (Pool.held r.From true emptySet r.Received) next
+                    else
+                        next
+            ]
         | Input.Receive r when r.From = me ->
             [
                 for s in c.StatementsOf r.Received do
@@ -569,6 +607,8 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
                             Held = noValues
                             Gone = noValues
                             Fired = noValues
+                            Looping = []
+                            Lies = []
                             IsCut = false
                         }
             ]
@@ -585,7 +625,7 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
 
     /// The candidate's state with its fired instances, as the reference machine has it.
     member _.Expanded(c: Candidate) : State =
-        let state = Array.copy c.State
+        let state = Array.copy (mailbox.StateOf c)
 
         for move, keys in c.Fired.Members |> Seq.groupBy (fun key -> int key.Items[0].Number) do
             state[instance.Fired[move]] <- set [ for key in keys -> key.Items[1] ]
@@ -604,7 +644,7 @@ type NodeMachine(shared: Surroundings, index: int, allSent: Value seq) =
             visit: Attempt -> bool,
             ?picks: SolvedPicks.Picks
         ) : bool =
-        let state = Plain c.State
+        let state = Plain(mailbox.StateOf c)
         let stopped = ref false
 
         let report (key: Value option) (view: View) (failure: Firing.Failure option) : unit =

@@ -158,9 +158,16 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
 
             found.Value.IsSome
 
+        // A message that changes no variable has to leave its queue all the same.
+        let wouldShow (move: int) : bool =
+            if (machine.TransitionOf move).Recurrence.IsPerMessage then
+                event.Segment.NamesTransition
+            else
+                List.forall event.Segment.Logged.ContainsKey assigned[move]
+
         let fires (move: int) : bool =
             machine.Awaits(move, event.Entry.Inputs)
-            && not (List.forall event.Segment.Logged.ContainsKey assigned[move])
+            && not (wouldShow move)
             && machine.Fire(event.Ordinal, event.Segment, c, move, [], take, Picks.Likely)
 
         if left > 0 && event.Entry.Named.IsNone && Array.exists fires machine.Moves then

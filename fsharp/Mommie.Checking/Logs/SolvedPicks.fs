@@ -174,7 +174,7 @@ let private likely (plan: Plan.TransitionPlan) : (Transition * Witness list) opt
                 witness, e.Type, fun name isKnown value -> solve isKnown name e value |> Option.map (fun x -> x, [])
         ]
 
-/// Narrows a transition that does nothing but publish to other nodes, and is the only one to publish its RECORD. It then fires only for
+/// Narrows a transition that takes no message, does nothing but publish to other nodes, and is the only one to publish its RECORD. It then fires only for
 /// records that the log sends.
 ///
 /// Any other firing changes no variable and nothing that the node holds. Its statement is not new, and then it has no effect; or it lacks a
@@ -202,6 +202,7 @@ let private lossless
                                     } as p)
         } as s ] when
         isOnlySite p
+        && not plan.Transition.Recurrence.IsPerMessage
         && p.Auditors.Node.IsNoOneSet
         && isToOthers p.Verifiers
         && Reads.atNode node (Walk.statementExprs s) |> Set.forall _.IsVariable

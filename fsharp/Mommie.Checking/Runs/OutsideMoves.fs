@@ -84,6 +84,11 @@ type Outside internal (started: Start.Started, model: Model) =
         [ for i in world.Instances -> i.Principal.Text, i.Plan.Node ]
         |> List.distinctBy fst
 
+    /// Whether the MODEL lets a LINK lose messages.
+    member val LinksLose: bool = (RealRuns.linkFaults started model).Loses
+
+    member val LinksDuplicate: bool = (RealRuns.linkFaults started model).Duplicates
+
     /// Whether FAULTS lets the principal restart after these have.
     member _.MayRestart(principal: string, restarted: string seq) : bool =
         let after = Set.add principal (set restarted)

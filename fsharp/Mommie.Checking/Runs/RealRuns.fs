@@ -25,6 +25,20 @@ let private unbounded (model: Model) : Model =
         Opening = None
     }
 
+/// What may happen to the messages of LINKs on their way.
+type LinkFaults = { Loses: bool; Duplicates: bool }
+
+/// A MODEL's bounds do not limit a real run, so it only matters whether they are above zero.
+let linkFaults (started: Started) (model: Model) : LinkFaults =
+    let allows (budget: Mommie.Core.Syntax.Tree.RunBudget) : bool =
+        not started.World.Program.Links.IsEmpty
+        && model.Budgets.TryFind budget |> Option.exists (fun most -> atMost started most > 0L)
+
+    {
+        Loses = allows Mommie.Core.Syntax.Tree.RunBudget.Losses
+        Duplicates = allows Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+    }
+
 /// `observe` is the machine's `Compiler.Observe`.
 let start
     (observe: Expr -> (Value -> unit) option)

@@ -137,7 +137,7 @@ public sealed class DriverTests
     {
         static Message Sent(string from, string to, int move) => new(new(from, to, move, 0), default, []);
         Message[] messages = [Sent("a", "b", 1), Sent("b", "c", 2), Sent("a", "c", 3), Sent("a", "b", 4)];
-        var network = new Network(message => message.Id.Move < 4);
+        var network = new Network(message => message.Id.Move < 4 ? Carriage.Fifo : null);
         Array.ForEach(messages, network.Add);
         network.Disconnect("b");
         Assert.Equal(messages[2..], network.Ready());

@@ -113,6 +113,8 @@ let private describe (result: Result<LogReplay.Report, Diagnostic>) : string =
 /// Why the reference semantics does not replay the run that was found for valid logs.
 let private unsound (program: Program) (result: Result<LogReplay.Report, Diagnostic>) : string option =
     match result with
+    // A tagged trace cannot state that a message is lost or duplicated.
+    | _ when not (RandomRuns.linkFaults program).IsEmpty -> None
     | Ok { IsValid = true; Run = Some(run, _) } ->
         match Replay.replay program run with
         | Ok Replay.Outcome.Accepted -> None
@@ -151,12 +153,13 @@ let private losesRuns (program: Program) (lines: string list) : bool =
        |> List.exists (fun search ->
            search.Sweeper(commutes = true).Through(prepared.Logs[search.Machine.Index].Count).IsExhausted)
 
-/// A log with one line removed or repeated, or one number or truth value changed.
+/// A log with one line removed, repeated or moved, or one number or truth value changed.
 let private altered (random: Random) (lines: string list) : string list =
     let i = 1 + random.Next(lines.Length - 1)
     let places = Regex.Matches(lines[i], @"(?<=[:,\[])(-?\d{1,9}|true|false)(?=[,\]}])")
 
-    match random.Next 4 with
+    match random.Next 5 with
+    | 4 -> List.removeAt i lines |> List.insertAt (min (lines.Length - 1) (i + 1 + random.Next 8)) lines[i]
     | 0 -> List.removeAt i lines
     | 1 -> List.insertAt i lines[i] lines
     | _ when places.Count = 0 -> List.removeAt i lines
@@ -198,6 +201,7 @@ let private misjudged (program: Program) (run: RandomRuns.Run) (lines: string li
                 }
 
             match replay { options with ChecksInvariants = true } alone lines with
+            | _ when not (RandomRuns.linkFaults program).IsEmpty -> true
             | Ok { Run = Some(found, _) } when found.Violated.IsSome ->
                 Replay.replay
                     { alone with
@@ -267,6 +271,19 @@ let private examine
         if verdictOf (replay { options with StepsShown = 0 } program shuffled) <> verdict then
             fail $"{name}: the order of keys or sets changes the verdict {verdict}" shuffled
 
+        if not program.Links.IsEmpty then
+            // Only the order within each node matters, although that of a shared file helps to place restarts.
+            let byNode =
+                lines.Head :: List.sortBy (fun (line: string) -> line.Substring(0, line.IndexOfAny [| ','; '}' |])) lines.Tail
+
+            let apart = replay options program byNode
+            tally.Add(("node by node", verdictOf apart), 1)
+
+            if verdictOf apart = "invalid" then
+                fail $"{name}, node by node: a run of the program is invalid: {describe apart}" byNode
+
+            unsound program apart |> Option.iter (fun why -> fail $"{name}, node by node: {why}" byNode)
+
         if verdict = "valid" then
             if losesRuns program lines then
                 fail $"{name}: the complete search finds no run" lines
@@ -316,7 +333,19 @@ let private campaign (first: int) (count: int) : unit =
                        "")
             )
 
-        for program in Result.toList (Random.Programs.typed text) do
+        // Without faults of links, the run that is found can be replayed.
+        let reliable (program: Program) : Program =
+            { program with
+                Models = [ for m in program.Models -> { m with Budgets = m.Budgets |> Map.filter (fun b _ -> not (b.IsLosses || b.IsDuplicates)) } ]
+            }
+
+        let variants (program: Program) : Program list =
+            if (RandomRuns.linkFaults program).IsEmpty then
+                [ program ]
+            else
+                [ program; reliable program ]
+
+        for program in Result.toList (Random.Programs.typed text) |> List.collect variants do
             for run in Option.toList (RandomRuns.ofProgram random 60 program) do
                 try
                     examine tally fail random program run
@@ -415,7 +444,7 @@ let tests: Test =
         [
             oracleTest Campaigns.Soundness Tier.quick "are valid if their FORs are solved" { solvedPicks () }
             test "may send after a restart what a solved FOR has published before" { sentAfterRestart () }
-            for name, from in CampaignTests.kinds do
+            for name, from in CampaignTests.kinds @ [ "with links", Random.Programs.firstLinked ] do
                 oracleTest Campaigns.Soundness Tier.quick $"are valid in every style, {name}" {
                     CampaignTests.requireKind from
                     campaign from 30

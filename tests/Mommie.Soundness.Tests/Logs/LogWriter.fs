@@ -83,7 +83,7 @@ let rec private plain (program: Program) (v: Value) : Json =
 let published (world: World) (step: Happening) : Value list =
     [
         for KeyValue(record, place) in world.PublishedAt do
-            if world.Records[record].Origin.IsDeclared then
+            if world.Records[record].Origin.IsDeclared && not (Mommie.Core.Model.Links.isLinked world.Program record) then
                 yield! (minus step.After[place] step.Before[place]).Items
     ]
 
@@ -166,7 +166,27 @@ type private Writer(random: Random, style: Style, run: Run) =
                 ]
         ]
 
+    // A log has all of a node's messages to itself, or none.
+    let choice (node: Instance) (what: int) : bool =
+        Random(salt + 2 * node.Base + what).Next 2 = 0
+
+    let addressees (node: Instance) (s: Value) : Value =
+        world.Principals
+        |> Array.filter (fun p -> contains (Pool.verifiers s) p && (p <> node.Principal || choice node 0))
+        |> set
+
+    /// A message is received just before the firing that takes it.
+    let taken (node: Instance) (step: Happening) : Json list =
+        [
+            for u in List.filter (isMessage world) step.Details.Used do
+                if u.Issuer <> node.Principal || choice node 1 then
+                    line node.Principal [ "received", statement [ "from", json u.Issuer ] emptySet u.Value ]
+        ]
+
     let firing (node: Instance) (step: Happening) : Json list =
+        let messages =
+            step.Details.Sent |> List.filter (fun s -> (addressees node s).Items.Length > 0)
+
         let statements =
             published world step |> List.filter (fun s -> (others s).Items.Length > 0)
 
@@ -196,7 +216,8 @@ type private Writer(random: Random, style: Style, run: Run) =
                             for output, given in step.Details.Emitted -> Json.Object(call "name" output given)
                         ]
                 if not style.SplitsSends then
-                    yield! field "sent" [ for s in statements -> send (others s) s ]
+                    yield! field "sent" [ for s in statements do send (others s) s
+                                          for s in messages do send (addressees node s) s ]
                 if not style.HidesSteps then
                     yield! state node step.After
             ]
@@ -208,6 +229,9 @@ type private Writer(random: Random, style: Style, run: Run) =
                 for target in (others s).Items do
                     for _ in 0 .. random.Next 4 / 3 do
                         line node.Principal [ "sent", send target s ]
+            for s in messages |> List.filter (fun _ -> style.SplitsSends) do
+                for target in (addressees node s).Items do
+                    line node.Principal [ "sent", send target s ]
         ]
 
     member _.Lines(step: Happening) : Json list =
@@ -234,7 +258,10 @@ type private Writer(random: Random, style: Style, run: Run) =
                             "called", Json.Object(call "name" node.Plan.Inputs[step.Id.Transition] given.Items)
                         ]
                 ]
-        | _ -> firing node step
+        | _ ->
+            match taken node step with
+            | [] -> firing node step
+            | receipt -> input receipt @ firing node step
 
     member _.Header: Json =
         Json.Object

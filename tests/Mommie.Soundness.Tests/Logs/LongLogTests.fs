@@ -61,6 +61,30 @@ let private feedRound (n: int) : string list =
     ]
     |> List.map _.Replace("N", string n)
 
+/// Each round sends a number, and a Beat that equals all others and changes nothing.
+let private beats (links: string) : string =
+    $"""PROGRAM Beats
+    ROLE Source S; ROLE Reader R; DURATION tick;
+    RECORD Item {{ Int n; }} RECORD Beat {{ }} {links}
+    NODE Source IN S {{
+      VAR Int count <- 0;
+      TRANSITION Send EVERY tick @@{{ count <- count + 1; PUBLISH [ME, R, NOONE] Item(count); PUBLISH [ME, R, NOONE] Beat(); @@}}
+    }}
+    NODE Reader IN R {{
+      VAR Int last <- 0;
+      TRANSITION Take WHEN [_, ME, NOONE] Item i @@{{ last <- i.n; @@}}
+      TRANSITION Ignore WHEN [_, ME, NOONE] Beat @@{{ @@}}
+    }}
+    MODEL one {{ S = {{ s }}; R = {{ r }}; }}"""
+
+let private beatRound (n: int) : string list =
+    [
+        "{'node':'s','sent':[{'to':'r','record':'Item','value':{'n':N}},{'to':'r','record':'Beat'}]}"
+        "{'node':'r','received':{'from':'s','record':'Item','value':{'n':N}},'state':{'last':N}}"
+        "{'node':'r','received':{'from':'s','record':'Beat'}}"
+    ]
+    |> List.map _.Replace("N", string n)
+
 let private allocated (text: string, linesOf: int -> string list) (ending: string list) (rounds: int) : float =
     let lines =
         "{'format':'mommie-trace','version':1,'plain':true}"
@@ -123,6 +147,8 @@ let tests: Test =
     let growing =
         [
             "FORs over growing sets", (feed, feedRound), []
+            "ordered links", (beats "LINK Item; LINK Beat;", beatRound), []
+            "an unordered link", (beats "LINK Item, Beat UNORDERED;", beatRound), []
             "a refusal after a FOR over a growing set",
             (feed.Replace("9 * count", "mark"), feedRound),
             [ "{'node':'s','state':{'count':0}}" ]

@@ -36,7 +36,15 @@ type Run =
 /// So many of a move's successors are considered.
 let private mostSuccessors: int = 200
 
-/// Real runs have no duplicates and no script, and their deadlines pass in any order.
+/// The MODEL's LOSSES and DUPLICATES, which a log shows only for messages.
+let linkFaults (program: Program) : Map<Mommie.Core.Syntax.Tree.RunBudget, Expr> =
+    program.Models.Head.Budgets
+    |> Map.filter (fun budget _ -> not program.Links.IsEmpty && (budget.IsLosses || budget.IsDuplicates))
+
+let isMessage (world: World) (u: Context.Used) : bool =
+    Mommie.Core.Model.Links.isLinked world.Program u.Record
+
+/// Real runs repeat no statement and have no script, and their deadlines pass in any order.
 let private machineOf (program: Program) : Start.Started option =
     let model = program.Models.Head
 
@@ -47,6 +55,7 @@ let private machineOf (program: Program) : Start.Started option =
                     [
                         Mommie.Core.Syntax.Tree.RunBudget.Restarts,
                         Mommie.Core.Model.Build.make Mommie.Core.Model.Types.TInt (IntLiteral 3L)
+                        yield! Map.toList (linkFaults program)
                     ]
             Inputs =
                 [
@@ -119,7 +128,15 @@ let private walk (random: Random) (length: int) (started: Start.Started) (initia
         calls.Clear()
 
         let visit (id: Firing.StepId) (view: View) (_: Firing.Failure option) : unit =
+            let duplicates = started.World.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+
             match view with
+            | :? Plain as next when
+                duplicates.IsPresent
+                && next.Values[duplicates.At] <> state[duplicates.At]
+                && not (machine.Details.Used |> List.exists (fun u -> isMessage started.World u && u.Issuer <> started.World.Instances[id.Instance].Principal))
+                ->
+                ()
             | :? Plain as next when next.Values |> Array.forall (fun v -> isAbsent v || v.Items.Length < 200) ->
                 found.Add
                     {
@@ -155,6 +172,7 @@ let private walk (random: Random) (length: int) (started: Start.Started) (initia
         | Trace.StepKind.Crash
         | Trace.StepKind.Amnesia -> false
         | Trace.StepKind.Restart -> random.Next 12 = 0
+        | Trace.StepKind.Loss
         | Trace.StepKind.Lie -> random.Next 3 = 0
         | _ -> true
 
@@ -167,7 +185,7 @@ let private walk (random: Random) (length: int) (started: Start.Started) (initia
         |> Array.tryPick (successor state)
         |> Option.map (fun step -> step, step.After))
     |> Seq.truncate length
-    |> Seq.filter (fun step -> not step.Id.Kind.IsLie)
+    |> Seq.filter (fun step -> not (step.Id.Kind.IsLie || step.Id.Kind.IsLoss))
     |> List.ofSeq
 
 /// None if the program's first MODEL is too large to list, or has no initial state.

@@ -60,7 +60,7 @@ internal sealed class DrivenRun : IDisposable
         this.subject = subject;
         this.seed = seed;
         log = new(subject.Model.Name, subject.Setting);
-        Network = new(subject.KeepsOrder);
+        Network = new(message => subject.KeepsOrder(message) ? Carriage.Fifo : Carriage.Of(subject.Model, message));
     }
 
     internal Network Network { get; }

@@ -30,36 +30,41 @@ internal sealed class Message(MessageId id, JsonElement body, IReadOnlyList<Json
 }
 
 /// <summary>
-/// The messages of a run. Any may be delivered at any time, never, or several times, unless it keeps its order. Those that do are
-/// delivered once each and in the order of their link, as by TCP, and are lost only when either end restarts.
+/// The messages of a run. Any may be delivered at any time, never, or several times, unless a connection carries it.
 /// </summary>
-/// <param name="keepsOrder">Whether a message keeps its order on its link.</param>
-internal sealed class Network(Func<Message, bool> keepsOrder)
+/// <param name="carriageOf">How a connection carries a message, if one does.</param>
+internal sealed class Network(Func<Message, Carriage?> carriageOf)
 {
     private readonly Dictionary<MessageId, Message> unordered = [];
     private readonly List<Message> undelivered = [];
-    private readonly SortedDictionary<string, Queue<Message>> queues = new(StringComparer.Ordinal);
+    private readonly Dictionary<MessageId, Carriage> carriages = [];
+    private readonly SortedDictionary<string, Connection> connections = new(StringComparer.Ordinal);
 
     /// <summary>The messages that are neither delivered nor lost, and that no other one must precede, oldest first.</summary>
     internal List<Message> Ready() =>
-        queues.Count == 0
+        connections.Count == 0
             ? [.. undelivered]
-            : [.. undelivered.Concat(queues.Values.SelectMany(queue => queue.Take(1))).OrderBy(m => m.Id.Move)];
+            : [.. undelivered.Concat(connections.Values.SelectMany(Heads)).OrderBy(m => m.Id.Move)];
 
-    /// <summary>Whether the message may be lost or duplicated.</summary>
-    internal bool IsUnordered(Message message) => unordered.ContainsKey(message.Id);
+    internal bool MayLose(Message message) => carriages.GetValueOrDefault(message.Id)?.MayLose ?? true;
 
-    /// <summary>The message, if it can be delivered now, perhaps for a second time.</summary>
+    internal bool MayRepeat(Message message) => carriages.GetValueOrDefault(message.Id)?.MayRepeat ?? true;
+
+    /// <summary>The message, if it can be delivered now, perhaps for a second time, or by losing those before it.</summary>
     internal Message? Find(MessageId id) =>
-        unordered.GetValueOrDefault(id)
-        ?? (queues.GetValueOrDefault(Link(id))?.TryPeek(out var head) == true && head!.Id == id ? head : null);
+        connections.GetValueOrDefault(Ends(id)) is { } connection && carriages.TryGetValue(id, out var carriage)
+            ? (carriage.MayLose ? connection.InFlight : Heads(connection))
+                .Concat(connection.Repeatable)
+                .FirstOrDefault(m => m.Id == id)
+            : unordered.GetValueOrDefault(id);
 
     internal void Add(Message message)
     {
-        if (keepsOrder(message))
+        if (carriageOf(message) is { } carriage)
         {
-            queues.TryAdd(Link(message.Id), new());
-            queues[Link(message.Id)].Enqueue(message);
+            carriages.Add(message.Id, carriage);
+            connections.TryAdd(Ends(message.Id), new(message.From, message.To, [], []));
+            connections[Ends(message.Id)].InFlight.Add(message);
             return;
         }
 
@@ -67,25 +72,59 @@ internal sealed class Network(Func<Message, bool> keepsOrder)
         undelivered.Add(message);
     }
 
-    /// <summary>Takes a message that can be delivered out of <see cref="Ready"/>.</summary>
+    /// <summary>Takes a message that can be delivered out of <see cref="Ready"/>. Those that it overtakes are lost.</summary>
     internal void Remove(Message message)
     {
-        if (IsUnordered(message))
+        if (!carriages.TryGetValue(message.Id, out var carriage))
+        {
             undelivered.Remove(message);
-        else
-            queues[Link(message.Id)].Dequeue();
+            return;
+        }
+
+        bool IsPassed(Message other) =>
+            other == message
+            || (Position(other).CompareTo(Position(message)) < 0 && carriages[other.Id].Lanes.Any(carriage.Lanes.Contains));
+        var connection = connections[Ends(message.Id)];
+        connection.InFlight.RemoveAll(IsPassed);
+        connection.Repeatable.RemoveAll(IsPassed);
+        if (carriage.MayRepeat)
+            connection.Repeatable.Add(message);
     }
 
-    /// <summary>Puts a delivered message that does not keep its order back into <see cref="Ready"/>.</summary>
-    internal void Duplicate(Message message) => undelivered.Add(message);
+    /// <summary>Puts the message that was just delivered back into <see cref="Ready"/>.</summary>
+    internal void Duplicate(Message message)
+    {
+        if (carriages.ContainsKey(message.Id))
+            connections[Ends(message.Id)].InFlight.Insert(0, message);
+        else
+            undelivered.Add(message);
+    }
 
     /// <summary>Breaks the connections of a node that restarts.</summary>
     internal void Disconnect(string node)
     {
-        foreach (var queue in queues.Values)
-            if (queue.TryPeek(out var head) && (head.From == node || head.To == node))
-                queue.Clear();
+        foreach (var connection in connections.Values.Where(c => c.From == node || c.To == node))
+        {
+            connection.InFlight.Clear();
+            connection.Repeatable.Clear();
+        }
     }
 
-    private static string Link(MessageId id) => $"{id.From} {id.To}";
+    private static string Ends(MessageId id) => $"{id.From} {id.To}";
+
+    private static (int Move, int Index) Position(Message message) => (message.Id.Move, message.Id.Index);
+
+    private IEnumerable<Message> Heads(Connection connection)
+    {
+        var occupied = new HashSet<string>();
+        foreach (var message in connection.InFlight)
+        {
+            var lanes = carriages[message.Id].Lanes;
+            if (!occupied.Overlaps(lanes))
+                yield return message;
+            occupied.UnionWith(lanes);
+        }
+    }
+
+    private sealed record Connection(string From, string To, List<Message> InFlight, List<Message> Repeatable);
 }

@@ -58,7 +58,7 @@ internal sealed class RandomEnvironment(DrivenModel model, DriveFaults faults, D
 
     private IEnumerable<(int Weight, Action Take)> Choices(DrivenRun run)
     {
-        var ready = run.Network.Ready().FindAll(m => !IsCutOff(m) || (partitionsLose && run.Network.IsUnordered(m)));
+        var ready = run.Network.Ready().FindAll(m => !IsCutOff(m) || (partitionsLose && run.Network.MayLose(m)));
         if (ready.Count > 0)
             yield return (deliveries, () => Deliver(run, ready));
         yield return (partitions, () => Partition(run));
@@ -88,15 +88,14 @@ internal sealed class RandomEnvironment(DrivenModel model, DriveFaults faults, D
             dice.Chance(disorder) ? dice.Of(ready)
             : prefersNewest ? ready[^1]
             : ready[0];
-        var isUnordered = run.Network.IsUnordered(message);
-        if (isUnordered && (IsCutOff(message) || dice.Chance(lossRate)))
+        if (run.Network.MayLose(message) && (IsCutOff(message) || dice.Chance(lossRate)))
         {
             run.Network.Remove(message);
             return;
         }
 
         run.TryMake(Move.Delivering(message));
-        if (isUnordered && dice.Chance(duplicateRate))
+        if (run.Network.MayRepeat(message) && dice.Chance(duplicateRate))
             run.Network.Duplicate(message);
     }
 }
