@@ -91,7 +91,10 @@ type DrivenModel private (program: Program, model: Model, outside: OutsideMoves.
 
     /// The name of the LINK that keeps the RECORD's messages in order. Null if there is none.
     member _.OrderedLink(record: string) : string | null =
-        Links.tryFind program record |> Option.filter _.IsOrdered |> Option.map Links.name |> Option.toObj
+        Links.tryFind program record
+        |> Option.filter _.IsOrdered
+        |> Option.map Links.name
+        |> Option.toObj
 
     /// Whether the MODEL has LOSSES, which apply to the messages of LINKs.
     member _.LinksLose: bool = outside.LinksLose

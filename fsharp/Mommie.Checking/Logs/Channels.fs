@@ -48,7 +48,11 @@ let collect (world: World) (faults: RealRuns.LinkFaults) (logs: (int * Event seq
     let channel (key: Value) : Channel option =
         let issuer, verifier = key.Items[0], key.Items[1]
 
-        if issuer <> verifier && instanceOf.ContainsKey issuer && instanceOf.ContainsKey verifier then
+        if
+            issuer <> verifier
+            && instanceOf.ContainsKey issuer
+            && instanceOf.ContainsKey verifier
+        then
             if not (channels.ContainsKey key) then
                 channels[key] <-
                     {
@@ -128,7 +132,8 @@ let private baseEffort, effortPerMessage = 1_000_000L, 100L
 /// a restart of the issuer. Equal messages then leave a choice, which later receipts can refute, so the search backtracks.
 let pair (floorOf: int -> int) (c: Channel) : Pairing =
     let resumptions =
-        [| 0 .. c.Sends.Count - 1 |] |> Array.filter (fun j -> c.Sends[j].Restart.IsSome)
+        [| 0 .. c.Sends.Count - 1 |]
+        |> Array.filter (fun j -> c.Sends[j].Restart.IsSome)
 
     let effort =
         ref (baseEffort + effortPerMessage * int64 (c.Sends.Count + c.Receipts.Count))
@@ -182,7 +187,13 @@ let pair (floorOf: int -> int) (c: Channel) : Pairing =
                 Pairing.Complete paired
             else
                 pending.Push(choices (i + 1) paired[i])
-                search (if i + 1 > furthest then i + 1, paired[i] else furthest, previous)
+
+                search (
+                    if i + 1 > furthest then
+                        i + 1, paired[i]
+                    else
+                        furthest, previous
+                )
 
     if paired.Length = 0 then
         Pairing.Complete paired
@@ -241,7 +252,12 @@ let earliest (show: Value -> string) (c: Channel) : int -> Result<int, Diagnosti
         | Pairing.Complete _ -> None
         | Pairing.Impossible(i, previous) ->
             let why, fix = cause show c i previous
-            Some(i, Diagnostic.error "MOM4102" (spanAt i) (describe show c i + why) |> Diagnostic.withMend fix)
+
+            Some(
+                i,
+                Diagnostic.error "MOM4102" (spanAt i) (describe show c i + why)
+                |> Diagnostic.withMend fix
+            )
         | Pairing.GaveUp i ->
             Diagnostic.warning "MOM4107" (spanAt i) $"{describe show c i}, and no send that was tried fits this"
             |> Diagnostic.withConsequence "restarts or duplicates leave too many ways to pair equal messages"

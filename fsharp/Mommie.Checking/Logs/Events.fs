@@ -419,11 +419,7 @@ let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : E
     seq {
         let decode = decoder.Entry >> ticketing started.World instance.Principal
 
-        let mutable next =
-            if lines.Count > 0 then
-                Some(decode lines[0])
-            else
-                None
+        let mutable next = if lines.Count > 0 then Some(decode lines[0]) else None
 
         let mutable ordinal = 0
         let mutable followsUnnamed = false

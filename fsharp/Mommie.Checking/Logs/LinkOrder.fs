@@ -102,7 +102,8 @@ type private Round(nodes: int, merged: Ordered, firedAt: Ticket -> int, floors: 
 
         for c, i, send in Option.toList w.ForRestart do
             waits[node].[placed[node]] <-
-                waits[node].[placed[node]] |> List.filter (fun other -> not (obj.ReferenceEquals(other, w)))
+                waits[node].[placed[node]]
+                |> List.filter (fun other -> not (obj.ReferenceEquals(other, w)))
 
             floors[struct (c.Key, i)] <- send + 1
             hasRaisedFloors <- true
@@ -159,7 +160,12 @@ type private Round(nodes: int, merged: Ordered, firedAt: Ticket -> int, floors: 
             None
 
 /// The order, or else a receipt that was in its way. `merged` has all events, each after the earliest sends that its receipts may have.
-let find (nodes: int) (merged: Ordered) (firedAt: Ticket -> int) (channels: Channel list) : Result<Ordered, Channel * int> =
+let find
+    (nodes: int)
+    (merged: Ordered)
+    (firedAt: Ticket -> int)
+    (channels: Channel list)
+    : Result<Ordered, Channel * int> =
     let rec attempt (left: int) (floors: Floors) : Ordered option =
         let round = Round(nodes, merged, firedAt, floors)
 
@@ -181,6 +187,9 @@ let find (nodes: int) (merged: Ordered) (firedAt: Ticket -> int) (channels: Chan
     if channels.IsEmpty then
         Ok merged
     else
-        match attempt 1 (floorsOfLines channels) |> Option.orElseWith (fun () -> attempt mostRounds learnt) with
+        match
+            attempt 1 (floorsOfLines channels)
+            |> Option.orElseWith (fun () -> attempt mostRounds learnt)
+        with
         | Some ordered -> Ok ordered
         | None -> Error(suspect ())

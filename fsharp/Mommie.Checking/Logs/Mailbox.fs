@@ -28,7 +28,8 @@ type Posting =
     }
 
 let private withoutOne (v: Value) (all: Value list) : Value list =
-    List.tryFindIndex ((=) v) all |> Option.fold (fun _ i -> List.removeAt i all) all
+    List.tryFindIndex ((=) v) all
+    |> Option.fold (fun _ i -> List.removeAt i all) all
 
 /// `events` is read only if the node sends a message to itself.
 [<Sealed>]
@@ -67,7 +68,8 @@ type Mailbox(world: World, instance: Instance, events: Event seq) =
         (queueOf world me verifier message).IsSome
         && (verifier <> me || ownSends.Value.Contains(linkOf message))
 
-    let poolOf (lie: Value) : int = world.PublishedAt[(Pool.record lie).Text]
+    let poolOf (lie: Value) : int =
+        world.PublishedAt[(Pool.record lie).Text]
 
     let enqueue (c: Candidate) (issuer: Value) (message: Value) : Candidate =
         match queueOf world issuer me message with
@@ -98,7 +100,10 @@ type Mailbox(world: World, instance: Instance, events: Event seq) =
                 }
 
             match segment.Messages.TryGetValue ticket with
-            | true, logged when logged = message -> { so with Tickets = ticket :: so.Tickets }
+            | true, logged when logged = message ->
+                { so with
+                    Tickets = ticket :: so.Tickets
+                }
             | _ when not (needsSend verifier message) -> so
             | isLogged, logged ->
                 let missing =
@@ -128,7 +133,10 @@ type Mailbox(world: World, instance: Instance, events: Event seq) =
         let looping =
             [
                 for s in fired.Details.Sent do
-                    if contains (Pool.verifiers s) me && ownReceipts.Value.Contains(linkOf (Pool.record s)) then
+                    if
+                        contains (Pool.verifiers s) me
+                        && ownReceipts.Value.Contains(linkOf (Pool.record s))
+                    then
                         Pool.record s
             ]
 
@@ -159,7 +167,8 @@ type Mailbox(world: World, instance: Instance, events: Event seq) =
                 Looping = before.Looping @ looping
                 Lies =
                     match taken with
-                    | Some u when u.Lie -> withoutOne (Pool.statement u.Issuer (set [ me ]) emptySet u.Value) before.Lies
+                    | Some u when u.Lie ->
+                        withoutOne (Pool.statement u.Issuer (set [ me ]) emptySet u.Value) before.Lies
                     | _ -> before.Lies
             }
 

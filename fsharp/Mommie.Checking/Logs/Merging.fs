@@ -131,7 +131,8 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
         | Some ticket ->
             precedes cursor r ticket
             |> Result.toOption
-            |> Option.filter (fun count -> waitingIssuer r |> Option.forall (fun issuer -> issuer.Event.Ordinal >= count))
+            |> Option.filter (fun count ->
+                waitingIssuer r |> Option.forall (fun issuer -> issuer.Event.Ordinal >= count))
             |> Option.map (fun count ->
                 {
                     Held = nil
@@ -152,7 +153,9 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
 
     /// Whether a send that is already logged could have transmitted the awaited statement, in another run of its issuer.
     let mayBeSent (r: Receipt) : bool =
-        r.Arrival.IsNone && not (deliveries.Addressees r).IsEmpty && deliveries.IsOpen(r.Received, None)
+        r.Arrival.IsNone
+        && not (deliveries.Addressees r).IsEmpty
+        && deliveries.IsOpen(r.Received, None)
 
     /// Follows the waits to a node whose issuer has nothing more to send, or round a cycle. A cycle refutes the logs only if each of its
     /// waits is certain, so an uncertain one is blamed first.

@@ -337,7 +337,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         let after = if failure.IsSome then c.State else valuesOf view
 
         let details = firing.Details
-        let posting = mailbox.Post(segment, c, (if failure.IsSome then [] else details.Sent))
+
+        let posting =
+            mailbox.Post(segment, c, (if failure.IsSome then [] else details.Sent))
 
         let fired: Firing =
             {
@@ -651,7 +653,16 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             let made = attempt (ordinal, segment, c) (move, key) view failure
             stopped.Value <- stopped.Value || visit made
 
-        let fire (t: Trigger.Trigger) (takeCall: View -> unit) (_: View -> unit) : bool =
+        let fire (t: Trigger.Trigger) (takeCall: View -> unit) (useUp: View -> unit) : bool =
+            // The candidate remembers fired instances itself.
+            let take =
+                if t.Takes.IsSome then
+                    (fun next ->
+                        takeCall next
+                        useUp next)
+                else
+                    takeCall
+
             let key =
                 if instance.Fired[move] < 0 then
                     None
@@ -662,7 +673,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                 not (Option.exists c.Fired.Contains key)
                 && bindings |> List.forall (fun b -> List.contains b firing.Details.Bindings)
             then
-                firing.Run(instance, state, takeCall, t.Body, (fun _ -> true), report key)
+                firing.Run(instance, state, take, t.Body, (fun _ -> true), report key)
 
             stopped.Value
 

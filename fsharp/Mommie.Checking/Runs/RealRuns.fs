@@ -32,7 +32,8 @@ type LinkFaults = { Loses: bool; Duplicates: bool }
 let linkFaults (started: Started) (model: Model) : LinkFaults =
     let allows (budget: Mommie.Core.Syntax.Tree.RunBudget) : bool =
         not started.World.Program.Links.IsEmpty
-        && model.Budgets.TryFind budget |> Option.exists (fun most -> atMost started most > 0L)
+        && model.Budgets.TryFind budget
+           |> Option.exists (fun most -> atMost started most > 0L)
 
     {
         Loses = allows Mommie.Core.Syntax.Tree.RunBudget.Losses

@@ -229,7 +229,13 @@ type Explainer(started: Started, machine: Step.Machine) =
             let p = t.When[i]
             let word = if i = 0 then "WHEN" else "ANDWHEN"
 
-            p.Span, $"{word} {Show.pattern program p} {mismatch}"
+            let written =
+                match p.Issuer with
+                | OneOf(b, _) when isHiddenIssuer b -> { p with Issuer = AnyIssuer }
+                | _ -> p
+
+            let binder = p.Binder |> Option.filter (isHiddenIssuer >> not)
+            p.Span, $"{word} {Show.pattern program { written with Binder = binder }} {mismatch}"
 
     // For a real node: what it holds of the pattern's type, as far as that agrees with the bindings.
     let unmatched
@@ -241,6 +247,8 @@ type Explainer(started: Started, machine: Step.Machine) =
         : string =
         match c with
         | Order.PickMember _ -> ""
+        | Order.MatchPattern(i, _) when Links.isLinked program t.When[i].Record ->
+            $"does not match: no such message is next on a link to {instance.Principal.Text}"
         | Order.MatchPattern(i, _) ->
             let p = t.When[i]
             let bound = p.Binder |> Option.bind (fun b -> wanted.TryFind b.Name)

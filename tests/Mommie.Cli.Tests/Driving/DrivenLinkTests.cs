@@ -70,7 +70,11 @@ public sealed class DrivenLinkTests
                 case "Item":
                     var n = (int)line["body"]!["n"]!;
                     if (n != last + 1)
-                        seen.Add(n > last ? "gap" : n == last ? "repeated" : "reordered");
+                        seen.Add(
+                            n > last ? "gap"
+                            : n == last ? "repeated"
+                            : "reordered"
+                        );
                     if (beats != n - 1)
                         seen.Add("overtaken");
                     taken += countsGaps && n > last + 1 ? 2 : 1;

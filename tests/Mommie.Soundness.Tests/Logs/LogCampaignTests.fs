@@ -159,7 +159,9 @@ let private altered (random: Random) (lines: string list) : string list =
     let places = Regex.Matches(lines[i], @"(?<=[:,\[])(-?\d{1,9}|true|false)(?=[,\]}])")
 
     match random.Next 5 with
-    | 4 -> List.removeAt i lines |> List.insertAt (min (lines.Length - 1) (i + 1 + random.Next 8)) lines[i]
+    | 4 ->
+        List.removeAt i lines
+        |> List.insertAt (min (lines.Length - 1) (i + 1 + random.Next 8)) lines[i]
     | 0 -> List.removeAt i lines
     | 1 -> List.insertAt i lines[i] lines
     | _ when places.Count = 0 -> List.removeAt i lines
@@ -274,7 +276,8 @@ let private examine
         if not program.Links.IsEmpty then
             // Only the order within each node matters, although that of a shared file helps to place restarts.
             let byNode =
-                lines.Head :: List.sortBy (fun (line: string) -> line.Substring(0, line.IndexOfAny [| ','; '}' |])) lines.Tail
+                lines.Head
+                :: List.sortBy (fun (line: string) -> line.Substring(0, line.IndexOfAny [| ','; '}' |])) lines.Tail
 
             let apart = replay options program byNode
             tally.Add(("node by node", verdictOf apart), 1)
@@ -282,7 +285,8 @@ let private examine
             if verdictOf apart = "invalid" then
                 fail $"{name}, node by node: a run of the program is invalid: {describe apart}" byNode
 
-            unsound program apart |> Option.iter (fun why -> fail $"{name}, node by node: {why}" byNode)
+            unsound program apart
+            |> Option.iter (fun why -> fail $"{name}, node by node: {why}" byNode)
 
         if verdict = "valid" then
             if losesRuns program lines then
@@ -336,7 +340,13 @@ let private campaign (first: int) (count: int) : unit =
         // Without faults of links, the run that is found can be replayed.
         let reliable (program: Program) : Program =
             { program with
-                Models = [ for m in program.Models -> { m with Budgets = m.Budgets |> Map.filter (fun b _ -> not (b.IsLosses || b.IsDuplicates)) } ]
+                Models =
+                    [
+                        for m in program.Models ->
+                            { m with
+                                Budgets = m.Budgets |> Map.filter (fun b _ -> not (b.IsLosses || b.IsDuplicates))
+                            }
+                    ]
             }
 
         let variants (program: Program) : Program list =

@@ -83,7 +83,10 @@ let rec private plain (program: Program) (v: Value) : Json =
 let published (world: World) (step: Happening) : Value list =
     [
         for KeyValue(record, place) in world.PublishedAt do
-            if world.Records[record].Origin.IsDeclared && not (Mommie.Core.Model.Links.isLinked world.Program record) then
+            if
+                world.Records[record].Origin.IsDeclared
+                && not (Mommie.Core.Model.Links.isLinked world.Program record)
+            then
                 yield! (minus step.After[place] step.Before[place]).Items
     ]
 
@@ -216,8 +219,15 @@ type private Writer(random: Random, style: Style, run: Run) =
                             for output, given in step.Details.Emitted -> Json.Object(call "name" output given)
                         ]
                 if not style.SplitsSends then
-                    yield! field "sent" [ for s in statements do send (others s) s
-                                          for s in messages do send (addressees node s) s ]
+                    yield!
+                        field
+                            "sent"
+                            [
+                                for s in statements do
+                                    send (others s) s
+                                for s in messages do
+                                    send (addressees node s) s
+                            ]
                 if not style.HidesSteps then
                     yield! state node step.After
             ]

@@ -128,13 +128,19 @@ let private walk (random: Random) (length: int) (started: Start.Started) (initia
         calls.Clear()
 
         let visit (id: Firing.StepId) (view: View) (_: Firing.Failure option) : unit =
-            let duplicates = started.World.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates
+            let duplicates =
+                started.World.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates
 
             match view with
             | :? Plain as next when
                 duplicates.IsPresent
                 && next.Values[duplicates.At] <> state[duplicates.At]
-                && not (machine.Details.Used |> List.exists (fun u -> isMessage started.World u && u.Issuer <> started.World.Instances[id.Instance].Principal))
+                && not (
+                    machine.Details.Used
+                    |> List.exists (fun u ->
+                        isMessage started.World u
+                        && u.Issuer <> started.World.Instances[id.Instance].Principal)
+                )
                 ->
                 ()
             | :? Plain as next when next.Values |> Array.forall (fun v -> isAbsent v || v.Items.Length < 200) ->

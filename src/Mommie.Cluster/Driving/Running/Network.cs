@@ -83,7 +83,10 @@ internal sealed class Network(Func<Message, Carriage?> carriageOf)
 
         bool IsPassed(Message other) =>
             other == message
-            || (Position(other).CompareTo(Position(message)) < 0 && carriages[other.Id].Lanes.Any(carriage.Lanes.Contains));
+            || (
+                Position(other).CompareTo(Position(message)) < 0
+                && carriages[other.Id].Lanes.Any(carriage.Lanes.Contains)
+            );
         var connection = connections[Ends(message.Id)];
         connection.InFlight.RemoveAll(IsPassed);
         connection.Repeatable.RemoveAll(IsPassed);

@@ -16,19 +16,24 @@ public sealed class LinkLogTests
         ['c'] = "{'node':'p2','sent':{'to':'p1','record':'Ack'}}",
         ['d'] = "{'node':'p2','called':{'name':'acquire'},'sent':{'to':'p1','record':'Request','value':{'time':2}}}",
         ['e'] = "{'node':'p1','received':{'from':'p2','record':'Ack'},'outputs':{'name':'granted'}}",
-        ['f'] = "{'node':'p1','received':{'from':'p2','record':'Request','value':{'time':2}},'sent':{'to':'p2','record':'Ack'}}",
+        ['f'] =
+            "{'node':'p1','received':{'from':'p2','record':'Request','value':{'time':2}},'sent':{'to':'p2','record':'Ack'}}",
     };
 
     // The sender transmits its first item (a) and again (b), has it acknowledged, and goes on to the second (f).
     private static readonly Dictionary<char, string> BitEvents = new()
     {
-        ['a'] = "{'node':'s1','called':{'name':'send','arguments':[7]},'sent':{'to':'r1','record':'Data','value':{'bit':true,'item':7}}}",
+        ['a'] =
+            "{'node':'s1','called':{'name':'send','arguments':[7]},'sent':{'to':'r1','record':'Data','value':{'bit':true,'item':7}}}",
         ['b'] = "{'node':'s1','sent':{'to':'r1','record':'Data','value':{'bit':true,'item':7}}}",
-        ['c'] = "{'node':'r1','received':{'from':'s1','record':'Data','value':{'bit':true,'item':7}},'sent':{'to':'s1','record':'Ack','value':{'bit':true}}}",
+        ['c'] =
+            "{'node':'r1','received':{'from':'s1','record':'Data','value':{'bit':true,'item':7}},'sent':{'to':'s1','record':'Ack','value':{'bit':true}}}",
         ['d'] = "{'node':'r1','outputs':{'name':'delivered','arguments':[7]}}",
         ['e'] = "{'node':'s1','received':{'from':'r1','record':'Ack','value':{'bit':true}}}",
-        ['f'] = "{'node':'s1','called':{'name':'send','arguments':[8]},'sent':{'to':'r1','record':'Data','value':{'bit':false,'item':8}}}",
-        ['g'] = "{'node':'r1','received':{'from':'s1','record':'Data','value':{'bit':false,'item':8}},'sent':{'to':'s1','record':'Ack','value':{'bit':false}},'outputs':{'name':'delivered','arguments':[8]}}",
+        ['f'] =
+            "{'node':'s1','called':{'name':'send','arguments':[8]},'sent':{'to':'r1','record':'Data','value':{'bit':false,'item':8}}}",
+        ['g'] =
+            "{'node':'r1','received':{'from':'s1','record':'Data','value':{'bit':false,'item':8}},'sent':{'to':'s1','record':'Ack','value':{'bit':false}},'outputs':{'name':'delivered','arguments':[8]}}",
     };
 
     // A digit sends that number, and a letter from A receives one from 1. The sender restarts at `s`, and the receiver at `r`.
@@ -57,7 +62,11 @@ public sealed class LinkLogTests
     [Theory]
     [InlineData("abcdef", 0, "holds in the runs that were tried: Exclusion")]
     [InlineData("bcdaef", 0, "6 events of MODEL two, all valid")]
-    [InlineData("abcdfe", 1, "(6,1,6,1): error MOM4102: p1 receives Request(time = 2) from p2 out of order: the next message on that link is Ack(), sent on line 4")]
+    [InlineData(
+        "abcdfe",
+        1,
+        "(6,1,6,1): error MOM4102: p1 receives Request(time = 2) from p2 out of order: the next message on that link is Ack(), sent on line 4"
+    )]
     [InlineData("abcdf", 1, "after a gap: it has not received Ack()")]
     [InlineData("abcdefe", 1, "again: it has received that 2 times, but p2 has sent it once")]
     [InlineData("abe", 1, "whose log has no such send")]
@@ -68,7 +77,14 @@ public sealed class LinkLogTests
 
     [Fact]
     public void A_sender_without_a_log_is_believed() =>
-        Expect(0, "trusts the statements of other nodes", Spec(Mutex), "afe".Select(e => MutexEvents[e]), "--model", "two");
+        Expect(
+            0,
+            "trusts the statements of other nodes",
+            Spec(Mutex),
+            "afe".Select(e => MutexEvents[e]),
+            "--model",
+            "two"
+        );
 
     [Theory]
     [InlineData("abcdcefg", "", 0, "all valid")]
@@ -78,9 +94,15 @@ public sealed class LinkLogTests
     [InlineData("acdcefg", "DUPLICATES AT MOST 1;", 0, "all valid")]
     [InlineData("abcdefgc", "LOSSES AT MOST 1; DUPLICATES AT MOST 1;", 1, "out of order: it has already received")]
     [InlineData("abcdcd", "", 1, "r1 emits delivered(7)")]
-    public void Only_the_MODEL_excuses_a_lost_or_repeated_message(string events, string faults, int code, string message)
+    public void Only_the_MODEL_excuses_a_lost_or_repeated_message(
+        string events,
+        string faults,
+        int code,
+        string message
+    )
     {
-        var program = $"{Spec("AlternatingBit/AlternatingBit.mommie")}\nMODEL m {{ S = {{ s1 }}; R = {{ r1 }}; {faults} }}";
+        var program =
+            $"{Spec("AlternatingBit/AlternatingBit.mommie")}\nMODEL m {{ S = {{ s1 }}; R = {{ r1 }}; {faults} }}";
         Expect(code, message, program, events.Select(e => BitEvents[e]), "--model", "m");
     }
 
@@ -113,8 +135,15 @@ public sealed class LinkLogTests
             's' or 'r' => $"{{'node':'{e}','restart':true}}",
             'm' => "{'node':'s','called':{'name':'mark'},'sent':{'to':'r','record':'Mark'}}",
             'k' => "{'node':'r','received':{'from':'s','record':'Mark'}}",
-            < 'A' => "{'node':'s','called':{'name':'send','arguments':[N]},'sent':{'to':'r','record':'Item','value':{'n':N}}}".Replace('N', e),
-            _ => "{'node':'r','received':{'from':'s','record':'Item','value':{'n':N}},'state':{'last':N}}".Replace('N', (char)(e - 'A' + '1')),
+            < 'A' =>
+                "{'node':'s','called':{'name':'send','arguments':[N]},'sent':{'to':'r','record':'Item','value':{'n':N}}}".Replace(
+                    'N',
+                    e
+                ),
+            _ => "{'node':'r','received':{'from':'s','record':'Item','value':{'n':N}},'state':{'last':N}}".Replace(
+                'N',
+                (char)(e - 'A' + '1')
+            ),
         };
 
     private static string Spec(string path) => File.ReadAllText(Repository.PathOf("specs/" + path));
@@ -122,10 +151,21 @@ public sealed class LinkLogTests
     private static string Json(IEnumerable<string> events) =>
         string.Concat(events.Prepend(Header).Select(line => line.Replace('\'', '"') + "\n"));
 
-    private static void Expect(int code, string message, string program, IEnumerable<string> events, params string[] options)
+    private static void Expect(
+        int code,
+        string message,
+        string program,
+        IEnumerable<string> events,
+        params string[] options
+    )
     {
         using var place = new Scratch();
-        var result = Tool.Run(["replay", place.Write("P.mommie", program), place.Write("run.ndjson", Json(events)), .. options]);
+        var result = Tool.Run([
+            "replay",
+            place.Write("P.mommie", program),
+            place.Write("run.ndjson", Json(events)),
+            .. options,
+        ]);
         Assert.True(result.Output.Contains(message, StringComparison.Ordinal), result.Output);
         Assert.Equal(code, (int)result.Code);
     }
