@@ -30,7 +30,11 @@ public sealed partial class LinkTests : IDisposable
     private readonly Scratch scratch = new();
 
     public static TheoryData<string> Cases =>
-        [.. Directory.GetFiles(Repository.PathOf("tests", "cases", "links"), "*.mommie").Select(f => Path.GetFileName(f))];
+        [
+            .. Directory
+                .GetFiles(Repository.PathOf("tests", "cases", "links"), "*.mommie")
+                .Select(f => Path.GetFileName(f)),
+        ];
 
     public void Dispose() => scratch.Dispose();
 
@@ -46,7 +50,11 @@ public sealed partial class LinkTests : IDisposable
             report
                 .RootElement.GetProperty("models")
                 .EnumerateArray()
-                .Select(m => m.GetProperty("violated") is { ValueKind: JsonValueKind.Object } violated ? violated.GetProperty("property") : m.GetProperty("verdict"))
+                .Select(m =>
+                    m.GetProperty("violated") is { ValueKind: JsonValueKind.Object } violated
+                        ? violated.GetProperty("property")
+                        : m.GetProperty("verdict")
+                )
                 .Select(verdict => verdict.GetString())
         );
     }
@@ -69,7 +77,9 @@ public sealed partial class LinkTests : IDisposable
     [Fact]
     public void Equal_statements_that_seem_meant_to_count_get_a_proposal()
     {
-        var counting = Stream.Replace("LINK Item;", "").Replace("r.received == SLICE(SENDER.sent, 0, LEN(r.received))", "LEN(r.received) < 3");
+        var counting = Stream
+            .Replace("LINK Item;", "")
+            .Replace("r.received == SLICE(SENDER.sent, 0, LEN(r.received))", "LEN(r.received) < 3");
         Assert.Contains(
             "declare `LINK Item UNORDERED;` (tried: MODEL m then violates InOrder)",
             Run("verify", counting, ExitCode.Ok)
@@ -80,14 +90,20 @@ public sealed partial class LinkTests : IDisposable
     [InlineData("WHERE i.value == 0", true)]
     [InlineData("", false)]
     public void A_guard_that_ignores_a_message_gets_a_warning(string guard, bool warns) =>
-        Assert.Equal(warns, Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), ExitCode.Ok).Contains("MOM4060"));
+        Assert.Equal(
+            warns,
+            Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), ExitCode.Ok).Contains("MOM4060")
+        );
 
     [Theory]
     [Integration]
     [InlineData("LINK Item;", true)]
     [InlineData("LINK Item UNORDERED;", false)]
     public void Delivery_in_order_is_proved_without_a_written_lemma(string link, bool holds) =>
-        Assert.DoesNotContain(" written", Run("prove", Stream.Replace("LINK Item;", link), holds ? ExitCode.Ok : ExitCode.Refuted));
+        Assert.DoesNotContain(
+            " written",
+            Run("prove", Stream.Replace("LINK Item;", link), holds ? ExitCode.Ok : ExitCode.Refuted)
+        );
 
     [Theory]
     [InlineData("prove")]

@@ -178,11 +178,36 @@ type private Writer(random: Random, style: Style, run: Run) =
         |> Array.filter (fun p -> contains (Pool.verifiers s) p && (p <> node.Principal || choice node 0))
         |> set
 
-    /// A message is received just before the firing that takes it.
+    // Some logs receive each message at once, so that it waits at its verifier. That needs a run in which none is lost or repeated.
+    let receivesEarly: bool =
+        salt % 2 = 0
+        && (linkFaults
+                { world.Program with
+                    Models = [ world.Model ]
+                })
+            .IsEmpty
+        && not (run.Steps |> List.exists _.Id.Kind.IsRestart)
+
+    let arrivals (issuer: Instance) (step: Happening) : Json list =
+        [
+            for s in step.Details.Sent |> List.filter (fun _ -> receivesEarly) do
+                for node in world.Instances do
+                    if
+                        contains (Pool.verifiers s) node.Principal
+                        && (node.Principal <> issuer.Principal || choice node 1)
+                    then
+                        line
+                            node.Principal
+                            [
+                                "received", statement [ "from", json issuer.Principal ] emptySet (Pool.record s)
+                            ]
+        ]
+
+    /// Otherwise a message is received just before the firing that takes it.
     let taken (node: Instance) (step: Happening) : Json list =
         [
             for u in List.filter (isMessage world) step.Details.Used do
-                if u.Issuer <> node.Principal || choice node 1 then
+                if u.Lie || not receivesEarly && (u.Issuer <> node.Principal || choice node 1) then
                     line node.Principal [ "received", statement [ "from", json u.Issuer ] emptySet u.Value ]
         ]
 
@@ -270,8 +295,8 @@ type private Writer(random: Random, style: Style, run: Run) =
                 ]
         | _ ->
             match taken node step with
-            | [] -> firing node step
-            | receipt -> input receipt @ firing node step
+            | [] -> firing node step @ arrivals node step
+            | receipt -> input receipt @ firing node step @ arrivals node step
 
     member _.Header: Json =
         Json.Object
