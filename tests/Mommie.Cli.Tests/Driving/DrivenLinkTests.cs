@@ -24,7 +24,7 @@ public sealed class DrivenLinkTests
           TRANSITION Take WHEN [_, ME, NOONE] Item @@{ taken <- taken + 1; @@}
           TRANSITION Hear WHEN [_, ME, NOONE] Beat @@{ taken <- taken + 1; @@}
         }
-        MODEL two { N = { a, b }; BUDGETS }
+        MODEL two { N = { a, b }; LINK AT MOST 2; BUDGETS }
         """;
 
     private static readonly DriveOptions Options = new() { Runs = 20, Moves = 80 };

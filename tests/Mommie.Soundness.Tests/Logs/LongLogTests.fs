@@ -75,7 +75,7 @@ let private beats (links: string) : string =
       TRANSITION Take WHEN [_, ME, NOONE] Item i @@{{ last <- i.n; @@}}
       TRANSITION Ignore WHEN [_, ME, NOONE] Beat @@{{ @@}}
     }}
-    MODEL one {{ S = {{ s }}; R = {{ r }}; }}"""
+    MODEL one {{ S = {{ s }}; R = {{ r }}; LINK AT MOST 2; }}"""
 
 let private beatRound (n: int) : string list =
     [

@@ -102,7 +102,7 @@ public sealed class LinkLogTests
     )
     {
         var program =
-            $"{Spec("AlternatingBit/AlternatingBit.mommie")}\nMODEL m {{ S = {{ s1 }}; R = {{ r1 }}; {faults} }}";
+            $"{Spec("AlternatingBit/AlternatingBit.mommie")}\nMODEL m {{ S = {{ s1 }}; R = {{ r1 }}; LINK AT MOST 1; {faults} }}";
         Expect(code, message, program, events.Select(e => BitEvents[e]), "--model", "m");
     }
 
