@@ -88,6 +88,12 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 new("Nodes", "--application --log-mode --limit --room"),
                 new("Checks and reports", "--compare --log --html --trace")
             ),
+            "drive" => new(
+                "drive Counter.mommie --model small -- python3 node.py",
+                new("Nodes", "--model --setting --map --fifo --step-timeout"),
+                new("Runs", "--seed --runs --moves --time-limit --without --shrink-runs --schedule"),
+                new("Checks and reports", "--max-states --output --html")
+            ),
             "node" => new(
                 "node Counter.mommie --keys keys --self c1 --shell",
                 new("What to run", "--keys --self --application --mechanisms --volatile --allow-unproved"),
