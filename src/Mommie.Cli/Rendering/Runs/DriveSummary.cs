@@ -16,6 +16,7 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
     internal IEnumerable<string> Lines =>
         [
             .. Report.Shown is { Failure: not null } failed ? OfFailure(failed) : OfSearch(),
+            .. OfUnrecorded(),
             .. LeftOut.Lines(Report.LeftOut),
             .. Repeat is null ? [] : new[] { $"to repeat it: {Repeat}" },
         ];
@@ -84,6 +85,11 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
         yield return Report.Unexercised.Count == 0
             ? "every transition was exercised"
             : $"never exercised: {string.Join(", ", Report.Unexercised)}";
+    }
+
+    // These may also be why a run fails: a node acts on what the program never got.
+    private IEnumerable<string> OfUnrecorded()
+    {
         if (Report.Unrecorded.Count > 0)
             yield return $"delivered unchecked, without a record: {string.Join(", ", Report.Unrecorded.Take(MostKindsListed).Select(Words.Short))}{(Report.Unrecorded.Count > MostKindsListed ? ", ..." : "")}";
     }

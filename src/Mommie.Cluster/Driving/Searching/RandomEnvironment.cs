@@ -40,6 +40,10 @@ internal sealed class RandomEnvironment(DrivenModel model, DriveFaults faults, D
     private readonly bool partitionsLose = faults.HasFlag(DriveFaults.Losses) && swarm.Weight("cuts", 1) == 1;
     private HashSet<string> cutOff = [];
 
+    // Nodes with timers usually ignore ticks, which would then take most of the moves. Some runs keep them, for nodes that use both.
+    private readonly bool avoidsTicks = swarm.Weight("avoids ticks", 3) > 1;
+    private bool hasSeenTimer;
+
     /// <summary>Makes moves until the run has this many, or has ended.</summary>
     internal void Play(DrivenRun run, int moves, CancellationToken cancel)
     {
@@ -66,7 +70,8 @@ internal sealed class RandomEnvironment(DrivenModel model, DriveFaults faults, D
         // One node stands for all, so the share of deliveries does not depend on their number.
         var node = dice.Of(run.Nodes);
         var name = node.NodeName;
-        yield return (ticks, () => run.TryMake(new(MoveKind.Tick, name)));
+        hasSeenTimer |= run.TimersOf(name).Any();
+        yield return (hasSeenTimer && avoidsTicks ? 1 : ticks, () => run.TryMake(new(MoveKind.Tick, name)));
         yield return (restarts, () => run.TryMake(new(MoveKind.Restart, name)));
         foreach (var timer in run.TimersOf(name))
             yield return (swarm.Weight($"timer {timer}", 4), () => run.TryMake(new(MoveKind.Timeout, name, timer)));
