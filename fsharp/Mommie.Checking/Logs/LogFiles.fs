@@ -203,7 +203,7 @@ let private satisfies (test: JsonElement -> bool) (line: Line) (bytes: ReadOnlyM
     with UnusableException _ ->
         false
 
-let private isHeaderLine: Line -> ReadOnlyMemory<byte> -> bool = satisfies saysPlain
+let private isRestart (e: JsonElement) : bool = tryField "restart" truth e = Some true
 
 /// False if a trace's header comes first, true if a plain log's header or an event does, and None if the file has none of these.
 let isPlain (source: Source) : bool option =
@@ -215,17 +215,6 @@ let isPlain (source: Source) : bool option =
         |> Option.map (fun (line, bytes, _) -> satisfies (fun e -> saysPlain e || not (isHeader e)) line bytes)
     with UnusableException _ ->
         None
-
-/// The header that a restarted process has appended to the line that it was writing when it was killed.
-let private appendedHeader (line: Line) (bytes: ReadOnlyMemory<byte>) : (Line * ReadOnlyMemory<byte>) option =
-    seq { bytes.Length - 1 .. -1 .. max 1 (bytes.Length - 10_000) }
-    |> Seq.tryFind (fun start -> bytes.Span[start] = byte '{' && isHeaderLine line (bytes.Slice start))
-    |> Option.map (fun start ->
-        { line with
-            Offset = line.Offset + int64 start
-            Length = line.Length - start
-        },
-        bytes.Slice start)
 
 /// The keys of the objects in an event's fields.
 let private innerFields: Map<string, string list> =
@@ -256,7 +245,7 @@ let private headerFields: string list =
         "answers"
     ]
 
-let private isStartOfJson (bytes: ReadOnlyMemory<byte>) : bool =
+let internal isStartOfJson (bytes: ReadOnlyMemory<byte>) : bool =
     let mutable reader = Utf8JsonReader(bytes.Span, false, JsonReaderState())
 
     try
@@ -266,6 +255,23 @@ let private isStartOfJson (bytes: ReadOnlyMemory<byte>) : bool =
         true
     with :? JsonException ->
         false
+
+/// The object that a restarted process has appended to the line that it was writing when it was killed. `test` also gets the bytes before it.
+let private appended
+    (test: ReadOnlyMemory<byte> -> JsonElement -> bool)
+    (line: Line)
+    (bytes: ReadOnlyMemory<byte>)
+    : (Line * ReadOnlyMemory<byte>) option =
+    seq { bytes.Length - 1 .. -1 .. max 1 (bytes.Length - 10_000) }
+    |> Seq.tryFind (fun start ->
+        bytes.Span[start] = byte '{'
+        && satisfies (test (bytes.Slice(0, start))) line (bytes.Slice start))
+    |> Option.map (fun start ->
+        { line with
+            Offset = line.Offset + int64 start
+            Length = line.Length - start
+        },
+        bytes.Slice start)
 
 let private firstLine (source: Source) : Line =
     {
@@ -404,7 +410,7 @@ type private Indexer(needsHeader: bool) =
             else
                 ignored.Add name |> ignore
 
-        hasRestarts <- hasRestarts || tryField "restart" truth e = Some true
+        hasRestarts <- hasRestarts || isRestart e
 
         match tryField "node" text e |> Option.orElse usualNode with
         | Some name ->
@@ -436,11 +442,12 @@ type private Indexer(needsHeader: bool) =
 
     let take (line: Line) (e: JsonElement) : unit =
         if isOthers line e then
+            refuseHiddenEvent e
             skipped <- skipped + 1
         else
             // A line that is not JSON is excused only by the start of the next process.
             for problem, isPrefix in Option.toList torn do
-                if isHeader e || isPrefix && tryField "restart" truth e = Some true then
+                if isHeader e || isPrefix && isRestart e then
                     excuse problem
                 else
                     raise (UnusableException problem)
@@ -467,21 +474,42 @@ type private Indexer(needsHeader: bool) =
         with UnusableException problem when (hasHeader || not needsHeader) && isCut bytes ->
             torn |> Option.iter (fst >> UnusableException >> raise)
 
-            match appendedHeader line bytes with
+            // If the whole line only lacks its end, an object at that end may be a part of it.
+            let isPrefix = isStartOfJson bytes
+
+            let isStart (cut: ReadOnlyMemory<byte>) (e: JsonElement) : bool =
+                saysPlain e || not isPrefix && isRestart e && isStartOfJson cut && isCut cut
+
+            let isBanner (cut: ReadOnlyMemory<byte>) (e: JsonElement) : bool =
+                refuseHiddenEvent e
+                not (mayBeEvent e) && isStartOfJson cut && isCut cut
+
+            match appended isStart line bytes with
             | _ when not isWhole -> warnings.Add(incomplete line)
-            | Some(rest, header) ->
+            | Some(rest, start) ->
                 excuse problem
-                parse rest header (take rest)
-            | None -> torn <- Some(problem, isStartOfJson bytes)
+                parse rest start (take rest)
+            | None -> torn <- Some(problem, isPrefix || (appended isBanner line bytes).IsSome)
+
+    /// A part that ends inside a line is followed at once by the start of a new process, or else by the rest of that line.
+    let refuseDivided (cut: Line) (next: Line) (bytes: ReadOnlyMemory<byte>) : unit =
+        if not (satisfies (fun e -> isHeader e || isRestart e) next bytes) then
+            Diagnostic.error "MOM4101" (spanOf cut) $"this line is incomplete, and may continue in {next.Source.Path}"
+            |> Diagnostic.withMend "Concatenate the log's parts in order, and give that file."
+            |> UnusableException
+            |> raise
 
     /// Takes the parts of one log, in order. Only the first needs a header.
     member _.Add(log: Source list, progress: Line -> unit) : unit =
         parts <- log
         hasHeader <- false
         usualNode <- None
+        let mutable cut: Line option = None
 
         for line, bytes, isWhole in Seq.collect lines log do
             progress line
+            cut |> Option.iter (fun last -> refuseDivided last line bytes)
+            cut <- if not isWhole && isCut bytes then Some line else None
 
             if not (isText bytes) then
                 takeJson line bytes isWhole

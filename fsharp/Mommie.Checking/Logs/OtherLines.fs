@@ -104,15 +104,36 @@ let hasOnlyOtherFields (e: JsonElement) : bool =
     not names.IsEmpty
     && names |> List.forall (fun name -> not (List.contains name eventFields))
 
+/// A key of an event, or of an object in one, at any depth. It may be inside a string, or be flattened as in `"state.term"`.
 let private partOfEvent: Regex =
+    let quote = """(\\*["']|\\+u002[27])"""
+    let composite = "received|called|dropped|answers|sent|outputs|state"
+
     Regex(
-        """(received|called|dropped|answers|sent|outputs|state)\\*["']\s*:\s*\\*["']?[{\[]|(restart|transition|record)\\*["']\s*:|mommie-trace""",
+        String.concat
+            "|"
+            [
+                $@"({composite}|arguments){quote}\s*:\s*{quote}?[{{\[]"
+                $@"{quote}({composite})\.[\w.]+{quote}\s*:"
+                $@"(restart|transition|record){quote}\s*:"
+                "mommie-trace"
+            ],
         RegexOptions.NonBacktracking
     )
 
-/// Whether the line is not meant as a JSON object.
+/// Raises `MalformedException` unless an object that is no event can be skipped.
+let refuseHiddenEvent (e: JsonElement) : unit =
+    if partOfEvent.IsMatch(Text.Encoding.UTF8.GetString(Runtime.InteropServices.JsonMarshal.GetRawUtf8Value e)) then
+        malformed "the line is not an event, but seems to have one in it; log the event itself, or translate it with --map"
+
+/// Whether the line is not meant as a JSON object. Words in braces, as Go prints a struct, have no key and so no part of an event.
 let isText (bytes: ReadOnlyMemory<byte>) : bool =
-    bytes.Span[bytes.Span.IndexOfAnyExcept(32uy, 9uy)] <> byte '{'
+    let first = bytes.Span.IndexOfAnyExcept(32uy, 9uy)
+
+    bytes.Span[first] <> byte '{'
+    || bytes.Span[bytes.Length - 1] = byte '}'
+       && bytes.Length - first > 2
+       && bytes.Span.IndexOfAny(byte '"', byte ':', byte '=') < 0
 
 /// Why a line of text cannot be skipped, if so.
 let textProblem (bytes: ReadOnlyMemory<byte>) : string option =

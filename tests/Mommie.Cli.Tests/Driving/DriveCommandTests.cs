@@ -179,6 +179,40 @@ public sealed class DriveCommandTests : IDisposable
     }
 
     [Fact]
+    public void Output_after_the_last_step_is_refused() =>
+        Assert.Contains(
+            "printed 'late' after the `done`",
+            Drive(
+                "read -r line; finish; read -r line; printf '%s\\nlate' \"$(finish)\"; read -r line",
+                "--runs",
+                "1",
+                "--moves",
+                "1"
+            ).Output
+        );
+
+    [Fact]
+    [Integration]
+    public void A_restart_waits_until_the_whole_group_has_released_its_locks()
+    {
+        // A process releases its memory before its files, so a large one keeps its lock for a while.
+        const string Script = """
+            read -r line; dir=${line#*\"dir\":\"}
+            exec 9>"${dir%%\"*}/lock"; flock -n 9 || exit 1
+            dd if=/dev/zero bs=200M count=1 | { head -c 1 >/dev/null; finish; sleep 600; }
+            """;
+        var program = place.Write("R.mommie", FakeNode.Terms.Replace("DURATION", "FAULTS { P RESTART; }\nDURATION"));
+        var schedule = place.Write(
+            "restarts",
+            """{"format":"mommie-schedule","version":1,"seed":1}"""
+                + string.Concat(Enumerable.Repeat("\n" + """{"node":"p1","move":"restart"}""", 5))
+        );
+        var words = Words(Script, "--schedule", schedule);
+        words[1] = program;
+        Assert.Contains("all valid", Tool.Run(words).Output);
+    }
+
+    [Fact]
     public void A_missing_program_is_named()
     {
         var result = Tool.Run("drive", Program, "-o", place.PathOf("out"), "--", place.PathOf("missing"));

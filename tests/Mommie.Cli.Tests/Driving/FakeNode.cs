@@ -87,5 +87,7 @@ internal sealed class FakeNode(Func<JsonNode, IEnumerable<byte[]>> step) : INode
     public byte[] ReadLine() =>
         output.TryDequeue(out var line) ? line : throw new NodeException(Misbehaviour.Exit, "exited", "");
 
+    public void ExpectIdle() { }
+
     public void Dispose() { }
 }

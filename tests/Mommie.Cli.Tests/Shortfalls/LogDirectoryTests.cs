@@ -33,6 +33,18 @@ public sealed class LogDirectoryTests : IDisposable
     }
 
     [Fact]
+    public void A_line_that_rotation_has_divided_is_refused()
+    {
+        var wrong = Stand(5);
+        Write("p1.ndjson.1", Header + Stand(1) + wrong[..^4]);
+        Write("p1.ndjson", wrong[^4..] + Stand(2));
+        Assert.Matches(@"p1.ndjson.1\(3,.*error MOM4101: this line is incomplete", Replay().Output);
+
+        Write("p1.ndjson", Header + Stand(2));
+        Assert.Contains("2 events, all valid", Replay().Output);
+    }
+
+    [Fact]
     public void A_missing_part_is_refused()
     {
         Write("p1.ndjson.10", Header + Stand(1));

@@ -151,3 +151,41 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
         node (MapComprehension(under bound key, under bound value, made))
     // The rest has no parts, or is refused by the type checker.
     | _ -> e
+
+/// The paths of the fields in an expression.
+let pathsIn (isField: string -> bool) (e: Expr) : Step list list =
+    let found = ResizeArray<Step list>()
+
+    let note (field: Field) : Expr =
+        match field.Origin with
+        | Origin.Path steps -> found.Add steps
+        | Origin.Me -> ()
+
+        e
+
+    substitute isField note e |> ignore
+    List.ofSeq found
+
+/// The outermost parts of a value that none of the paths reads, each with its own path.
+let rec unreadParts (paths: Step list list) (whole: JsonElement) : (Step list * JsonElement) list =
+    let e = Envelopes.unquoted whole
+
+    let inside (step: Step) (part: JsonElement) : (Step list * JsonElement) list =
+        match paths |> List.filter (List.head >> (=) step) with
+        | [] -> [ [ step ], part ]
+        | _ when isKind JsonValueKind.Null part -> []
+        | own ->
+            unreadParts (List.map List.tail own) part
+            |> List.map (fun (steps, found) -> step :: steps, found)
+
+    match e.ValueKind with
+    | _ when List.contains [] paths -> []
+    | JsonValueKind.Object ->
+        e.EnumerateObject()
+        |> Seq.collect (fun p -> inside (Step.Key p.Name) p.Value)
+        |> List.ofSeq
+    | JsonValueKind.Array ->
+        e.EnumerateArray()
+        |> Seq.mapi (fun i item -> inside (Step.Position(int64 i)) item)
+        |> List.concat
+    | _ -> [ [], whole ]

@@ -28,6 +28,8 @@ type Rule =
         Applies: Subject -> bool
         /// the objects for that field; the subject's `Me` is known
         Build: Subject -> Pairs list
+        /// of a key of a [state]: the fields that it reads at the subject's node
+        Reads: Subject -> Step list list
     }
 
 /// The role whose NODE runs at a principal.
@@ -43,16 +45,32 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
     let nodes: Node list = world.Plan.Nodes |> List.map _.Node
     let json: Value -> string = PlainJson.ofValue world.Program
 
-    /// Each side of `&&` and `||` is a condition of its own, so that a field which one lacks does not decide the other.
+    /// A comparison is false if a field is missing, and the connectives apply to that result. So a negation keeps such a line, and a field
+    /// that one side lacks does not decide the other. A binder may hide a negation, so a missing field under one is an error.
     let rec condition (e: S.Expr) : Subject -> bool =
-        match e.Node with
-        | S.Binary((S.BinaryOp.And | S.BinaryOp.Or as op), a, b) ->
-            let left, right = condition a, condition b
+        let either (test: S.Expr) (whenTrue: Subject -> bool) (whenFalse: Subject -> bool) : Subject -> bool =
+            let holds = condition test
+            fun subject -> if holds subject then whenTrue subject else whenFalse subject
 
-            if op.IsAnd then
-                fun subject -> left subject && right subject
-            else
-                fun subject -> left subject || right subject
+        let differs (a: S.Expr) (b: S.Expr) : Subject -> bool =
+            condition
+                { e with
+                    Node = S.Binary(S.BinaryOp.Equal, a, b)
+                }
+            >> not
+
+        match e.Node with
+        | S.Binary(S.BinaryOp.And, a, b) -> either a (condition b) (fun _ -> false)
+        | S.Binary(S.BinaryOp.Or, a, b) -> either a (fun _ -> true) (condition b)
+        | S.Binary(S.BinaryOp.Implies, a, b) -> either a (condition b) (fun _ -> true)
+        | S.IfThenElse(test, a, b) -> either test (condition a) (condition b)
+        | S.Unary(S.UnaryOp.Not, a) -> condition a >> not
+        | S.Binary(S.BinaryOp.NotEqual, a, b) -> differs a b
+        | S.Binary(S.BinaryOp.Equal, a, { Node = S.BoolLiteral false })
+        | S.Binary(S.BinaryOp.Equal, { Node = S.BoolLiteral false }, a) when not a.Node.IsBoolLiteral ->
+            differs a { e with Node = S.BoolLiteral true }
+        | S.Let _
+        | S.Quantified _ -> dialect.Formula(Some TBool, e).Evaluate >> isTrue
         | _ -> dialect.Formula(Some TBool, e).Holds
 
     /// Strings and numbers as they are written, and principals by name. The flag says that the word is a principal's name already.
@@ -325,8 +343,11 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
             ]
 
     /// Without WHERE, a variable is logged by the lines that have its fields.
-    let variable (selects: (Subject -> bool) option) (entry: Entry) : Rule =
+    let variable (where: S.Expr option) (entry: Entry) : Rule =
         let formulas = ResizeArray<Formula>()
+
+        let paths =
+            List.collect (pathsIn language.IsField) (parse entry :: Option.toList where)
 
         let own =
             byNode
@@ -343,7 +364,8 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         {
             Field = "state"
             At = entry.KeySpan
-            Applies = defaultArg selects formulas[0].IsPresent
+            Applies = defaultArg (Option.map condition where) formulas[0].IsPresent
+            Reads = fun subject -> if (own subject).IsSome then paths else []
             Build =
                 fun subject ->
                     [
@@ -359,6 +381,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                     At = section.Heading
                     Applies = condition (parse (required "WHERE" section))
                     Build = build
+                    Reads = fun _ -> []
                 }
             ]
 
@@ -373,11 +396,11 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         | "outputs" -> rule (port section "OUTPUT" _.Outputs)
         | "answers" -> rule (answer section)
         | "state" ->
-            let selects = section.TryFind "WHERE" |> Option.map (parse >> condition)
+            let where = section.TryFind "WHERE" |> Option.map parse
 
             section.Entries
             |> List.filter (fun entry -> entry.Key <> "WHERE")
-            |> List.map (variable selects)
+            |> List.map (variable where)
         | _ -> []
 
     member val Rules: Rule list = List.collect rulesOf sections

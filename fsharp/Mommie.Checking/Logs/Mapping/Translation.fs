@@ -113,6 +113,9 @@ type Translator internal (map: Parsed, language: Language) =
 
     let used = HashSet<Rules.Rule>(HashIdentity.Reference)
 
+    /// the nodes that the translation has named so far
+    let logged = HashSet<string>()
+
     /// `usual` is the node of the log's header.
     let nodeOf (usual: string option) (line: Subject) : string =
         match ownNode, find line [ Step.Key "node" ], usual with
@@ -148,7 +151,9 @@ type Translator internal (map: Parsed, language: Language) =
 
             match fieldsBy applying { line with Me = Some me } with
             | [] -> skipped
-            | fields -> PlainJson.object (("node", PlainJson.quoted me) :: fields)
+            | fields ->
+                logged.Add me |> ignore
+                PlainJson.object (("node", PlainJson.quoted me) :: fields)
 
     /// As without a map, a misspelt field is an error, and so is one of the wrong form in a line that names its node.
     let asEvent (usual: string option) (line: Subject) (e: JsonElement) : string =
@@ -159,9 +164,29 @@ type Translator internal (map: Parsed, language: Language) =
                 false
 
         if OtherLines.mayBeEvent e || not (OtherLines.hasOnlyOtherFields e) && hasNode () then
-            renamer.Event(nodeOf usual line, e)
+            let me = nodeOf usual line
+            logged.Add me |> ignore
+            renamer.Event(me, e)
         else
+            OtherLines.refuseHiddenEvent e
             skipped
+
+    /// The reader of plain logs refuses text that resembles an event.
+    let asText (text: string) : string =
+        match OtherLines.textProblem (ReadOnlyMemory(utf8.GetBytes text)) with
+        | None when not (String.IsNullOrWhiteSpace text) -> skipped
+        | _ -> text.ReplaceLineEndings " "
+
+    /// A node's first line names it even if that is no event, since the statements of a node without a log would be trusted.
+    let withoutEvent (usual: string option) (line: Subject) : string =
+        try
+            match nodeOf usual line with
+            | me when logged.Add me -> PlainJson.object [ "node", PlainJson.quoted me; "logged", "true" ]
+            | _ -> skipped
+        with
+        | UntranslatableException _
+        | MalformedException _
+        | :? InvalidOperationException -> skipped
 
     let translated (path: string) (usual: string option) (content: Content) : string =
         let selected (layers: JsonElement list) (prefix: string) (translate: Subject -> string) : string =
@@ -173,16 +198,25 @@ type Translator internal (map: Parsed, language: Language) =
                     Me = None
                 }
 
-            if selects |> Option.forall (fun holds -> holds line) then
-                translate line
+            let plain =
+                if selects |> Option.forall (fun holds -> holds line) then
+                    translate line
+                else
+                    skipped
+
+            if plain = skipped && logged.Count < world.ByName.Count then
+                withoutEvent usual line
             else
-                skipped
+                plain
 
         match content with
         | Content.Continued -> ""
+        // An object at the end of a damaged line may be an event by the rules. Text after it keeps the reader from skipping it.
+        | Content.Broken json when rules.Length > 0 && not (isStartOfJson (ReadOnlyMemory(utf8.GetBytes json))) ->
+            json.ReplaceLineEndings " " + skipped
         | Content.Broken json -> json.ReplaceLineEndings " "
         | Content.Text(text, _) when text.Contains '\000' -> "\000"
-        | Content.Text(text, outer) when rules.Length = 0 -> selected outer text (fun _ -> text.ReplaceLineEndings " ")
+        | Content.Text(text, outer) when rules.Length = 0 -> selected outer text (fun _ -> asText text)
         | Content.Text(text, outer) -> selected outer text (byRules usual)
         | Content.Objects(e :: _, _) when isHeader e -> renamer.Header e
         | Content.Objects(layers, prefix) ->
@@ -237,6 +271,23 @@ type Translator internal (map: Parsed, language: Language) =
         | UntranslatableException(rule, message) -> Error(Diagnostic.error "MOM4116" rule message)
         | :? InvalidOperationException -> Error(Diagnostic.error "MOM4116" map.Start "a string is not valid Unicode")
 
+    /// All of a reported state is meant to be checked. So a field that no rule reads is the variable of its name, or else an error.
+    let stateBy (own: Rules.Rule[]) (variables: (string * Mommie.Core.Model.Types.Type) list) (state: Subject) : Rules.Pairs =
+        let applying = own |> List.ofArray |> List.filter (fun rule -> rule.Applies state)
+        let built = applying |> List.collect (fun rule -> List.concat (rule.Build state))
+        let free = variables |> List.filter (fun (name, _) -> not (List.exists (fst >> (=) name) built))
+
+        let passed (steps: Step list, e: JsonElement) : string * string =
+            match free |> List.tryFind (fun (name, _) -> steps = [ Step.Key name ]) with
+            | Some(name, t) -> name, within (fun () -> name) (fun () -> PlainJson.ofValue world.Program (dialect.Decode(false, t, e)))
+            | None ->
+                untranslatable
+                    own[0].At
+                    $"no rule of [state] that applies reads the field '{describe steps}', so it would go unchecked"
+
+        let read = applying |> List.collect (fun rule -> rule.Reads state)
+        List.distinct built @ List.map passed (unreadParts read (Seq.head state.Layers))
+
     member _.Nodes: Map<string, string> = dialect.Nodes
     member _.HasRecords: bool = compiler.HasRecords
 
@@ -249,9 +300,11 @@ type Translator internal (map: Parsed, language: Language) =
         forNode me fields (fun subject ->
             match rules |> Array.filter (fun rule -> rule.Field = "state"), Rules.nodeAt world me with
             | [||], Some node -> [ renamer.State(node, fields) ]
-            | own, _ ->
-                fieldsBy (own |> Array.filter (fun rule -> rule.Applies subject)) subject
-                |> List.map snd)
+            | own, Some node ->
+                match stateBy own (Observables.typesOf node) subject with
+                | [] -> []
+                | pairs -> [ PlainJson.object pairs ]
+            | _, None -> [])
 
     /// Writes each log's translation to its stream, and returns the warnings. `progress` takes a file's path and a line's number.
     member _.Translate
@@ -259,6 +312,7 @@ type Translator internal (map: Parsed, language: Language) =
         : Result<Diagnostic list, Diagnostic> =
         attempt (fun () ->
             used.Clear()
+            logged.Clear()
 
             [
                 for parts in LogParts.grouped (fun (source: Source, _) -> source.Path) logs do

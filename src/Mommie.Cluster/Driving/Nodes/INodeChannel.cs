@@ -13,4 +13,8 @@ internal interface INodeChannel : IDisposable
     /// <summary>The step's next line of output, without its line feed.</summary>
     /// <exception cref="NodeException">The node has ended, takes too long or prints too much.</exception>
     byte[] ReadLine();
+
+    /// <summary>Looks, without waiting, at what the node has done since its last step. A next step would show that too.</summary>
+    /// <exception cref="NodeException">The node has ended or printed something.</exception>
+    void ExpectIdle();
 }

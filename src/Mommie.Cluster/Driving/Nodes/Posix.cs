@@ -62,11 +62,39 @@ internal static class Posix
         return status;
     }
 
+    /// <summary>Whether a member of the process group has not ended. A zombie has, and stays for good where nothing reaps orphans.</summary>
+    internal static bool IsGroupRunning(int group) =>
+        Kill(-group, 0) == 0
+        && (
+            !Directory.Exists("/proc/self")
+            || Directory
+                .EnumerateDirectories("/proc")
+                .Any(path => int.TryParse(Path.GetFileName(path), out var id) && GroupOf(id) == group && !HasEnded(path))
+        );
+
     [DllImport("libc", EntryPoint = "kill")]
     internal static extern int Kill(int process, int signal);
 
     [DllImport("libc", EntryPoint = "poll")]
     internal static extern int Poll([In, Out] Watch[] watches, nuint count, int milliseconds);
+
+    private static bool HasEnded(string procDirectory)
+    {
+        try
+        {
+            // The first thread is a zombie while the others still exit.
+            var status = File.ReadAllText(Path.Combine(procDirectory, "status"));
+            return status.Contains("\nState:\tZ", StringComparison.Ordinal)
+                && status.Contains("\nThreads:\t1\n", StringComparison.Ordinal);
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return true;
+        }
+    }
+
+    [DllImport("libc", EntryPoint = "getpgid")]
+    private static extern int GroupOf(int process);
 
     [DllImport("libc", EntryPoint = "waitpid", SetLastError = true)]
     private static extern int WaitFor(int process, out int status, int options);

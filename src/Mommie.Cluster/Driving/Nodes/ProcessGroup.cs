@@ -18,6 +18,7 @@ internal sealed class ProcessGroup : INodeChannel
     private const int ErrorLinesShown = 40;
     private const int PollMilliseconds = 50;
     private static readonly TimeSpan LastWords = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan LongestDeath = TimeSpan.FromSeconds(10);
 
     // A pipe that polls as writable takes PIPE_BUF bytes without blocking.
     private static readonly int AtomicBytes = OperatingSystem.IsLinux() ? 4096 : 512;
@@ -83,17 +84,7 @@ internal sealed class ProcessGroup : INodeChannel
     {
         stepBegan = Stopwatch.GetTimestamp();
         if (hasStepped)
-        {
-            Poll(isWriting: false, milliseconds: 0);
-            // It would be taken for the answer to this step.
-            if (!Unread.Trim(" \t\r\n"u8).IsEmpty)
-                throw new NodeException(
-                    Misbehaviour.Protocol,
-                    $"printed {Protocol.Excerpt(Unread)} after the `done` of its previous step",
-                    "Print exactly one `done` for each line of input, and nothing after it. Log to standard error."
-                );
-        }
-
+            ExpectIdle();
         hasStepped = true;
         start = scanned = end = 0;
         try
@@ -131,6 +122,21 @@ internal sealed class ProcessGroup : INodeChannel
                 throw Ended();
             Wait(isWriting: false);
         }
+    }
+
+    /// <inheritdoc/>
+    public void ExpectIdle()
+    {
+        Poll(isWriting: false, milliseconds: 0);
+        // It would be lost, or taken for the answer to the next step.
+        if (!Unread.Trim(" \t\r\n"u8).IsEmpty)
+            throw new NodeException(
+                Misbehaviour.Protocol,
+                $"printed {Protocol.Excerpt(Unread)} after the `done` of its previous step",
+                "Print exactly one `done` for each line of input, and nothing after it. Log to standard error."
+            );
+        if (!isOutputOpen)
+            throw Ended();
     }
 
     /// <inheritdoc/>
@@ -238,6 +244,9 @@ internal sealed class ProcessGroup : INodeChannel
         isReaped = true;
         _ = Posix.Kill(-process, Posix.KillSignal);
         _ = Posix.Kill(process, Posix.KillSignal);
-        return Posix.Reap(process);
+        var status = Posix.Reap(process);
+        // The other members hold their locks and files until they have ended, and a restarted node needs those.
+        SpinWait.SpinUntil(() => !Posix.IsGroupRunning(process), LongestDeath);
+        return status;
     }
 }

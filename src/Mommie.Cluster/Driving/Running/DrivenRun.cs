@@ -83,6 +83,8 @@ internal sealed class DrivenRun : IDisposable
         foreach (var node in run.Nodes)
             run.Guarded(node.NodeName, () => run.Step(node.NodeName, null, null, run.Init(node.NodeName)));
         play(run);
+        foreach (var (node, channel) in run.channels)
+            run.Guarded(node, channel.ExpectIdle);
         return new(new(seed, run.moves), run.log.ToArray(), run.log.Events, run.mishap, run.unrecorded);
     }
 
@@ -155,6 +157,7 @@ internal sealed class DrivenRun : IDisposable
                     }
                 );
             default:
+                channels[move.Node].ExpectIdle();
                 channels[move.Node].Dispose();
                 restarted.Add(move.Node);
                 timers.Remove(move.Node);

@@ -18,6 +18,7 @@ public sealed class ApplicationLogTests : IDisposable
 
     [Theory]
     [InlineData("listening on port 80")]
+    [InlineData("{1 2 3}")]
     [InlineData("[INFO] state: running, with {1 2}")]
     [InlineData("{'level':'info','msg':'listening'}")]
     [InlineData("{'level':'info','sent':512,'state':'running'}")]
@@ -38,6 +39,13 @@ public sealed class ApplicationLogTests : IDisposable
     [Theory]
     [InlineData("p1 | " + Length, "use --map")]
     [InlineData("[" + Length + "]", "not a JSON object")]
+    [InlineData("{'level':'info','event':" + Length + "}", "seems to have one in it")]
+    [InlineData(@"{'log':'{\'state\':{\'length\':1}}\n'}", "seems to have one in it")]
+    [InlineData(@"{'log':'{\u0022state\u0022:{}}'}", "seems to have one in it")]
+    [InlineData("{'node':'p1','event':'sent','to':'p2','record':'Gap'}", "seems to have one in it")]
+    [InlineData("{'node':'p1','event':'called','name':'propose','arguments':['a']}", "seems to have one in it")]
+    [InlineData("{'node':'p1','state.length':1}", "seems to have one in it")]
+    [InlineData("{node: p1, state: {length: 1}}", "invalid JSON")]
     [InlineData("{'state':{'length':1}}", "the field 'node' is missing")]
     [InlineData("{'node':'p1','stat':{'length':1}}", "did you mean 'state'?")]
     [InlineData("{'node':'p1','state':'{}'}", "expected an object")]
@@ -89,6 +97,15 @@ public sealed class ApplicationLogTests : IDisposable
         Assert.Matches("(?s)warning MOM4106.*all valid", restarted.Output);
         Assert.Equal(ExitCode.Input, Replay([.. killed, Length], "--model", "two").Code);
     }
+
+    [Theory]
+    [InlineData("{'node':'p1','sta{'node':'p1','restart':true}", true)]
+    [InlineData("{'node':'p1','sta{'msg':'starting'}\n{'node':'p1','restart':true}", true)]
+    [InlineData("{'node':'p1','sta{'msg':'starting'}", false)]
+    [InlineData("{'node':'p1','sta" + Length + "\n{'node':'p1','restart':true}", false)]
+    [InlineData("{'node':'p1','state':{'node':'p1','restart':true}", false)]
+    public void A_restart_excuses_a_cut_line_to_which_the_next_process_has_appended(string lines, bool isExcused) =>
+        Assert.Equal(isExcused ? ExitCode.Ok : ExitCode.Input, Replay([Header, Call, Length, lines, Length]).Code);
 
     [Theory]
     [InlineData("'length':2", "p1.length is 2 instead of")]

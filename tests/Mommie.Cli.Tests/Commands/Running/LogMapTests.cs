@@ -48,7 +48,7 @@ public sealed class LogMapTests : IDisposable
         var plain = Replay(ZapMap, Zap, "--translated").Output;
         Assert.Equal(
             """{"node":"p1","sent":[{"to":["p2"],"record":"Ship","value":{"first":0,"entries":[{"index":0,"command":"é=1"}]}}],"state":{"length":1,"mode":"Busy","source":null}}""",
-            plain.Split('\n')[1]
+            plain.Split('\n')[2]
         );
         var again = Tool.RunWith(plain, "replay", scratch.PathOf("Copies.mommie"), "-", "--model", "two");
         Assert.Contains("6 events of MODEL two, all valid", again.Output);
@@ -116,9 +116,11 @@ public sealed class LogMapTests : IDisposable
 
     [Theory]
     [InlineData("zap", "\"match\":1}}", "\"match\":1}}{\"logger\":\"copies\"}", "invalid JSON")]
+    [InlineData("zap", "\"match\":1}}", "\"mat{\"logger\":\"copies\",\"msg\":\"send\"}", "invalid JSON")]
     [InlineData("zap", "\"data\":\"é=1\"}", "\"data\":\"é", "invalid JSON")]
     [InlineData("docker", "[\\\"a\\\"]}}\\n", "[", "run.log(2,1,2,1): error MOM4101: invalid JSON")]
     [InlineData("compose", "\"state\"", "\"stat\"", "did you mean 'state'?")]
+    [InlineData("compose", "{\"state\":{\"length\":1}}", "{\"e\":{\"state\":{}}}", "seems to have one in it")]
     [InlineData("compose", "{\"state\":{\"length\":1}}", "{'state':{'length':1}}", "not a JSON object")]
     public void A_damaged_event_is_not_skipped(string form, string right, string wrong, string message)
     {
@@ -126,6 +128,51 @@ public sealed class LogMapTests : IDisposable
         Assert.Equal(ExitCode.Input, outcome.Code);
         Assert.Contains(message, outcome.Output);
     }
+
+    [Theory]
+    [InlineData("logger != \"http\"", "MOM4102")]
+    [InlineData("!(logger == \"http\")", "MOM4102")]
+    [InlineData("!retry", "MOM4102")]
+    [InlineData("retry == FALSE", "MOM4102")]
+    [InlineData("logger == \"http\" => level > 2", "MOM4102")]
+    [InlineData("IF retry THEN FALSE ELSE TRUE", "MOM4102")]
+    [InlineData("LET name = logger : name != \"http\"", "MOM4116")]
+    public void A_negation_does_not_skip_a_line_that_lacks_its_field(string where, string code) =>
+        Assert.Contains(
+            $"error {code}",
+            Replay($"[log]\nWHERE = '{where}'", """{"node":"p1","state":{"length":-1}}""").Output
+        );
+
+    [Theory]
+    [InlineData("[log]\nnode = 'prefix[0]'", "p2 | ready")]
+    [InlineData("[log]\nnode = 'prefix[0]'", "p2 | {\"msg\":\"ready\"}")]
+    [InlineData("[log]\nnode = 'prefix[0]'\nWHERE = 'msg == NIL'", "p2 | {\"msg\":\"ready\"}")]
+    [InlineData(
+        "[log]\nnode = 'prefix[0]'\n[received]\nWHERE = 'received != NIL'\nfrom = 'p2'\nrecord = 'Gap()'\n[state]\nlength = 'state.length'",
+        "p2 | ready"
+    )]
+    public void A_node_that_only_other_lines_name_is_not_trusted(string map, string line)
+    {
+        const string Receipt = """p1 | {"received":{"from":"p2","record":"Gap"},"state":{"length":0}}""";
+        Assert.Equal(ExitCode.Ok, Replay(map, $"database | ready\n{Receipt}\n").Code);
+        Assert.Contains("no such send", Replay(map, $"{line}\n{Receipt}\n").Output);
+    }
+
+    [Theory]
+    [InlineData("length = 'status.last'", """{"last":3}""", "'last'")]
+    [InlineData("length = 'status.last'", """{"status":{"last":3,"mode":"Busy"}}""", "'status.mode'")]
+    [InlineData("length = 'GET(it, \"lats\", 0)'", """{"last":3}""", "'last'")]
+    [InlineData("WHERE = 'msg == \"status\"'\nlength = 'last'", """{"last":3}""", "'last'")]
+    [InlineData("length = 'last'", """{"last":3,"length":4}""", "'length'")]
+    public void A_reported_field_that_no_rule_reads_is_an_error(string rules, string state, string field) =>
+        Assert.Contains(field, Read($"[state]\n{rules}").State(JsonElement.Parse(state), "p1").Problem?.Message);
+
+    [Fact]
+    public void A_reported_variable_needs_no_rule() =>
+        Assert.Equal(
+            ["""{"length":3,"mode":"Busy"}"""],
+            Read("[state]\nlength = 'last'").State(JsonElement.Parse("""{"last":3,"mode":"Busy"}"""), "p1").Objects
+        );
 
     [Fact]
     public void Files_name_their_nodes_and_a_header_in_an_envelope_names_the_model()
