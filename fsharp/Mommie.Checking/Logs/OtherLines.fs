@@ -124,7 +124,8 @@ let private partOfEvent: Regex =
 /// Raises `MalformedException` unless an object that is no event can be skipped.
 let refuseHiddenEvent (e: JsonElement) : unit =
     if partOfEvent.IsMatch(Text.Encoding.UTF8.GetString(Runtime.InteropServices.JsonMarshal.GetRawUtf8Value e)) then
-        malformed "the line is not an event, but seems to have one in it; log the event itself, or translate it with --map"
+        malformed
+            "the line is not an event, but seems to have one in it; log the event itself, or translate it with --map"
 
 /// Whether the line is not meant as a JSON object. Words in braces, as Go prints a struct, have no key and so no part of an event.
 let isText (bytes: ReadOnlyMemory<byte>) : bool =

@@ -50,7 +50,12 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
     let rec condition (e: S.Expr) : Subject -> bool =
         let either (test: S.Expr) (whenTrue: Subject -> bool) (whenFalse: Subject -> bool) : Subject -> bool =
             let holds = condition test
-            fun subject -> if holds subject then whenTrue subject else whenFalse subject
+
+            fun subject ->
+                if holds subject then
+                    whenTrue subject
+                else
+                    whenFalse subject
 
         let differs (a: S.Expr) (b: S.Expr) : Subject -> bool =
             condition

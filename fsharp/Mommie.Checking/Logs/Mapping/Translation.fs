@@ -272,14 +272,22 @@ type Translator internal (map: Parsed, language: Language) =
         | :? InvalidOperationException -> Error(Diagnostic.error "MOM4116" map.Start "a string is not valid Unicode")
 
     /// All of a reported state is meant to be checked. So a field that no rule reads is the variable of its name, or else an error.
-    let stateBy (own: Rules.Rule[]) (variables: (string * Mommie.Core.Model.Types.Type) list) (state: Subject) : Rules.Pairs =
+    let stateBy
+        (own: Rules.Rule[])
+        (variables: (string * Mommie.Core.Model.Types.Type) list)
+        (state: Subject)
+        : Rules.Pairs =
         let applying = own |> List.ofArray |> List.filter (fun rule -> rule.Applies state)
         let built = applying |> List.collect (fun rule -> List.concat (rule.Build state))
-        let free = variables |> List.filter (fun (name, _) -> not (List.exists (fst >> (=) name) built))
+
+        let free =
+            variables
+            |> List.filter (fun (name, _) -> not (List.exists (fst >> (=) name) built))
 
         let passed (steps: Step list, e: JsonElement) : string * string =
             match free |> List.tryFind (fun (name, _) -> steps = [ Step.Key name ]) with
-            | Some(name, t) -> name, within (fun () -> name) (fun () -> PlainJson.ofValue world.Program (dialect.Decode(false, t, e)))
+            | Some(name, t) ->
+                name, within (fun () -> name) (fun () -> PlainJson.ofValue world.Program (dialect.Decode(false, t, e)))
             | None ->
                 untranslatable
                     own[0].At

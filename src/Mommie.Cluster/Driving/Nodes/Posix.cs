@@ -69,7 +69,9 @@ internal static class Posix
             !Directory.Exists("/proc/self")
             || Directory
                 .EnumerateDirectories("/proc")
-                .Any(path => int.TryParse(Path.GetFileName(path), out var id) && GroupOf(id) == group && !HasEnded(path))
+                .Any(path =>
+                    int.TryParse(Path.GetFileName(path), out var id) && GroupOf(id) == group && !HasEnded(path)
+                )
         );
 
     [DllImport("libc", EntryPoint = "kill")]
