@@ -256,7 +256,7 @@ let internal isStartOfJson (bytes: ReadOnlyMemory<byte>) : bool =
     with :? JsonException ->
         false
 
-/// The object that a restarted process has appended to the line that it was writing when it was killed. `test` also gets the bytes before it.
+/// The object that a restarted process has appended to the line that it was writing when it was killed. `test` also gets that line.
 let private appended
     (test: ReadOnlyMemory<byte> -> JsonElement -> bool)
     (line: Line)
