@@ -65,6 +65,16 @@ let missing (world: World) (state: State) (node: Value) (s: Statement) : string 
                 None
             else
                 Some $"{s.Issuer} is Byzantine, but this MODEL does not let it say {said}"
+        elif Links.isLinked world.Program s.Record then
+            let isNext (queue: LinkQueue) : bool =
+                Value.Same(queue.From, issuer)
+                && Queues.heads queue state[queue.Contents]
+                   |> Array.exists (datum world >> (=) wanted)
+
+            if Array.exists isNext ((Queues.by _.To world s.Record)[int node.Number]) then
+                None
+            else
+                Some $"{said} is not the next message from {s.Issuer} to {node.Text}"
         elif published.Length = 0 then
             Some $"{s.Issuer} has not published {said}, and it is not Byzantine"
         elif not (Array.exists reaches published) then
@@ -74,6 +84,20 @@ let missing (world: World) (state: State) (node: Value) (s: Statement) : string 
             Some $"{s.Issuer} has published {said}, but not for the auditors {asked}"
         else
             None
+
+/// The pattern's text, without the names that a machine gives to a message and its issuer.
+let private asWritten (program: Program) (p: Pattern) : string =
+    let issuer =
+        match p.Issuer with
+        | OneOf(b, _) when isHiddenIssuer b -> AnyIssuer
+        | written -> written
+
+    Show.pattern
+        program
+        { p with
+            Issuer = issuer
+            Binder = p.Binder |> Option.filter (isHiddenIssuer >> not)
+        }
 
 let private at (span: Span) (message: string) : Reason = { Span = span; Message = message }
 
@@ -118,7 +142,7 @@ let private missingStatement
                     && (missing world state node u).IsSome))
 
         match pattern with
-        | Some p -> at p.Span $"WHEN {Show.pattern world.Program p} does not match: {why}"
+        | Some p -> at p.Span $"WHEN {asWritten world.Program p} does not match: {why}"
         | None -> at t.Span why)
 
 /// The most issuers that a quorum has although it does not match, as a clause. None if it has none, or if the pattern is no quorum.
@@ -229,13 +253,7 @@ type Explainer(started: Started, machine: Step.Machine) =
             let p = t.When[i]
             let word = if i = 0 then "WHEN" else "ANDWHEN"
 
-            let written =
-                match p.Issuer with
-                | OneOf(b, _) when isHiddenIssuer b -> { p with Issuer = AnyIssuer }
-                | _ -> p
-
-            let binder = p.Binder |> Option.filter (isHiddenIssuer >> not)
-            p.Span, $"{word} {Show.pattern program { written with Binder = binder }} {mismatch}"
+            p.Span, $"{word} {asWritten program p} {mismatch}"
 
     // For a real node: what it holds of the pattern's type, as far as that agrees with the bindings.
     let unmatched

@@ -74,7 +74,7 @@ let private recording (binder: string) (r: Signature) : string =
         match r.Parameters with
         | (name, TBool) :: _ -> $"(IF {binder}.{name} THEN 1 ELSE 2)"
         | (name, TInt) :: _ -> $"(IF {binder}.{name} == 0 THEN 1 ELSE 2)"
-        | (name, _) :: _ -> $"(IF {binder}.{name} IN ({{ ME }} UNION B) THEN 1 ELSE 2)"
+        | (name, _) :: _ -> $"(IF {binder}.{name} IN (({{ ME }} UNION A) INTERSECT ({{ ME }} UNION B)) THEN 1 ELSE 2)"
         | [] -> "3"
 
     $"{trail} <- 4 * ({trail} %% 4) + {digit};"

@@ -42,7 +42,8 @@ internal sealed class DriveCommand
     };
     private readonly Option<bool> fifo = new("--fifo")
     {
-        Description = "Deliver each node's messages to another once and in order, as TCP does; only a restart loses any",
+        Description =
+            "Deliver each node's messages to another once and in order, as TCP does; only a restart loses any",
     };
     private readonly Option<long?> stepTimeout = Arguments.Duration(
         "--step-timeout",
