@@ -122,6 +122,18 @@ public sealed class LinkTests
     }
 
     [Fact]
+    public void The_timer_of_a_message_begins_when_it_becomes_the_head()
+    {
+        var program = Generated.Of(
+            Text.Replace("WHERE m.n >= 0", "AFTER d").Replace("ROLE T N;", "ROLE T N; DURATION d;"),
+            "N=n1 n2"
+        );
+        var sent = new SingleNode(program, "n1").Call("send(7)").Call("send(7)").Published;
+        var receiver = sent.Aggregate(new SingleNode(program, "n2"), Deliver);
+        Assert.Equal([0, 2, 2, 4], [.. new[] { 0.9, 1, 1.9, 2 }.Select(time => receiver.At(time).Outputs.Count)]);
+    }
+
+    [Fact]
     public void A_repeating_transition_yields_after_a_hundred_firings()
     {
         Assert.Equal(100, sender.Call("spin(150)").Outputs.Count);

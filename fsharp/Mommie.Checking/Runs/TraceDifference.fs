@@ -112,6 +112,12 @@ let internal differences (world: World) (state: State) (actual: Trace.Step) (exp
         if Set.ofList told = Set.ofList said then
             []
         else
+            // A message leaves its own issuer's queue.
+            let senders (ss: Statement list) : string list =
+                ss
+                |> List.filter (_.Record >> Mommie.Core.Model.Links.isLinked world.Program)
+                |> List.map _.Issuer
+
             // Whoever suffices for a quorum may be told.
             let records (ss: Statement list) =
                 ss |> List.map (fun s -> s.Record, s.Value) |> List.sort
@@ -123,6 +129,7 @@ let internal differences (world: World) (state: State) (actual: Trace.Step) (exp
 
             if
                 records told = records said
+                && senders told = senders said
                 && absentOnes.IsEmpty
                 && (List.distinct said).Length = said.Length
             then

@@ -96,6 +96,33 @@ public sealed partial class LinkTests : IDisposable
         );
 
     [Fact]
+    public void A_lasso_replays_although_a_lie_equals_a_message() =>
+        Assert.DoesNotContain(
+            "MOM4032",
+            Run(
+                "verify",
+                """
+                PROGRAM T
+                ROLE Alpha A;
+                ROLE Beta B;
+                FAULTS { A BYZANTINE AT MOST 1; }
+                RECORD Msg { Int n; }
+                RECORD Note { }
+                LINK Msg;
+                LINK Note UNORDERED;
+                NODE Beta IN B {
+                  INIT @@{ PUBLISH [ME, B, NOONE] Msg(0); PUBLISH [ME, B, NOONE] Note(); PUBLISH [ME, B, NOONE] Note(); @@}
+                  TRANSITION Noted WHEN [_, ME, NOONE] Note @@{ PUBLISH [ME, B, NOONE] Msg(1); @@}
+                  TRANSITION Heard WHEN [_, ME, NOONE] Msg m @@{ @@}
+                }
+                PROPERTY Never : EVENTUALLY FALSE
+                MODEL m { A = { a }; B = { b }; FAULTY = { a }; INT 0 .. 2; LINK AT MOST 3; }
+                """,
+                ExitCode.Refuted
+            )
+        );
+
+    [Fact]
     public void A_blocked_link_fails_strict()
     {
         var program = scratch.Write("Stream.mommie", Stream.Replace("Item i @@", "Item i WHERE i.value == 0 @@"));

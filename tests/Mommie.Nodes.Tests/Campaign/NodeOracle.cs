@@ -119,11 +119,10 @@ internal static class NodeOracle
 
     private static string? EarlyTimer(Modelled model, Schedule run, IReadOnlyList<Timers> timers, Action<string> count)
     {
-        // A trace shows a message only when it is taken, so it does not say when a lie arrived.
-        var hasLiars = model.Tree.Faults.Any(f => f.Kind.IsByzantine);
+        // A trace shows a message only when it is taken, so it does not say when its timer began. LinkTests covers that.
         var delays = model
             .Tree.Nodes.SelectMany(node => node.Transitions)
-            .Where(t => t.Passes is null && !(hasLiars && t.Recurrence.IsPerMessage))
+            .Where(t => t.Passes is null && !t.Recurrence.IsPerMessage)
             .ToLookup(t => t.Name, t => t.Delay?.Value);
         foreach (var (index, step) in run.Steps.Index())
         {

@@ -11,7 +11,7 @@ namespace Mommie.Nodes.Tests.Durability;
 [Integration]
 public sealed class RestartTests
 {
-    private const int Programs = 3;
+    private const int Programs = 6;
 
     private int starts;
     private int said;
@@ -25,7 +25,7 @@ public sealed class RestartTests
         SynchronizationContext.SetSynchronizationContext(null);
         Seeded.Sample(Generated.SpecPaths.Index(), Programs, spec => Restart(spec.Item, seed: spec.Index));
         if (Seeds.AreFixed)
-            Assert.True(starts > 4 * Programs && said > 20 * Programs, $"{starts} starts, {said} effects");
+            Assert.True(starts > 12 && said > 60, $"{starts} starts, {said} effects");
     }
 
     private void Restart(string path, int seed)

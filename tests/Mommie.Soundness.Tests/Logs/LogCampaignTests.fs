@@ -457,6 +457,6 @@ let tests: Test =
             for name, from in CampaignTests.kinds @ [ "with links", Random.Programs.firstLinked ] do
                 oracleTest Campaigns.Soundness Tier.quick $"are valid in every style, {name}" {
                     CampaignTests.requireKind from
-                    campaign from (if from = Random.Programs.firstTimed then 45 else 30)
+                    campaign from (if from = Random.Programs.firstTimed then 100 else 30)
                 }
         ]

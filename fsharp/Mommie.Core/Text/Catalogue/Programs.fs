@@ -287,7 +287,7 @@ let private links: CatalogueEntry list =
             "MODEL without a limit on its queues",
             "A transition with EVERY that sends on a link fills any queue, so the search needs LINK AT MOST. It has no \
              default, because a limit below the protocol's longest burst of messages would hide its bugs.",
-            "PROGRAM P\nROLE Node N;\nDURATION d;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  EVERY d @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nMODEL m { N = { a }; }"
+            "PROGRAM P\nROLE Node N;\nDURATION d;\nRECORD X { }\nLINK X;\nNODE Node IN N {\n  TRANSITION Beat EVERY d @@{ PUBLISH [ME, N, NOONE] X(); @@}\n}\nMODEL m { N = { a }; }"
         ]
 
 /// In the order of their codes.
