@@ -393,13 +393,13 @@ type Synthesiser(program: Program) =
     member val Written: Model list =
         program.Models
         |> List.filter (fun m -> conflicts m = Some 0)
-        |> List.map (Budgets.without RunBudget.Duplicates)
-        |> List.map (
+        |> List.map (fun m ->
+            let once = Budgets.without RunBudget.Duplicates m
+
             if program.Links.IsEmpty then
-                id
+                once
             else
-                Budgets.without RunBudget.Losses
-        )
+                Budgets.without RunBudget.Losses once)
 
     /// `Written`, with every placement of faults, several calls of each input, any number of lies, and no BOUND.
     member this.Widened: Model list =
