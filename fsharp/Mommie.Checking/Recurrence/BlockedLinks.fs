@@ -127,11 +127,15 @@ let find
                 then
                     found[contents.Items[0].Text] <- warning world queue contents
 
+        let mutable walked = 0
+
         // The first walk from a state meets faults, since these are what leaves stale messages. The second lets the system settle.
         for start in
             Seq.replicate 20 starts
             |> Seq.concat
             |> Seq.takeWhile (fun _ -> not walker.IsSpent) do
+            walked <- walked + 1
+
             let last (allows: StepId -> bool) (state: State) : State =
                 Seq.fold (fun _ next -> next) state (walker.From(state, allows))
 
@@ -142,6 +146,9 @@ let find
                 ] do
                 if seen.Add(fingerprint state) then
                     inspect state
+
+        if walker.IsSpent && walked < max 20 starts.Length then
+            allowance.RanOut Code
 
     try
         if Links.inUse plan.Program |> List.exists _.IsOrdered then

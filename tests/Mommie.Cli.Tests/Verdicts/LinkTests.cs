@@ -123,6 +123,14 @@ public sealed partial class LinkTests : IDisposable
         );
 
     [Fact]
+    public void A_search_for_blocked_links_that_runs_out_says_so()
+    {
+        var mutex = Repository.PathOf("specs", "LamportMutex", "LamportMutexClosed.mommie");
+        var outcome = Tool.Run("verify", mutex, "--set", "P = 2", "--budget", "warnings=1", "--verbose");
+        Assert.Matches("left out.*MOM4060", outcome.Output);
+    }
+
+    [Fact]
     public void A_blocked_link_fails_strict()
     {
         var program = scratch.Write("Stream.mommie", Stream.Replace("Item i @@", "Item i WHERE i.value == 0 @@"));
