@@ -143,11 +143,36 @@ type Translator internal (map: Parsed, language: Language) =
                 | _, all -> field, PlainJson.array (List.map PlainJson.object all)
         ]
 
+    /// Rules replace the whole line. So one of them must stand for each part that a plain log would check, or the log could pass
+    /// without it.
+    let refuseDropped (applying: Rules.Rule[]) (line: Subject) : unit =
+        let read = applying |> List.ofArray |> List.collect (fun rule -> rule.Reads line)
+
+        let isVariable (name: string) : bool =
+            world.Program.Nodes
+            |> List.exists (_.Variables >> List.exists (fun v -> v.Name = name))
+
+        let isDropped (steps: Step list, e: JsonElement) : bool =
+            match steps, e.ValueKind with
+            | [ Step.Key "state"; Step.Key name ], _ -> isVariable name
+            | [ Step.Key "state" ], JsonValueKind.Object -> e.EnumerateObject() |> Seq.exists (_.Name >> isVariable)
+            | [ Step.Key("sent" | "received" | "called" | "dropped" | "outputs" | "answers" as field) ],
+              (JsonValueKind.Object | JsonValueKind.Array) -> applying |> Array.forall (fun rule -> rule.Field <> field)
+            | _ -> false
+
+        for steps, _ in unreadParts read (Seq.head line.Layers) |> List.filter isDropped do
+            untranslatable
+                rules[0].At
+                $"no rule that applies reads the field '{describe steps}', so it would go unchecked"
+
     let byRules (usual: string option) (line: Subject) : string =
         match rules |> Array.filter (fun rule -> rule.Applies line) with
-        | [||] -> skipped
+        | [||] ->
+            refuseDropped [||] line
+            skipped
         | applying ->
             let me = nodeOf usual line
+            refuseDropped applying { line with Me = Some me }
 
             match fieldsBy applying { line with Me = Some me } with
             | [] -> skipped
@@ -294,7 +319,22 @@ type Translator internal (map: Parsed, language: Language) =
                     $"no rule of [state] that applies reads the field '{describe steps}', so it would go unchecked"
 
         let read = applying |> List.collect (fun rule -> rule.Reads state)
-        List.distinct built @ List.map passed (unreadParts read (Seq.head state.Layers))
+        let reported = Seq.head state.Layers
+
+        // That another variable's rule reads a field does not check it.
+        let variablesRead =
+            [
+                for name, _ in free do
+                    match reported.TryGetProperty name with
+                    | true, e -> [ Step.Key name ], e
+                    | _ -> ()
+            ]
+
+        let unread =
+            unreadParts read reported
+            |> List.filter (fun (steps, _) -> not (List.exists (fst >> (=) (List.truncate 1 steps)) variablesRead))
+
+        List.distinct built @ List.map passed (variablesRead @ unread)
 
     member _.Nodes: Map<string, string> = dialect.Nodes
     member _.HasRecords: bool = compiler.HasRecords

@@ -42,6 +42,17 @@ public sealed class LogMapTests : IDisposable
         Assert.Contains($"run.log({line},1,{line},1): error MOM4102", faulty.Output);
     }
 
+    [Theory]
+    [InlineData("""{"node":"p1","state":{"size":0},"sent":{"to":"p2","record":"Ship"}}""", "sent")]
+    [InlineData("""{"node":"p1","sent":{"to":"p2","record":"Ship"}}""", "sent")]
+    [InlineData("""{"node":"p1","state":{"size":0,"mode":"Busy"}}""", "state.mode")]
+    public void A_part_of_a_plain_event_that_no_rule_reads_is_an_error(string line, string field)
+    {
+        var outcome = Replay("[state]\nlength = \"state.size\"\n", line + "\n");
+        Assert.Equal(ExitCode.Input, outcome.Code);
+        Assert.Contains($"reads the field '{field}'", outcome.Output + outcome.Error);
+    }
+
     [Fact]
     public void The_translation_is_a_plain_log()
     {
@@ -166,6 +177,15 @@ public sealed class LogMapTests : IDisposable
     [InlineData("length = 'last'", """{"last":3,"length":4}""", "'length'")]
     public void A_reported_field_that_no_rule_reads_is_an_error(string rules, string state, string field) =>
         Assert.Contains(field, Read($"[state]\n{rules}").State(JsonElement.Parse(state), "p1").Problem?.Message);
+
+    [Fact]
+    public void A_reported_variable_is_checked_although_another_rule_reads_it() =>
+        Assert.Equal(
+            ["""{"length":4,"mode":"Busy"}"""],
+            Read("[state]\nlength = 'IF mode == Busy THEN 4 ELSE 0'")
+                .State(JsonElement.Parse("""{"mode":"Busy"}"""), "p1")
+                .Objects
+        );
 
     [Fact]
     public void A_reported_variable_needs_no_rule() =>
