@@ -9,6 +9,7 @@ open Mommie.Induction.Formulas
 open Mommie.Induction.Vocabulary
 open Mommie.Induction.Kinds
 open Mommie.Induction.Templates
+open Mommie.Induction.Catalogues
 open Mommie.Induction.Frames
 
 type Feature =

@@ -7,6 +7,7 @@ open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.Kinds
 open Mommie.Induction.Templates
+open Mommie.Induction.Catalogues
 
 type Premises =
     {

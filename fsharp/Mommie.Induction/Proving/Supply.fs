@@ -12,7 +12,7 @@ open Mommie.Induction.Candidates
 /// The searches over all frames of a program.
 let searchesOf (problem: Problem) (samples: Samples) : FrameSearch list =
     let program = problem.System.Program
-    let catalogue = Templates.catalogueOf problem.System
+    let catalogue = Catalogues.catalogueOf problem.System
     let kinds = Kinds.Kinds(termsOf problem.System)
 
     [
