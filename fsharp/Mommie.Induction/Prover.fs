@@ -27,9 +27,15 @@ type private Goal =
         Clock: Stopwatch
     }
 
-let private supplyOf (problem: Problem) (written: Candidate list) (lemmas: Lemmas) : Supply.Supply =
-    match lemmas with
-    | Lemmas.Written _ -> Supply.Supply(problem.Theory, written, [], ClauseSearch.Samples(lazy [||]))
+/// The claim as the checker knows it.
+let private goalOfRuns (claim: Claim) : Mommie.Checking.Refutation.Goal =
+    match claim with
+    | Claim.Invariant name -> Mommie.Checking.Refutation.Goal.Invariant name
+    | Claim.NoErrors -> Mommie.Checking.Refutation.Goal.NoErrors
+
+let private supplyOf (source: Program) (problem: Problem) (written: Candidate list) (request: Request) : Supply.Supply =
+    match request.Lemmas with
+    | Lemmas.Written _ -> Supply.Supply(problem.Theory, written, [], Samples.none ())
     | Lemmas.Stored text ->
         let stored =
             [
@@ -37,7 +43,7 @@ let private supplyOf (problem: Problem) (written: Candidate list) (lemmas: Lemma
                     Candidate(problem.Theory, lemma.Formula, Origin.Stored lemma.Template, lemma.From, 10)
             ]
 
-        Supply.Supply(problem.Theory, written @ stored, [], ClauseSearch.Samples(lazy [||]))
+        Supply.Supply(problem.Theory, written @ stored, [], Samples.none ())
     | Lemmas.Inferred collect ->
         let texts =
             termsOf problem.System
@@ -45,16 +51,26 @@ let private supplyOf (problem: Problem) (written: Candidate list) (lemmas: Lemma
             |> List.filter _.Meaning.IsText
             |> List.distinct
 
+        let convert = SampledStates.convert problem.System.Program problem.Universe texts
+
         let samples =
-            ClauseSearch.Samples(
-                lazy (SampledStates.convert problem.System.Program problem.Universe texts (collect ()))
-            )
+            Samples.Samples(fun batch ->
+                convert (
+                    if batch = 0 then
+                        collect ()
+                    else
+                        Mommie.Checking.Sampling.further batch problem.Stop source
+                ))
 
         let provenance =
-            Provenance.lemmasOf problem.System
-            |> List.map (fun formula -> Candidate(problem.Theory, formula, Origin.Provenance, "", 28))
+            [
+                for _, formula in Provenance.totalMaps problem.System -> formula, 6
+                for formula in Provenance.lemmasOf problem.System -> formula, 28
+            ]
+            |> List.map (fun (formula, cost) -> Candidate(problem.Theory, formula, Origin.Provenance, "", cost))
 
-        Supply.Supply(problem.Theory, written @ provenance, Supply.searchesOf problem samples, samples)
+        let harmful = Refiring.harmful problem.Stop source (List.map goalOfRuns request.Claims)
+        Supply.Supply(problem.Theory, written @ provenance, Supply.searchesOf problem samples harmful, samples)
 
 /// Runs one phase under its time limit.
 let private within (problem: Problem) (request: Request) (limit: TimeSpan) (work: unit -> 'a) : 'a =
@@ -199,7 +215,7 @@ let private checkWritten (sessions: Session list) (request: Request) (aids: Aids
         Doubtful = []
     }
 
-let private decide (sessions: Session list) (request: Request) (judge: Certificates.Judge) : Result =
+let private decide (source: Program) (sessions: Session list) (request: Request) (judge: Certificates.Judge) : Result =
     let problem = sessions.Head.Problem
 
 
@@ -211,7 +227,7 @@ let private decide (sessions: Session list) (request: Request) (judge: Certifica
 
     let supply =
         within problem request (allowance request.TimeLimit) (fun () ->
-            supplyOf problem (List.map snd written) request.Lemmas)
+            supplyOf source problem (List.map snd written) request)
 
     let scheduler = Scheduler.Scheduler(problem, supply, sessions)
 
@@ -284,7 +300,7 @@ let private withoutVacuous (request: Request) (doubtful: Premise list) (result: 
             Doubtful = doubtful
         }
 
-let private attempt (sessions: Session list) (request: Request) : Result =
+let private attempt (source: Program) (sessions: Session list) (request: Request) : Result =
     let problem = sessions.Head.Problem
     use patience = limited request.Cancel (allowance request.TimeLimit / 2.0)
 
@@ -301,7 +317,7 @@ let private attempt (sessions: Session list) (request: Request) : Result =
 
         match request.Lemmas with
         | Lemmas.Written aids -> checkWritten sessions request aids (judge aids)
-        | _ -> decide sessions request (judge unaided)
+        | _ -> decide source sessions request (judge unaided)
         |> withoutVacuous request evidence.Doubtful
 
 let private proveAll (solver: ISolver) (written: Program) (request: Request) : Result =
@@ -325,7 +341,7 @@ let private proveAll (solver: ISolver) (written: Program) (request: Request) : R
         problem.Stop <- request.Cancel
         // fsharplint:disable-next-line RedundantNewKeyword
         sessions.AddRange(List.init (max 1 request.Workers) (fun _ -> new Session(problem)))
-        attempt (List.ofSeq sessions) request
+        attempt written (List.ofSeq sessions) request
 
     try
         try

@@ -15,6 +15,7 @@ open Mommie.Checking.Swarm
 
 let private maxSamples = 3600
 let private maxWrittenModels = 3
+let private laterModels: int = 5
 let private maxLength = 160
 
 /// The work for each transition of the program, over all instances; a unit takes about half a microsecond.
@@ -96,31 +97,44 @@ let private samples (started: Started) (runs: Run list) : Sample list =
             Published = statements started.World run.State
         })
 
-/// The written MODELs, widened, and one synthesised MODEL of each shape.
-let private instances (program: Program) : Model list =
+/// The written MODELs, widened, and one synthesised MODEL of each shape. Each round has other constants.
+let private instances (round: int) (program: Program) : Model list =
     let synthesiser = Instances.Synthesiser program
 
-    List.truncate maxWrittenModels synthesiser.Widened
-    @ List.choose synthesiser.Instance [ 0 .. Instances.shapes - 1 ]
+    let synthesised =
+        List.choose synthesiser.Instance [ round * Instances.shapes .. (round + 1) * Instances.shapes - 1 ]
 
-/// A percentage of `collect`. `observer` is asked once for each instance, and its result sees every event there.
-let internal observed
+    // What the first round has missed is a rare order of events, and walks find those sooner among few nodes.
+    let sizeOf (model: Model) : int =
+        model.Principals |> List.fold (fun most (_, members) -> max most members.Length) 0
+
+    let middling =
+        synthesised |> List.sortBy (fun model -> abs (sizeOf model - 3)) |> List.truncate laterModels
+
+    List.truncate maxWrittenModels synthesiser.Widened
+    @ if round = 0 then synthesised else middling
+
+let private ofRound
+    (round: int)
     (observer: Started -> Event -> unit)
     (percent: int)
     (cancel: CancellationToken)
     (program: Program)
     : Sample list =
-    let models = instances program
+    let models = instances round program
     let transitions = program.Nodes |> List.sumBy _.Transitions.Length
 
     let effort =
         effortPerTransition * int64 (Math.Clamp(transitions, 3, 16)) * int64 percent
         / 100L
 
-    let dice = Dice(0L, 0L)
+    let dice = Dice(int64 round, 0L)
 
     let explore (walker: Walker) : Sample list =
         let observe = observer walker.Started
+
+        if round > 0 then
+            walker.SeekPairs()
 
         // Weighted reservoir sampling: the states with the highest random priority are kept.
         let kept = PriorityQueue<Run, int>()
@@ -142,12 +156,20 @@ let internal observed
     models
     |> List.indexed
     |> List.collect (fun (index, model) ->
-        Walker.Of(program, model, int64 index, cancel)
+        Walker.Of(program, model, int64 (101 * round + index), cancel)
         |> Option.map explore
         |> Option.defaultValue [])
     |> List.map (fun sample -> dice.Below Int32.MaxValue, sample)
     |> List.sortBy fst
     |> List.map snd
+
+/// A percentage of `collect`. `observer` is asked once for each instance, and its result sees every event there.
+let internal observed: (Started -> Event -> unit) -> int -> CancellationToken -> Program -> Sample list =
+    ofRound 0
+
+/// As many samples again as `collect` has, from other instances and walks in each round. Rounds count from 1.
+let further (round: int) (cancel: CancellationToken) (program: Program) : Sample list =
+    ofRound round (fun _ -> ignore) 100 cancel (Lowering.numbered program)
 
 /// A few thousand reachable states, in random order. Unless cancelled, the result depends on the program alone.
 let collect (cancel: CancellationToken) (program: Program) : Sample list =

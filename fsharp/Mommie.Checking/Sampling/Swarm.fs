@@ -157,7 +157,12 @@ type Walker
     let scheduler = Scheduler(world, moves)
 
     /// By profile, and by `spread`: a watcher needs nodes that disagree, for the bodies that combine a quorum's values.
-    let archive = Archive<Run> [| 1L; (if watcher.IsSome then 3L else 1L) |]
+    /// A walker that seeks pairs has those too.
+    let archive = Archive<Run> [| 1L; (if watcher.IsSome then 3L else 1L); 6L |]
+
+    let pairs = StatementPairs.Pairs world
+    let pairsSeen = HashSet<uint64>()
+    let mutable seeksPairs = false
 
     let initialStates = Dictionary<Value * Value, State list>()
     let mutable work = 0L
@@ -321,6 +326,15 @@ type Walker
 
         next
 
+    let hasNewPair (run: Run) : bool =
+        let features =
+            run.Last |> Option.fold (fun _ (_, before) -> pairs.Of(before.State, run.State)) []
+
+        for feature in features do
+            archive.Add(2, feature, run, run.Length)
+
+        not (List.filter pairsSeen.Add features).IsEmpty
+
     let record (run: Run) (isLast: bool) (report: Event -> unit) : unit =
         work <- work + 10L
 
@@ -331,7 +345,8 @@ type Walker
                 archive.Add(0, profile, run, run.Length)
                 archive.Add(1, spread world run.State, run, run.Length)
 
-            report (Event.Reached(run, profiles.Add profile || isLast))
+            let isNew = if seeksPairs then hasNewPair run else profiles.Add profile
+            report (Event.Reached(run, isNew || isLast))
 
     /// A walker for the MODEL, unless the MODEL cannot be run.
     static member Of(program: Program, model: Model, seed: int64, cancel: CancellationToken) : Walker option =
@@ -356,6 +371,9 @@ type Walker
         | Interrupted -> None
 
     member _.Started: Started = started
+
+    /// From now on, favours states with a new kind of pair of statements, and calls those notable.
+    member _.SeekPairs() : unit = seeksPairs <- true
 
     /// Takes walks of at most `maxLength` steps until about `effort` units of work are done, or no new states turn up.
     member _.Explore(effort: int64, maxLength: int, report: Event -> unit) : unit =

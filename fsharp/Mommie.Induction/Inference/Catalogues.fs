@@ -6,10 +6,8 @@ open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.Vocabulary
-open Mommie.Induction.Context
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Templates
-open Mommie.Induction.QuorumTemplates
 
 type Catalogue =
     {
@@ -24,22 +22,20 @@ type Catalogue =
         Quorums: Template list
         /// quorums of nodes that have published a record, or whose state still lets them
         PotentialQuorums: Template list
+        Rankings: Rankings.Ranking list
         /// closed terms that do not read the state
         Constants: Term list
+        /// what it adds to the cost of a lemma that it uses a template
+        Surcharge: Template -> int
     }
 
-/// Fired instances mostly repeat what the statements say, and a quorum whose issuers may differ says little, so
-/// lemmas about them are tried later.
-let surcharge (template: Template) : int =
-    if
-        template.Body.Op.IsApply
-        && symbolsOf template.Body |> List.exists _.Meaning.IsFired
-    then
-        4
-    elif template.Body.Op.IsAtLeast && template.Body.Arguments[0].HasBinder then
-        10
-    else
-        0
+/// Fired instances mostly repeat what the statements say, and a quorum whose issuers may differ says little, so lemmas
+/// about them are tried later. Those about a transition that may as well fire twice come last.
+let private surcharge (isHarmful: Symbol -> bool) (template: Template) : int =
+    match template.Body.Op with
+    | Op.Apply symbol when symbol.Meaning.IsFired -> if isHarmful symbol then 4 else 16
+    | Op.AtLeast _ when template.Body.Arguments[0].HasBinder -> 10
+    | _ -> 0
 
 /// Membership in the sets that a relation's arguments, or a map's values, are.
 let private nested (relation: Template) (collections: Term list) : Template list =
@@ -57,12 +53,15 @@ let private nested (relation: Template) (collections: Term list) : Template list
             | _ -> ()
     ]
 
-let private relationsOf (program: Program) (symbols: Symbol list) : Template list =
+/// The keys of a total map say no more than the role does.
+let private relationsOf (program: Program) (total: Symbol list) (symbols: Symbol list) : Template list =
     [
         for symbol in List.filter (isRelation program) symbols do
             let relation = ofSymbol program symbol
             let arguments = List.map variable relation.Holes
-            yield relation
+
+            if not (List.contains symbol total) then
+                yield relation
 
             match symbol.Meaning with
             | Meaning.Keys(role, name) ->
@@ -74,20 +73,15 @@ let private relationsOf (program: Program) (symbols: Symbol list) : Template lis
             | _ -> ()
     ]
 
-/// A statement in transit: it is published, and not yet consumed by a transition that only refraction holds back.
-let private pendingStatement (step: Step) : Template option =
-    let applying (select: Meaning -> bool) (formula: Term) : Term list =
-        subterms formula
-        |> List.filter (fun term ->
-            match term.Op with
-            | Op.Apply symbol -> select symbol.Meaning
-            | _ -> false)
+/// A statement in transit: it is published, and not yet consumed by a transition that must not fire twice.
+let private pendingStatement (isHarmful: Symbol -> bool) (step: Step) : Template option =
+    let isFired (term: Term) : bool =
+        match term.Op with
+        | Op.Apply symbol -> symbol.Meaning.IsFired && isHarmful symbol
+        | _ -> false
 
-    match
-        applying _.IsFired step.Guard,
-        applying (fun meaning -> meaning.IsPublished || meaning.IsAddressed) step.Evidence
-    with
-    | [ fired ], [ statement ] when not step.Evidence.HasBinder && (applying _.IsVariable step.Guard).IsEmpty ->
+    match List.filter isFired (subterms step.Guard), statementsOf step.Evidence with
+    | [ fired ], [ statement ] when not step.Evidence.HasBinder ->
         let me = step.Parameters.Head
         let holes = List.distinct (statement.Free @ [ me ])
 
@@ -126,7 +120,8 @@ let private functionsIn (terms: Term list) : Template list =
             | Op.Apply symbol when not (isRigid term) ->
                 match symbol.Meaning with
                 | Meaning.Pure _
-                | Meaning.RoleAt _ -> generalise isValue term
+                | Meaning.RoleAt _
+                | Meaning.RolePosition _ -> generalise isValue term
                 | Meaning.Above _ -> generalise (isRigid >> not) term
                 | Meaning.Contains
                 | Meaning.Lookup when isRigid term.Arguments[0] -> generalise isValue term
@@ -150,46 +145,29 @@ let private constantsIn (program: Program) (terms: Term list) : Term list =
     |> List.filter (_.Sort >> isCollection >> not)
     |> List.distinct
 
-let catalogueOf (system: TransitionSystem) : Catalogue =
+/// `harmful` has the transitions that must not fire twice.
+let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : Catalogue =
     let program = system.Program
     let terms = termsOf system |> List.collect subterms
     let symbols = stateSymbols program
+    let quorums, potential = QuorumTemplates.quorumsOf system terms
 
-    let logs =
-        List.map (fun (step: Step) -> step.Log) system.Steps
-        @ List.map (fun (invariant: Invariant) -> invariant.Log) system.Invariants
-
-    let statementQuorums =
-        [
-            for log in logs do
-                for quorum in log.Quorums do
-                    if quorum.Formula.Op.IsAtLeast then
-                        statementQuorum quorum
-        ]
-        |> distinctTemplates
-
-    let agreeing = List.collect agreeingQuorums system.Steps
+    let isHarmful (symbol: Symbol) : bool =
+        harmful |> List.exists (fun name -> symbol.Meaning = Meaning.Fired name)
 
     {
         Relations =
-            distinctTemplates (List.choose pendingStatement system.Steps)
-            @ relationsOf program symbols
+            distinctTemplates (List.choose (pendingStatement isHarmful) system.Steps)
+            @ relationsOf program (List.map fst (Provenance.totalMaps system)) symbols
         Variables =
             symbols
             |> List.filter (isRelation program >> not)
             |> List.map (ofSymbol program)
-        Functions = distinctTemplates (functionsIn terms)
+        Functions = distinctScalar (functionsIn terms)
         NodeStates = List.choose (nodeState program) symbols
-        Quorums =
-            distinctTemplates (
-                statementQuorums
-                @ agreeing
-                @ (terms |> List.filter _.Op.IsAtLeast |> List.collect stateQuorums)
-            )
-        PotentialQuorums =
-            distinctTemplates (
-                List.choose (potentialQuorum system false) statementQuorums
-                @ List.choose (potentialQuorum system true) agreeing
-            )
+        Quorums = quorums
+        PotentialQuorums = potential
+        Rankings = Rankings.rankingsIn terms
         Constants = constantsIn program terms
+        Surcharge = surcharge isHarmful
     }

@@ -13,6 +13,7 @@ open Mommie.Induction.Sessions
 open Mommie.Induction.Frames
 open Mommie.Induction.Features
 open Mommie.Induction.HittingSets
+open Mommie.Induction.Samples
 
 /// A feature without a value is in neither set.
 type private Vector = { True: Bits; False: Bits }
@@ -28,23 +29,6 @@ let private guessesPerRow: int = 60
 
 /// Most guesses are never relied on, so they are tested on this many states only.
 let private screeningSamples: int = 400
-
-/// The sampled states. Those that have refuted a guess are tried first.
-[<Sealed>]
-type Samples(structures: Lazy<Lazy<Structure>[]>) =
-    let mutable useful: Structure list = []
-
-    member _.TryPick(most: int, pick: Structure -> 'a option) : 'a option =
-        let remember (structure: Lazy<Structure>) : 'a option =
-            let found = pick structure.Value
-
-            if found.IsSome then
-                useful <- structure.Value :: useful
-
-            found
-
-        List.tryPick pick useful
-        |> Option.orElseWith (fun () -> structures.Value |> Seq.truncate most |> Seq.tryPick remember)
 
 /// The search over one frame. Threads take turns.
 [<Sealed>]
@@ -118,7 +102,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             ]
         )
 
-    let sampledViolation (most: int) (literals: Literal list) : Vector option =
+    let sampledViolation (first: int, most: int) (literals: Literal list) : Vector option =
         let query = Query(problem.Compiler false, vars, violationOf literals)
 
         let violation (structure: Structure) : Vector option =
@@ -128,7 +112,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
                 inSample.Value.At(structure, assignment.Values)
                 vectorOf inSample.Value.Value)
 
-        samples.TryPick(most, violation)
+        samples.TryPick(first, most, violation)
 
     /// Records a vector that falsifies the literals, whatever its computed values say of them.
     let exclude (vectors: ResizeArray<Vector>) (literals: Literal list) (vector: Vector) : unit =
@@ -166,7 +150,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
         | Some chosen when guesses > 0 ->
             let literals = [ for index in chosen -> index, has target.False index ]
 
-            match sampledViolation screeningSamples literals with
+            match sampledViolation (0, screeningSamples) literals with
             | None -> Some literals
             | Some vector ->
                 exclude positives.Value literals vector
@@ -217,10 +201,10 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             |> Seq.truncate 2
             |> List.ofSeq)
 
-    /// Whether some sampled state violates a clause that `Separate` returned.
-    member this.IsRefuted(literals: Literal list) : bool =
+    /// Whether some sampled state violates a clause that `Separate` returned. Those before `first` are known not to.
+    member this.IsRefuted(literals: Literal list, first: int) : bool =
         lock this (fun () ->
-            let violation = sampledViolation System.Int32.MaxValue literals
+            let violation = sampledViolation (first, System.Int32.MaxValue) literals
             violation |> Option.iter (exclude positives.Value literals)
             violation.IsSome)
 

@@ -34,6 +34,7 @@ let private wildcardCost: int = 4
 let private negationCost: int = 3
 let private shiftCost: int = 8
 let private instancesPerTemplate: int = 120
+let private rankedRows: int = 14
 
 let private fits (sort: Sort) (kind: Place option) (operand: Operand) : bool =
     operand.Term.Sort = sort
@@ -67,7 +68,7 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
             | _ when depth = 0 || whole.Term.Op.IsConstruct -> []
             | Sort.Record _
             | Sort.Tuple _ -> List.map (operand whole.Cost) (components program whole.Term)
-            | Sort.Option item -> [ operand (whole.Cost + 1) (select (someOf item) 0 whole.Term) ]
+            | Sort.Option item -> [ operand (whole.Cost + 3) (select (someOf item) 0 whole.Term) ]
             | Sort.Seq _ -> [ operand (whole.Cost + 1) (length whole.Term) ]
             | _ -> []
 
@@ -118,6 +119,15 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
                     |> List.filter _.Term.Op.IsConstruct
         ]
 
+    // A node's variables are mostly tied to its own statements, and seldom to those of a third party.
+    let readCost = if premises.Facts.Length > 1 && premises.Cost > sameNodeCost then 2 else 1
+
+    let viaField (node: Operand) : Operand =
+        if node.Term.Sort.IsPrincipal && node.Term.Op.IsSelect then
+            { node with Cost = node.Cost + 2 }
+        else
+            node
+
     let operands =
         let keys =
             catalogue.Variables
@@ -127,7 +137,8 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
             |> List.collect (composites given)
 
         let state =
-            catalogue.Variables |> List.collect (applications (given @ constants @ keys) 1)
+            catalogue.Variables
+            |> List.collect (applications (List.map viaField given @ constants @ keys) readCost)
 
         let mapped = catalogue.Functions |> List.collect (applications (given @ state) 2)
 
@@ -176,7 +187,7 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
     let instances (mostOpen: int) (mayBeNegated: bool) (template: Template) : Feature list =
         [
             for arguments, filling in cheapestRows instancesPerTemplate (List.map (fillers template) template.Holes) do
-                let cost = filling + surcharge template
+                let cost = filling + catalogue.Surcharge template
                 let pairs = List.zip template.Holes arguments
 
                 let opened =
@@ -213,9 +224,12 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
     let comparisons (a: Operand) (b: Operand) : Feature list =
         let cost = a.Cost + b.Cost
 
+        let isOrdered =
+            a.Term.Sort.IsInt && (b.Term.Op.IsNumber || Option.forall kinds.IsOrdered a.Kind)
+
         [
-            feature (if a.Term.Sort.IsInt then cost + 1 else cost) (equal a.Term b.Term)
-            if a.Term.Sort.IsInt then
+            feature (if isOrdered then cost + 1 else cost) (equal a.Term b.Term)
+            if isOrdered then
                 feature cost (atMost a.Term b.Term)
                 feature cost (atMost b.Term a.Term)
 
@@ -246,12 +260,35 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
                          else
                              [ states.Head ]) -> feature (max 0 (subject.Cost - 1)) (equal term state)
             ]
+        | Sort.Option item ->
+            let content = operand 0 (select (someOf item) 0 term)
+
+            [
+                yield feature (max 0 (subject.Cost - 1)) (equal term (construct (nilOf item) []))
+                for other in List.filter (fits item content.Kind) operands do
+                    if other.Term <> content.Term then
+                        yield feature (subject.Cost + other.Cost) (equal term (construct (someOf item) [ other.Term ]))
+            ]
         | sort ->
             [
                 for constructor in constructorsOf program sort do
                     if constructor.Fields.IsEmpty then
                         feature (max 0 (subject.Cost - 1)) (equal term (construct constructor []))
             ]
+
+    /// Each way to rank one choice of operands below another.
+    let ranked (ranking: Rankings.Ranking) : Feature list =
+        let column (part: Var, examples: Term list) : (Term * int) list =
+            let kind = examples |> List.tryPick (fun example -> kinds.Of(yes, example))
+            [ for found in List.filter (fits part.Sort kind) operands -> found.Term, found.Cost ]
+
+        let rows = cheapestRows rankedRows (List.map column ranking.Parts)
+
+        [
+            for (low, lowCost), (high, highCost) in List.allPairs rows rows do
+                if List.forall2 (<>) low high then
+                    feature (lowCost + highCost + low.Length - 1) (ranking.Precedes(low, high))
+        ]
 
     member _.Build() : Feature list =
         [
@@ -269,7 +306,10 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
                 catalogue.NodeStates
                 |> List.collect (instances 1 false)
                 |> List.filter (fun found -> found.Atom.Op.IsExists)
-            yield! catalogue.Quorums |> List.collect (instances 1 false)
+            yield! List.collect ranked catalogue.Rankings
+
+            for quorum in catalogue.Quorums do
+                yield! instances (max 1 (quorum.Holes.Length - 1)) false quorum
         ]
 
 /// The literal FALSE. A lemma about one fact pays for it if it mentions no essential variable.

@@ -19,6 +19,9 @@ type Premises =
     member this.Variables: Var list = this.Facts |> List.collect _.Holes |> List.distinct
     member this.Formula: Term = conj (List.map _.Body this.Facts)
 
+/// Of two facts about one node.
+let sameNodeCost: int = 4
+
 let private copy (fact: Template) : Template =
     let holes = List.map renamed fact.Holes
 
@@ -79,6 +82,7 @@ let essentialVariables (premises: Premises) : Var list list =
         for fact in premises.Facts do
             match fact.Body.Op, List.except [ fact ] premises.Facts with
             | Op.Apply symbol, _ when symbol.Meaning.IsAddressed -> [ fact.Holes[1] ]
+            | _, [ other ] when fact.Holes.Length > 1 -> List.except other.Holes fact.Holes.Tail
             | _, [ other ] -> List.except other.Holes fact.Holes
             | _ when fact.Holes.Length > 1 -> fact.Holes.Tail
             | _ -> ()
@@ -90,7 +94,7 @@ let premisesOf (program: Program) (kinds: Kinds) (catalogue: Catalogue) : Premis
     let premises (cost: int) (all: Template list) : Premises =
         {
             Facts = all
-            Cost = cost + List.sumBy surcharge all
+            Cost = cost + List.sumBy catalogue.Surcharge all
         }
 
     [
@@ -100,12 +104,12 @@ let premisesOf (program: Program) (kinds: Kinds) (catalogue: Catalogue) : Premis
 
             for second in List.map copy facts[index..] do
                 for sameNode in Option.toList (joined kinds first second) do
-                    premises 4 [ first; sameNode ]
+                    premises sameNodeCost [ first; sameNode ]
 
                 premises 7 [ first; second ]
 
             for quorum in catalogue.PotentialQuorums do
-                premises 7 [ first; copy quorum ]
+                premises (if isStatement first.Body then 7 else 10) [ first; copy quorum ]
 
             for role in (if fact.Body.ReadsState then [] else roleFacts program) do
                 premises 7 [ first; copy role ]

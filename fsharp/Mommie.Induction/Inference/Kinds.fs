@@ -4,6 +4,7 @@ module internal Mommie.Induction.Kinds
 open System.Collections.Generic
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
+open Mommie.Induction.TransitionSystem
 
 /// Somewhere a value can be.
 [<RequireQualifiedAccess>]
@@ -68,37 +69,106 @@ let private flowsOf (term: Term) : (Place * Term) list =
     | Op.Construct constructor -> into (fun index -> Place.Field(constructor.Sort, index))
     | _ -> []
 
-/// The classes of places. Safe to read from several threads.
+/// Disjoint sets of places.
 [<Sealed>]
-type Kinds(terms: Term list) =
+type private Classes() =
     let parents = Dictionary<Place, Place>(HashIdentity.Structural)
-    let literals = ResizeArray<Place * int64>()
-    let counters = ResizeArray<Place>()
 
-    let rec root (place: Place) : Place =
+    member this.Root(place: Place) : Place =
         match parents.TryGetValue place with
-        | true, parent -> root parent
+        | true, parent -> this.Root parent
         | _ -> place
 
-    let relate (places: Place list) (values: int64 list) : unit =
+    member this.Unite(places: Place list) : unit =
         for place in places do
-            literals.AddRange [ for value in values -> place, value ]
+            if this.Root place <> this.Root places.Head then
+                parents[this.Root place] <- this.Root places.Head
 
-            if root place <> root places.Head then
-                parents[root place] <- root places.Head
+/// The equations by which steps store integers, each with its target first.
+let private assignmentsOf (system: TransitionSystem) : HashSet<Term> =
+    HashSet
+        [
+            for symbol, update in system.Initial :: system.Steps |> List.collect _.Updates do
+                let targets = List.map Formulas.variable update.Parameters
+
+                if symbol.Result.IsInt then
+                    Term(Op.Equal, [| Formulas.apply symbol targets; update.Value |], Sort.Bool)
+
+                for term in subterms update.Value do
+                    if term.Op.IsEqual && term.Arguments[0].Sort.IsInt && List.contains term.Arguments[0] targets then
+                        term
+        ]
+
+/// The classes whose order matters: those that flow into a comparison or a sum, and mere copies of them. The rest is data,
+/// such as a value that circulates between proposers and acceptors, even if it began as somebody's ballot.
+let private orderedAmong (compared: Place list) (flows: (Place * Place) list) : HashSet<Place> =
+    let ordered = HashSet compared
+
+    let rec saturate (next: unit -> Place list) : unit =
+        if not (List.filter ordered.Add (next ())).IsEmpty then
+            saturate next
+
+    saturate (fun () -> flows |> List.filter (snd >> ordered.Contains) |> List.map fst)
+
+    saturate (fun () ->
+        List.groupBy snd flows
+        |> List.filter (snd >> List.forall (fst >> ordered.Contains))
+        |> List.map fst)
+
+    ordered
+
+/// The classes of places. Safe to read from several threads.
+[<Sealed>]
+type Kinds(system: TransitionSystem) =
+    let classes = Classes()
+    let root = classes.Root
+    let literals = ResizeArray<Place * int64>()
+    let counters = ResizeArray<Place>()
+    let compared = ResizeArray<Place>()
+    let flows = ResizeArray<Place * Place>()
+
+    let relate (places: Place list) (values: int64 list) : unit =
+        literals.AddRange(List.allPairs places values)
+        classes.Unite places
+
+    let assign (targets: Place list) (value: Term) : unit =
+        relate targets (literalsOf value)
+        flows.AddRange(List.allPairs (placesOf value) targets)
 
     do
-        for term in List.collect subterms terms do
+        let assignments = assignmentsOf system
+
+        for term in List.collect subterms (termsOf system) do
             let operands = List.ofArray term.Arguments
 
             for place, argument in flowsOf term do
-                relate (place :: placesOf argument) (literalsOf argument)
+                if term.Op.IsConstruct && argument.Sort.IsInt then
+                    assign [ place ] argument
+                else
+                    relate (place :: placesOf argument) (literalsOf argument)
 
-            match term.Op with
-            | Op.Equal
-            | Op.LessOrEqual -> relate (List.collect placesOf operands) (List.collect literalsOf operands)
-            | Op.Add when operands[1].Op.IsNumber -> counters.AddRange(placesOf term)
+            match term.Op, operands with
+            | Op.Equal, [ target; value ] when assignments.Contains term -> assign (placesOf target) value
+            | (Op.Equal | Op.LessOrEqual), _ ->
+                relate (List.collect placesOf operands) (List.collect literalsOf operands)
+            | Op.Add, [ _; offset ] when offset.Op.IsNumber -> counters.AddRange(placesOf term)
             | _ -> ()
+
+            if term.Op.IsLessOrEqual || term.Op.IsAdd then
+                compared.AddRange(List.collect placesOf operands)
+
+    let ordered: HashSet<Place> =
+        let between =
+            [ for source, target in flows -> root source, root target ]
+            |> List.filter (fun (source, target) -> source <> target)
+
+        let found = orderedAmong (List.map root (List.ofSeq compared)) between
+
+        for source, target in between do
+            if found.Contains source = found.Contains target then
+                classes.Unite [ source; target ]
+
+        HashSet(Seq.map root found)
 
     let literalsByKind =
         literals
@@ -127,3 +197,6 @@ type Kinds(terms: Term list) =
 
     /// Whether the program adds a number to values of this kind.
     member _.IsCounted(kind: Place) : bool = counted.Contains kind
+
+    /// Whether it matters which of two values of this kind is greater.
+    member _.IsOrdered(kind: Place) : bool = ordered.Contains kind

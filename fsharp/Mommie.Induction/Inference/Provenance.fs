@@ -29,6 +29,8 @@ let rec private lasting (grows: Symbol -> bool) (forgotten: Var list) (formula: 
     | Op.And, operands -> conj (List.map keep (List.ofArray operands))
     | Op.Or, operands -> disj (List.map keep (List.ofArray operands))
     | Op.Exists vars, [| body |] -> exists vars (keep body)
+    | Op.Not, [| inner |] when inner.Op.IsExists ->
+        forall (boundBy inner.Op) (keep (neg inner.Arguments[0]))
     | Op.AtLeast _, [| body; size |] when isPlain size && (keep body).ReadsState -> recounted formula (keep body) size
     | Op.Apply symbol, arguments when symbol.IsState && grows symbol ->
         let hidden =
@@ -77,6 +79,28 @@ let private originsIn
 
     let deadlines = earlier |> List.filter (_.Sort >> Orders.isState program)
     exists (step.Parameters @ earlier) (lasting grows (collections @ deadlines) facts)
+
+/// The maps that have every member of a role as a key from the start, each with the lemma that says so.
+let totalMaps (system: TransitionSystem) : (Symbol * Term) list =
+    let isAboutRoles (formula: Term) : bool =
+        symbolsOf formula
+        |> List.forall (fun symbol -> symbol.Meaning.IsRole || symbol.Meaning.IsByzantine)
+
+    [
+        for symbol, update in system.Initial.Updates do
+            let keys = Templates.ofSymbol system.Program symbol
+            let initial = substitute (List.zip update.Parameters (List.map variable keys.Holes)) update.Value
+
+            if
+                symbol.Meaning.IsKeys
+                && growsOnly system symbol
+                && (List.last symbol.Parameters).IsPrincipal
+                && initial.Free.Length = keys.Holes.Length
+                && isAboutRoles initial
+                && not (subterms initial |> List.exists _.Op.IsEqual)
+            then
+                symbol, forall keys.Holes (implies initial keys.Body)
+    ]
 
 /// One lemma for each relation. Like any other candidate, they are proved before they count.
 let lemmasOf (system: TransitionSystem) : Term list =

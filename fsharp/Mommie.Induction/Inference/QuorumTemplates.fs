@@ -1,10 +1,10 @@
 /// The quorums that a lemma may mention.
 module internal Mommie.Induction.QuorumTemplates
 
+open Mommie.Core.Model.Tree
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
-open Mommie.Induction.Vocabulary
 open Mommie.Induction.Context
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Templates
@@ -17,16 +17,19 @@ let rec private unquantified (formula: Term) : Term =
     | Op.Or -> rebuild formula.Op Sort.Bool (List.map unquantified (List.ofArray formula.Arguments))
     | _ -> formula
 
-let statementQuorum (quorum: QuorumUse) : Template =
+let private statementQuorum (quorum: QuorumUse) : Template =
     let fields = List.choose id quorum.Fields |> List.filter (isRigid >> not)
     generalise (fun term -> isValue term || List.contains term fields) quorum.Formula
 
 /// A step that counts the equal values in a quorum's map: quorums that agree on the record, for each of its thresholds.
-let agreeingQuorums (step: Step) : Template list =
+let private agreeingQuorums (step: Step) : Template list =
+    let readsMap (count: Term) : bool =
+        count.Free |> List.exists _.Sort.IsMap
+
     let thresholds =
         [
             for term in List.collect subterms (step.Guard :: [ for _, update in step.Updates -> update.Value ]) do
-                if term.Op.IsAtLeast && isRigid term.Arguments[1] then
+                if term.Op.IsAtLeast && isRigid term.Arguments[1] && readsMap term then
                     measureOf term, term.Arguments[1]
         ]
 
@@ -42,8 +45,8 @@ let agreeingQuorums (step: Step) : Template list =
                         }
     ]
 
-/// For each threshold that a set in the state is compared with: the set reaches it.
-let stateQuorums (quorum: Term) : Template list =
+/// For each threshold that a set in the state is compared with: the membership, and that the set reaches the threshold.
+let private countedSets (quorum: Term) : (Term * Term) list =
     let principal = (boundBy quorum.Op).Head
 
     let roles =
@@ -62,47 +65,89 @@ let stateQuorums (quorum: Term) : Template list =
                     && Array.last atom.Arguments = variable principal
                     && isRigid quorum.Arguments[1]
                 then
-                    generalise isPath (recounted quorum (conj (roles @ [ atom ])) quorum.Arguments[1])
+                    atom, recounted quorum (conj (roles @ [ atom ])) quorum.Arguments[1]
             | _ -> ()
     ]
 
-/// What a step asks of its node's variables when it publishes these fields, as a formula about the issuer and them.
-let private stillAllowed (step: Step) (symbol: Symbol) (arguments: Term list) : Term list =
-    let update = step.Updates |> List.tryFind (fst >> (=) symbol) |> Option.map snd
+/// The one statement that triggers a step, without its verifier.
+let private triggerOf (program: Program) (step: Step) : Term option =
+    match List.distinct (statementsOf step.Evidence) with
+    | [ statement ] when not step.Evidence.HasBinder -> Some(unaddressed program statement)
+    | _ -> None
 
-    let added =
-        update
-        |> Option.fold (fun _ found -> substitute (List.zip found.Parameters arguments) found.Value) no
+/// A node that collects issuers in a set and counts them has a quorum of their statements, though no trigger says so.
+/// The issuers agree on the fields that the collecting step tests.
+let private collectedQuorum (program: Program) (membership: Term, quorum: Term) (step: Step) : Template option =
+    match triggerOf program step, membership.Op with
+    | Some statement, Op.Apply set when membership.Arguments.Length = 2 && not set.Meaning.IsContains ->
+        let collected = apply set [ variable step.Parameters.Head; statement.Arguments[0] ]
 
+        let adds =
+            conj [ step.Guard; after step collected ]
+            |> replace (fun term ->
+                if term = collected then Some no
+                elif isStatement term then Some yes
+                else None)
+
+        let fields = List.except statement.Arguments[0].Free statement.Free
+
+        let required =
+            [
+                for field in fields |> List.filter _.Sort.IsBool do
+                    if substitute [ (field, no) ] adds = no then
+                        field, yes
+            ]
+
+        let tests =
+            subterms adds
+            |> List.filter (fun term -> (term.Op.IsEqual || term.Op.IsLessOrEqual) && term.ReadsState)
+
+        let others = fields |> List.filter (fun field -> not (List.exists (mentions [ field ]) tests))
+
+        let issuer = [ for var in statement.Arguments[0].Free -> var, Array.last membership.Arguments ]
+        let said = exists others (substitute (issuer @ required) statement)
+        let roles = List.except [ membership ] (conjuncts quorum.Arguments[0])
+
+        if adds = no then
+            None
+        else
+            Some(generalise isValue (recounted quorum (conj (roles @ [ said ])) quorum.Arguments[1]))
+    | _ -> None
+
+/// For each way in which a step publishes the statement: the step's conditions, in terms of the statement's arguments.
+let private waysToPublish (step: Step) (statement: Term) : Term list list =
     let rec resolve (conditions: Term list) : Term list =
         match conditions |> List.tryPick (definitionIn step.Parameters) with
         | Some binding -> resolve (conjuncts (substitute [ binding ] (conj conditions)))
         | None -> conditions
 
+    [
+        for case in List.except [ statement ] (disjuncts (after step statement)) ->
+            resolve (conjuncts case @ conjuncts step.Guard)
+    ]
+    |> List.filter ((<>) [ no ])
+
+/// What a step asks of its node's variables when it publishes the statement.
+let private stillAllowed (statement: Term) (step: Step) : Term list =
     let isLocal (condition: Term) : bool =
         condition.ReadsState
         && not (mentions step.Parameters condition)
         && symbolsOf condition
            |> List.forall (fun read -> not read.IsState || read.Meaning.IsVariable || read.Meaning.IsKeys)
 
-    [
-        for case in List.except [ apply symbol arguments ] (disjuncts added) ->
-            conj (List.filter isLocal (resolve (conjuncts case @ conjuncts step.Guard)))
-    ]
+    waysToPublish step statement |> List.map (List.filter isLocal >> conj)
+
+/// The one kind of statement that a quorum counts, if its issuers agree on all of it.
+let private countedStatement (quorum: Template) : Term option =
+    match Joins.statementsIn quorum.Body with
+    | [ _, atom ] when (List.except (boundBy quorum.Body.Op @ quorum.Holes) atom.Free).IsEmpty -> Some atom
+    | _ -> None
 
 /// Unless a step counts equal values, only guards that depend on the record matter.
-let potentialQuorum (system: TransitionSystem) (isCounted: bool) (quorum: Template) : Template option =
-    match Joins.statementsIn quorum.Body with
-    | [ symbol, atom ] when
-        atom.Free
-        |> List.forall (fun var -> List.contains var (boundBy quorum.Body.Op @ quorum.Holes))
-        ->
-        let allowed =
-            disj
-                [
-                    for step in system.Steps do
-                        yield! stillAllowed step symbol (List.ofArray atom.Arguments)
-                ]
+let private potentialQuorum (system: TransitionSystem) (isCounted: bool) (quorum: Template) : Template option =
+    countedStatement quorum
+    |> Option.bind (fun atom ->
+        let allowed = disj (List.collect (stillAllowed atom) system.Steps)
 
         let widen (conjunct: Term) : Term =
             if List.contains atom (disjuncts conjunct) then
@@ -118,5 +163,66 @@ let potentialQuorum (system: TransitionSystem) (isCounted: bool) (quorum: Templa
             Some
                 { quorum with
                     Body = recounted quorum.Body body quorum.Body.Arguments[1]
-                }
-    | _ -> None
+                })
+
+/// The quorum with the request that its statements answer, if they leave out some of its fields. An `Accepted(ballot)`
+/// says nothing of the value, so a lemma needs the `Accept(ballot, value)` as a third fact.
+let private withRequest (system: TransitionSystem) (quorum: Template) : Template option =
+    let joined (step: Step) (request: Term) : Template option =
+        let omitted =
+            List.collect (fun (field: Term) -> field.Free) (List.ofArray request.Arguments[1..])
+            |> List.filter (fun var -> List.contains var step.Parameters)
+
+        let hidden = List.except (quorum.Holes @ omitted) request.Free
+
+        if omitted.IsEmpty || not (mentions quorum.Holes (exists request.Arguments[0].Free request)) then
+            None
+        else
+            Some(generalise isValue (conj [ quorum.Body; exists hidden request ]))
+
+    List.tryHead
+        [
+            for atom in Option.toList (countedStatement quorum) do
+                for step in system.Steps |> List.filter (triggerOf system.Program >> Option.isSome) do
+                    for request in List.collect (conj >> statementsOf) (waysToPublish step atom) do
+                        yield! Option.toList (joined step (unaddressed system.Program request))
+        ]
+
+/// Who receives the statements rarely matters to what could still happen.
+let private toAnyone (program: Program) (quorum: Template) : Template =
+    quorum.Body
+    |> replace (fun term -> if isStatement term then Some(unaddressed program term) else None)
+    |> generalise _.Op.IsVariable
+
+/// The quorums that have formed, and those of nodes that have published a record or whose state still lets them.
+let quorumsOf (system: TransitionSystem) (terms: Term list) : Template list * Template list =
+    let logs =
+        List.map (fun (step: Step) -> step.Log) system.Steps
+        @ List.map (fun (invariant: Invariant) -> invariant.Log) system.Invariants
+
+    let sets = terms |> List.filter _.Op.IsAtLeast |> List.collect countedSets
+
+    let ofStatements =
+        distinctTemplates
+            [
+                for log in logs do
+                    for quorum in log.Quorums do
+                        if quorum.Formula.Op.IsAtLeast then
+                            statementQuorum quorum
+                for set in sets do
+                    yield! List.choose (collectedQuorum system.Program set) system.Steps
+            ]
+
+    let agreeing = List.collect agreeingQuorums system.Steps
+
+    let potential (isCounted: bool) (quorum: Template) : Template option =
+        potentialQuorum system isCounted (toAnyone system.Program quorum)
+        |> Option.map (fun found -> defaultArg (withRequest system found) found)
+
+    distinctScalar (
+        ofStatements
+        @ agreeing
+        @ List.map (snd >> generalise isPath) sets
+        @ List.choose (toAnyone system.Program >> withRequest system) ofStatements
+    ),
+    distinctScalar (List.choose (potential false) ofStatements @ List.choose (potential true) agreeing)

@@ -61,10 +61,13 @@ let generalise (isHole: Term -> bool) (term: Term) : Template =
 
 let distinctTemplates (templates: Template list) : Template list =
     templates
-    |> List.filter (fun template ->
-        isExpressible template.Body
-        && template.Holes |> List.forall (_.Sort >> isCollection >> not))
+    |> List.filter (_.Body >> isExpressible)
     |> List.distinctBy (fun template -> Term(Op.Exists template.Holes, [| template.Body |], Sort.Bool))
+
+/// Without those that have a hole for a whole collection.
+let distinctScalar (templates: Template list) : Template list =
+    distinctTemplates templates
+    |> List.filter (_.Holes >> List.forall (_.Sort >> isCollection >> not))
 
 let private parameterNames (program: Program) (symbol: Symbol) : string list =
     match symbol.Meaning with
@@ -92,3 +95,18 @@ let isRelation (program: Program) (symbol: Symbol) : bool =
     | Meaning.Variable(role, name) -> Background.isSetVariable program role name
     | Meaning.Started _ -> false
     | _ -> true
+
+/// Whether the term says that a statement is published, to anyone or to one verifier.
+let isStatement (term: Term) : bool =
+    match term.Op with
+    | Op.Apply symbol -> symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed
+    | _ -> false
+
+let statementsOf (formula: Term) : Term list = List.filter isStatement (subterms formula)
+
+/// The statement without its verifier.
+let unaddressed (program: Program) (statement: Term) : Term =
+    match (symbolsOf statement).Head.Meaning with
+    | Meaning.Addressed record ->
+        apply (Vocabulary.publishedSymbol program record) (List.removeAt 1 (List.ofArray statement.Arguments))
+    | _ -> statement

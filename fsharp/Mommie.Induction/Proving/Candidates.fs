@@ -34,6 +34,11 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
 
     let mutable duties: Duty list option = None
 
+    let complexity: int =
+        match origin with
+        | Origin.Searched(frame, literals) -> frame.CostOf literals
+        | _ -> cost
+
     member _.Source: Hypothesis = source
     member _.Formula: Term = formula
     member _.Origin: Origin = origin
@@ -61,8 +66,8 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
 
         member this.Price: int =
             if this.IsEstablished then 0
-            elif this.IsNeeded then cost
-            else 1000 + cost
+            elif this.IsNeeded then complexity
+            else 1000 + complexity
 
 /// Of a loop invariant's duty: the conjunct that fails, and when.
 let detailOf (program: Mommie.Core.Model.Tree.Program) (duty: Duty) : string =

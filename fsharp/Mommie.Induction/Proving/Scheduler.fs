@@ -50,11 +50,19 @@ type private Failure =
         SolverError: string option
     }
 
+[<RequireQualifiedAccess>]
+type private Job =
+    /// against the samples
+    | Test of Candidate
+    | Prove of Candidate * Duty
+
 [<Sealed>]
 type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) =
     let gate = obj ()
     let proofs = Dictionary<Duty, GroundProof<Candidate>>(HashIdentity.Reference)
-    let running = HashSet<Duty>(HashIdentity.Reference)
+    let running = HashSet<Job>()
+    /// how many samples a clause is known to satisfy
+    let tested = Dictionary<Candidate, int>()
     let failures = Dictionary<Candidate, Failure>()
     let highest = efforts.Length - 1
     let mutable level = 0
@@ -91,21 +99,48 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
                         candidate, duty
         }
 
+    /// Candidates whose duties are all proved from each other stay true whatever becomes of the goal.
+    let rec establish (candidates: Candidate list) : unit =
+        let inside = HashSet candidates
+
+        let isClosed (candidate: Candidate) : bool =
+            candidate.Duties
+            |> List.forall (
+                supportOf
+                >> Option.exists (List.forall (fun used -> used.IsEstablished || inside.Contains used))
+            )
+
+        match List.filter isClosed candidates with
+        | closed when closed.Length < candidates.Length -> establish closed
+        | closed ->
+            for candidate in closed do
+                candidate.IsEstablished <- true
+                failures.Remove candidate |> ignore
+
+    let isUntested (candidate: Candidate) : bool =
+        candidate.Origin.IsSearched
+        && not candidate.IsEstablished
+        && tested.GetValueOrDefault(candidate, 0) < supply.Samples.Count
+
+    /// A clause meets all samples before any proof of it is tried, and again when there are more.
+    let jobsFor (needed: Candidate list) : Job seq =
+        Seq.append (needed |> Seq.filter isUntested |> Seq.map Job.Test) (Seq.map Job.Prove (openDuties needed))
+
     /// Waits while only other threads have work.
-    let rec take (goal: Candidate) (report: int -> unit) : (Candidate * Duty) option =
+    let rec take (goal: Candidate) (report: int -> unit) : Job option =
         let needed = neededBy goal
+        establish (needed |> List.filter (fun found -> not (found.IsEstablished || found.HasFailed)))
 
         for candidate in supply.All do
             candidate.IsNeeded <- List.contains candidate needed
 
         report (needed.Length - 1)
 
-        match openDuties needed |> Seq.tryFind (snd >> running.Contains >> not) with
-        | _ when goal.HasFailed || problem.Stop.IsCancellationRequested -> None
-        | Some(candidate, duty) ->
-            running.Add duty |> ignore
-            Some(candidate, duty)
-        | None when Seq.isEmpty (openDuties needed) -> None
+        match jobsFor needed |> Seq.tryFind (running.Contains >> not) with
+        | _ when goal.HasFailed || goal.IsEstablished || problem.Stop.IsCancellationRequested -> None
+        | Some job ->
+            running.Add job |> ignore
+            Some job
         | None ->
             Monitor.Wait gate |> ignore
             take goal report
@@ -119,8 +154,10 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
 
     let fail (candidate: Candidate) (failure: Failure) : unit =
         lock gate (fun () ->
-            failures[candidate] <- failure
-            candidate.HasFailed <- true)
+            // A test that was under way cannot undo a proof: a sample may lack a value that the clause reads.
+            if not candidate.IsEstablished then
+                failures[candidate] <- failure
+                candidate.HasFailed <- true)
 
     /// Most duties need no hypothesis but the candidate itself.
     let decide (session: Session) (isGoal: bool) (candidate: Candidate) (duty: Duty) : Reply<Candidate> =
@@ -171,18 +208,20 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
                     SolverError = None
                 }
 
-    /// A clause meets all samples before its first duty, which is the initial state's.
-    let attempt (session: Session) (isGoal: bool) (candidate: Candidate) (duty: Duty) : unit =
+    let test (candidate: Candidate) : unit =
+        let known, count =
+            lock gate (fun () -> tested.GetValueOrDefault(candidate, 0), supply.Samples.Count)
+
         match candidate.Origin with
-        | Origin.Searched(search, literals) when duty.Step.Name.IsNone && search.IsRefuted literals ->
+        | Origin.Searched(search, literals) when search.IsRefuted(literals, known) ->
             fail
                 candidate
                 {
-                    Duty = duty
+                    Duty = candidate.Duties.Head
                     Level = highest
                     SolverError = None
                 }
-        | _ -> perform session isGoal candidate duty
+        | _ -> lock gate (fun () -> tested[candidate] <- count)
 
     /// The lowest level at which the goal has not failed. Without a search, more effort costs little.
     let levelFor (goal: Candidate) : int =
@@ -202,15 +241,20 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
     let rec work (goal: Candidate) (report: int -> unit) (session: Session) : unit =
         match lock gate (fun () -> take goal report) with
         | None -> ()
-        | Some(candidate, duty) ->
+        | Some job ->
             try
                 try
-                    attempt session (candidate = goal) candidate duty
+                    match job with
+                    | Job.Test candidate -> test candidate
+                    | Job.Prove(candidate, duty) -> perform session (candidate = goal) candidate duty
+
+                    if not problem.Stop.IsCancellationRequested then
+                        supply.Samples.Replenish()
                 with :? OperationCanceledException ->
                     ()
             finally
                 lock gate (fun () ->
-                    running.Remove duty |> ignore
+                    running.Remove job |> ignore
                     Monitor.PulseAll gate)
 
             work goal report session
@@ -224,12 +268,6 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
         while not (this.IsSettled goal || problem.Stop.IsCancellationRequested) do
             setLevel (levelFor goal)
             onEach sessions (work goal report)
-            let needed = neededBy goal
-
-            if not goal.HasFailed && Seq.isEmpty (openDuties needed) then
-                for candidate in needed do
-                    candidate.IsEstablished <- true
-                    failures.Remove candidate |> ignore
 
     /// Of an established goal: the goal and all its lemmas, with the proofs of their duties.
     member _.ProofOf(goal: Candidate) : (Candidate * (Duty * GroundProof<Candidate>) list) list =

@@ -7,13 +7,14 @@ open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 open Mommie.Induction.ClauseSearch
+open Mommie.Induction.Samples
 open Mommie.Induction.Candidates
 
 /// The searches over all frames of a program.
-let searchesOf (problem: Problem) (samples: Samples) : FrameSearch list =
+let searchesOf (problem: Problem) (samples: Samples) (harmful: (string * string) list) : FrameSearch list =
     let program = problem.System.Program
-    let catalogue = Catalogues.catalogueOf problem.System
-    let kinds = Kinds.Kinds(termsOf problem.System)
+    let catalogue = Catalogues.catalogueOf problem.System harmful
+    let kinds = Kinds.Kinds problem.System
 
     [
         for premises in Frames.premisesOf program kinds catalogue ->

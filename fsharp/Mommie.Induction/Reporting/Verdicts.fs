@@ -185,7 +185,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
             else
                 None
 
-        supply.Samples.TryPick(System.Int32.MaxValue, violation).IsNone
+        supply.Samples.TryPick(0, System.Int32.MaxValue, violation).IsNone
 
     /// The candidates that exclude a counterexample, without those that are known to be false.
     let suggestions (candidates: Candidate list) (excludes: Term -> bool) : Suggestion list =

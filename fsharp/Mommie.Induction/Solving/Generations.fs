@@ -32,6 +32,7 @@ type Generations() =
             | Op.Apply symbol when symbol.Meaning.IsAuxiliary -> this.Current
             // Each principal brings variables, which may name further principals. So does a constant map such as `next[next[p]]`.
             | Op.Apply _ when term.Sort.IsPrincipal && (term.ReadsState || links term >= 2) -> this.Current
+            | Op.Select _ when term.Sort.IsPrincipal && term.ReadsState -> this.Current
             // The record that a digest names holds further digests.
             | Op.Select(constructor, _) when constructor.Sort.IsDigest -> this.Current
             | Op.Add
