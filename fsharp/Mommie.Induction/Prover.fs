@@ -69,7 +69,9 @@ let private supplyOf (source: Program) (problem: Problem) (written: Candidate li
             ]
             |> List.map (fun (formula, cost) -> Candidate(problem.Theory, formula, Origin.Provenance, "", cost))
 
-        let harmful = Refiring.harmful problem.Stop source (List.map goalOfRuns request.Claims)
+        let harmful =
+            Refiring.harmful problem.Stop source (List.map goalOfRuns request.Claims)
+
         Supply.Supply(problem.Theory, written @ provenance, Supply.searchesOf problem samples harmful, samples)
 
 /// Runs one phase under its time limit.

@@ -106,10 +106,13 @@ let private instances (round: int) (program: Program) : Model list =
 
     // What the first round has missed is a rare order of events, and walks find those sooner among few nodes.
     let sizeOf (model: Model) : int =
-        model.Principals |> List.fold (fun most (_, members) -> max most members.Length) 0
+        model.Principals
+        |> List.fold (fun most (_, members) -> max most members.Length) 0
 
     let middling =
-        synthesised |> List.sortBy (fun model -> abs (sizeOf model - 3)) |> List.truncate laterModels
+        synthesised
+        |> List.sortBy (fun model -> abs (sizeOf model - 3))
+        |> List.truncate laterModels
 
     List.truncate maxWrittenModels synthesiser.Widened
     @ if round = 0 then synthesised else middling

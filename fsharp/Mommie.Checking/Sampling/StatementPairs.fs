@@ -39,9 +39,12 @@ type Pairs(world: World) =
             let fields = Pool.issuer statement :: leavesOf record |> List.truncate mostFields
 
             let tags =
-                fields |> List.filter (fun field -> field.Kind = Kind.Bool || field.Kind = Kind.Enum)
+                fields
+                |> List.filter (fun field -> field.Kind = Kind.Bool || field.Kind = Kind.Enum)
 
-            known[statement] <- hashOf (record.Text + String.concat "," (List.map string<Value> tags)), Array.ofList fields
+            known[statement] <-
+                hashOf (record.Text + String.concat "," (List.map string<Value> tags)), Array.ofList fields
+
             known[statement]
 
     let featureOf (newer: Value) (older: Value) : uint64 =

@@ -328,7 +328,8 @@ type Walker
 
     let hasNewPair (run: Run) : bool =
         let features =
-            run.Last |> Option.fold (fun _ (_, before) -> pairs.Of(before.State, run.State)) []
+            run.Last
+            |> Option.fold (fun _ (_, before) -> pairs.Of(before.State, run.State)) []
 
         for feature in features do
             archive.Add(2, feature, run, run.Length)

@@ -13,6 +13,8 @@ type Catalogue =
     {
         /// the relations of the state
         Relations: Template list
+        /// those that may be premises. The keys of a total map say no more than their role does.
+        Premises: Template list
         /// the scalar variables of nodes, and the values of their maps
         Variables: Template list
         /// the program's uses of constant maps and sets, ORDER and PURE functions
@@ -53,15 +55,12 @@ let private nested (relation: Template) (collections: Term list) : Template list
             | _ -> ()
     ]
 
-/// The keys of a total map say no more than the role does.
-let private relationsOf (program: Program) (total: Symbol list) (symbols: Symbol list) : Template list =
+let private relationsOf (program: Program) (symbols: Symbol list) : Template list =
     [
         for symbol in List.filter (isRelation program) symbols do
             let relation = ofSymbol program symbol
             let arguments = List.map variable relation.Holes
-
-            if not (List.contains symbol total) then
-                yield relation
+            yield relation
 
             match symbol.Meaning with
             | Meaning.Keys(role, name) ->
@@ -155,10 +154,17 @@ let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : C
     let isHarmful (symbol: Symbol) : bool =
         harmful |> List.exists (fun name -> symbol.Meaning = Meaning.Fired name)
 
+    let relations =
+        distinctTemplates (List.choose (pendingStatement isHarmful) system.Steps)
+        @ relationsOf program symbols
+
+    let total = [ for keys, _ in Provenance.totalMaps system -> Op.Apply keys ]
+
     {
-        Relations =
-            distinctTemplates (List.choose (pendingStatement isHarmful) system.Steps)
-            @ relationsOf program (List.map fst (Provenance.totalMaps system)) symbols
+        Relations = relations
+        Premises =
+            relations
+            |> List.filter (fun relation -> not (List.contains relation.Body.Op total))
         Variables =
             symbols
             |> List.filter (isRelation program >> not)

@@ -18,11 +18,31 @@ open Mommie.Induction.Samples
 /// A feature without a value is in neither set.
 type private Vector = { True: Bits; False: Bits }
 
+/// The vector with no value for the feature.
+let private without (index: int) (vector: Vector) : Vector =
+    let copy =
+        {
+            True = Array.copy vector.True
+            False = Array.copy vector.False
+        }
+
+    clear copy.True index
+    clear copy.False index
+    copy
+
 /// A feature, and whether the literal is the feature itself rather than its negation.
 type Literal = int * bool
 
 /// The most that a clause may cost.
-type Budget = { Total: int; PerLiteral: int }
+type Budget =
+    {
+        Total: int
+        PerLiteral: int
+        /// what it costs that the premises hold of terms one generation further from the goal
+        PerGeneration: int
+        /// what alone the clause may read
+        Slice: Slices.Slice option
+    }
 
 let private rowsPerCounterexample: int = 40
 let private guessesPerRow: int = 60
@@ -34,6 +54,11 @@ let private screeningSamples: int = 400
 [<Sealed>]
 type FrameSearch(problem: Problem, samples: Samples, premises: Premises, features: Lazy<Feature[]>) =
     let vars = premises.Variables
+
+    /// The second clause for a model would mostly be the mirror image of the first.
+    let isSymmetric =
+        premises.Facts.Length > (premises.Facts |> List.distinctBy (_.Body >> symbolsOf)).Length
+
     let instances = lazy (Query(problem.Compiler true, vars, premises.Formula))
 
     let probeOf (isPartial: bool) : Lazy<Probe> =
@@ -43,8 +68,18 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
 
     /// from counterexamples that lemmas of the current effort could not exclude
     let presumed = ResizeArray<Vector>()
+    let abandoned = ResizeArray<Literal list>()
     /// the cost up to which a counterexample's vector has been tried
     let tried = Dictionary<Vector, int>(HashIdentity.Structural)
+
+    let ownSlice = Slices.sliceOf premises.Formula
+    let slices = lazy (features.Value |> Array.map (_.Atom >> Slices.sliceOf))
+    let insideOf = Dictionary<Slices.Slice list, bool[]>(HashIdentity.Structural)
+
+    /// By feature, whether it reads only the slice.
+    let inside (slice: Slices.Slice option) : bool[] =
+        Option.toList slice
+        |> cached insideOf (fun () -> slices.Value |> Array.map (fun own -> Option.forall own.IsSubsetOf slice))
 
     /// Of the features that cost at most the budget.
     let vectorWithin (budget: int) (valueOf: int -> int64 voption) : Vector =
@@ -85,14 +120,17 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
         lazy (ResizeArray(List.map mentioning (essentialVariables premises)))
 
     /// A model has no quorum that it does not need.
-    let counterexampleVector (budget: int) (structure: Structure) (assignment: Assignment) : Vector =
+    let counterexampleVector (budget: int, allowed: bool[]) (structure: Structure) (assignment: Assignment) : Vector =
         inModel.Value.At(structure, assignment.Values)
 
         vectorWithin budget (fun index ->
-            match inModel.Value.Value index with
-            | ValueSome 1L when features.Value[index].NegatedCost.IsNone -> ValueNone
-            | ValueNone when features.Value[index].NegatedCost.IsNone -> ValueSome 0L
-            | value -> value)
+            if allowed[index] then
+                match inModel.Value.Value index with
+                | ValueSome 1L when features.Value[index].NegatedCost.IsNone -> ValueNone
+                | ValueNone when features.Value[index].NegatedCost.IsNone -> ValueSome 0L
+                | value -> value
+            else
+                ValueNone)
 
     let violationOf (literals: Literal list) : Term =
         conj (
@@ -127,6 +165,22 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
         else
             Option.get features.Value[index].NegatedCost
 
+    /// The clause has a literal only to mention an essential variable. A simpler frame has the lemma then.
+    let isPadded (literals: Literal list) : bool =
+        let satisfies (rest: Literal list) (vector: Vector) : bool =
+            rest
+            |> List.exists (fun (index, isPositive) -> has (if isPositive then vector.True else vector.False) index)
+
+        let sampled = Seq.skip (essentialVariables premises).Length positives.Value
+
+        let isNeeded (literal: Literal) : bool =
+            let rest = List.except [ literal ] literals
+
+            not (Seq.forall (satisfies rest) (Seq.append sampled presumed))
+            || (sampledViolation (0, screeningSamples) rest).IsSome
+
+        premises.Facts.Length > 1 && not (List.forall isNeeded literals)
+
     let rec separate (budget: int) (target: Vector) (guesses: int) : Literal list option =
         problem.Stop.ThrowIfCancellationRequested()
 
@@ -150,14 +204,21 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
         | Some chosen when guesses > 0 ->
             let literals = [ for index in chosen -> index, has target.False index ]
 
-            match sampledViolation (0, screeningSamples) literals with
-            | None -> Some literals
-            | Some vector ->
-                exclude positives.Value literals vector
-                separate budget target (guesses - 1)
+            match abandoned |> Seq.tryFind (List.except literals >> List.isEmpty) with
+            | Some hopeless -> separate budget (without (fst (List.maxBy costOf hopeless)) target) (guesses - 1)
+            | None ->
+                match sampledViolation (0, screeningSamples) literals with
+                | None -> Some literals |> Option.filter (isPadded >> not)
+                | Some vector ->
+                    exclude positives.Value literals vector
+                    separate budget target (guesses - 1)
         | _ -> None
 
     member _.Premises: Premises = premises
+
+    /// Whether some clause of the frame could be within the budget.
+    member _.Fits(budget: Budget) : bool =
+        premises.Cost < budget.Total && Option.forall ownSlice.IsSubsetOf budget.Slice
 
     member _.FormulaOf(literals: Literal list) : Term =
         neg (exists vars (violationOf literals))
@@ -172,7 +233,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
     member this.Separate(model: Relevance.Model, budget: Budget) : Literal list list =
         let attempt (left: int, assignment: Assignment) : Literal list option =
             let target =
-                counterexampleVector (min left budget.PerLiteral) model.Structure assignment
+                counterexampleVector (min left budget.PerLiteral, inside budget.Slice) model.Structure assignment
 
             match tried.TryGetValue target with
             | true, spent when spent >= left -> None
@@ -189,7 +250,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
                 assignment.Terms
                 |> Array.fold (fun highest term -> max highest (model.GenerationOf term)) 0
 
-            budget.Total - premises.Cost - 3 * max 0 (distance - 1)
+            budget.Total - premises.Cost - budget.PerGeneration * max 0 (distance - 1)
 
         lock this (fun () ->
             instances.Value.Solutions(model.Structure, 10 * rowsPerCounterexample)
@@ -198,7 +259,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             |> List.sortByDescending fst
             |> Seq.truncate rowsPerCounterexample
             |> Seq.choose attempt
-            |> Seq.truncate 2
+            |> Seq.truncate (if isSymmetric then 1 else 2)
             |> List.ofSeq)
 
     /// Whether some sampled state violates a clause that `Separate` returned. Those before `first` are known not to.
@@ -210,33 +271,29 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
 
     /// Takes note that a clause is not inductive, so that weaker ones are tried.
     /// `afterStep` turns a formula over the frame's variables into one that the counterexample evaluates.
-    member this.Weaken(literals: Literal list, counterexample: (Structure * (Term -> Term)) option) : unit =
+    member this.Weaken(literals: Literal list, structure: Structure, afterStep: Term -> Term) : unit =
         lock this (fun () ->
-            let anything = Array.create (emptyBits features.Value.Length).Length ~~~0UL
+            let probe =
+                Probe(problem.Compiler true, [], features.Value |> Array.map (_.Atom >> afterStep))
 
-            let vector =
-                match counterexample with
-                | Some(structure, afterStep) ->
-                    let probe =
-                        Probe(problem.Compiler true, [], features.Value |> Array.map (_.Atom >> afterStep))
+            probe.At(structure, [||])
+            let known = vectorOf probe.Value
 
-                    probe.At(structure, [||])
-                    let known = vectorOf probe.Value
+            exclude
+                presumed
+                literals
+                {
+                    True = Array.map (~~~) known.False
+                    False = Array.map (~~~) known.True
+                })
 
-                    {
-                        True = Array.map (~~~) known.False
-                        False = Array.map (~~~) known.True
-                    }
-                | None ->
-                    {
-                        True = anything
-                        False = Array.copy anything
-                    }
+    /// Takes note that a clause has no proof, but no counterexample either. A further literal would not help.
+    member this.Abandon(literals: Literal list) : unit =
+        lock this (fun () -> abandoned.Add literals)
 
-            exclude presumed literals vector)
-
-    /// Forgets what `Weaken` was told. No search may be running.
+    /// Forgets what `Weaken` and `Abandon` were told. No search may be running.
     member _.Reconsider() : unit =
-        if presumed.Count > 0 then
+        if presumed.Count + abandoned.Count > 0 then
             presumed.Clear()
+            abandoned.Clear()
             tried.Clear()

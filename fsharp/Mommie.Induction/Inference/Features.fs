@@ -120,7 +120,15 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
         ]
 
     // A node's variables are mostly tied to its own statements, and seldom to those of a third party.
-    let readCost = if premises.Facts.Length > 1 && premises.Cost > sameNodeCost then 2 else 1
+    let readCost =
+        if
+            premises.Facts.Length > 1
+            && premises.Cost > sameNodeCost
+            && premises.Formula.ReadsState
+        then
+            2
+        else
+            1
 
     let viaField (node: Operand) : Operand =
         if node.Term.Sort.IsPrincipal && node.Term.Op.IsSelect then
@@ -225,7 +233,8 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
         let cost = a.Cost + b.Cost
 
         let isOrdered =
-            a.Term.Sort.IsInt && (b.Term.Op.IsNumber || Option.forall kinds.IsOrdered a.Kind)
+            a.Term.Sort.IsInt
+            && (b.Term.Op.IsNumber || Option.forall kinds.IsOrdered a.Kind)
 
         [
             feature (if isOrdered then cost + 1 else cost) (equal a.Term b.Term)
@@ -280,7 +289,10 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
     let ranked (ranking: Rankings.Ranking) : Feature list =
         let column (part: Var, examples: Term list) : (Term * int) list =
             let kind = examples |> List.tryPick (fun example -> kinds.Of(yes, example))
-            [ for found in List.filter (fits part.Sort kind) operands -> found.Term, found.Cost ]
+
+            [
+                for found in List.filter (fits part.Sort kind) operands -> found.Term, found.Cost
+            ]
 
         let rows = cheapestRows rankedRows (List.map column ranking.Parts)
 

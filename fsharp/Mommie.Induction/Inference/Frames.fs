@@ -89,7 +89,7 @@ let essentialVariables (premises: Premises) : Var list list =
     ]
 
 let premisesOf (program: Program) (kinds: Kinds) (catalogue: Catalogue) : Premises list =
-    let facts = List.map (nodeFact program) program.Nodes @ catalogue.Relations
+    let facts = List.map (nodeFact program) program.Nodes @ catalogue.Premises
 
     let premises (cost: int) (all: Template list) : Premises =
         {

@@ -95,7 +95,11 @@ let private assignmentsOf (system: TransitionSystem) : HashSet<Term> =
                     Term(Op.Equal, [| Formulas.apply symbol targets; update.Value |], Sort.Bool)
 
                 for term in subterms update.Value do
-                    if term.Op.IsEqual && term.Arguments[0].Sort.IsInt && List.contains term.Arguments[0] targets then
+                    if
+                        term.Op.IsEqual
+                        && term.Arguments[0].Sort.IsInt
+                        && List.contains term.Arguments[0] targets
+                    then
                         term
         ]
 

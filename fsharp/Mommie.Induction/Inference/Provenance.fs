@@ -29,8 +29,7 @@ let rec private lasting (grows: Symbol -> bool) (forgotten: Var list) (formula: 
     | Op.And, operands -> conj (List.map keep (List.ofArray operands))
     | Op.Or, operands -> disj (List.map keep (List.ofArray operands))
     | Op.Exists vars, [| body |] -> exists vars (keep body)
-    | Op.Not, [| inner |] when inner.Op.IsExists ->
-        forall (boundBy inner.Op) (keep (neg inner.Arguments[0]))
+    | Op.Not, [| inner |] when inner.Op.IsExists -> forall (boundBy inner.Op) (keep (neg inner.Arguments[0]))
     | Op.AtLeast _, [| body; size |] when isPlain size && (keep body).ReadsState -> recounted formula (keep body) size
     | Op.Apply symbol, arguments when symbol.IsState && grows symbol ->
         let hidden =
@@ -57,6 +56,21 @@ let private aged (formula: Term) : Var list * Term =
     let template = Templates.generalise isRead formula
     template.Holes, template.Body
 
+/// Drops what is said of a value that no statement or set holds, such as that some earlier ballot was lower.
+let rec private withoutLoose (formula: Term) : Term =
+    match formula.Op with
+    | Op.Or -> disj (List.map withoutLoose (disjuncts formula))
+    | Op.Exists vars ->
+        let parts = conjuncts formula.Arguments[0]
+        let held = parts |> List.filter _.ReadsState |> List.collect _.Free
+
+        let loose =
+            List.except held vars
+            |> List.filter (fun var -> var.Sort.IsInt || var.Sort.IsRecord)
+
+        exists vars (conj (List.filter (mentions loose >> not) parts))
+    | _ -> formula
+
 let private originsIn
     (program: Mommie.Core.Model.Tree.Program)
     (grows: Symbol -> bool)
@@ -78,7 +92,9 @@ let private originsIn
         step.Parameters |> List.filter (fun var -> var.Sort.IsSet || var.Sort.IsMap)
 
     let deadlines = earlier |> List.filter (_.Sort >> Orders.isState program)
+
     exists (step.Parameters @ earlier) (lasting grows (collections @ deadlines) facts)
+    |> withoutLoose
 
 /// The maps that have every member of a role as a key from the start, each with the lemma that says so.
 let totalMaps (system: TransitionSystem) : (Symbol * Term) list =
@@ -89,11 +105,12 @@ let totalMaps (system: TransitionSystem) : (Symbol * Term) list =
     [
         for symbol, update in system.Initial.Updates do
             let keys = Templates.ofSymbol system.Program symbol
-            let initial = substitute (List.zip update.Parameters (List.map variable keys.Holes)) update.Value
+
+            let initial =
+                substitute (List.zip update.Parameters (List.map variable keys.Holes)) update.Value
 
             if
                 symbol.Meaning.IsKeys
-                && growsOnly system symbol
                 && (List.last symbol.Parameters).IsPrincipal
                 && initial.Free.Length = keys.Holes.Length
                 && isAboutRoles initial

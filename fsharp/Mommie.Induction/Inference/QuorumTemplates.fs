@@ -21,28 +21,29 @@ let private statementQuorum (quorum: QuorumUse) : Template =
     let fields = List.choose id quorum.Fields |> List.filter (isRigid >> not)
     generalise (fun term -> isValue term || List.contains term fields) quorum.Formula
 
-/// A step that counts the equal values in a quorum's map: quorums that agree on the record, for each of its thresholds.
+/// A step that looks for equal values in a quorum's map: quorums that agree on the record, for each of its thresholds.
+/// A step that does not count them, and gets several fields from each issuer, is picking the best answer instead.
 let private agreeingQuorums (step: Step) : Template list =
-    let readsMap (count: Term) : bool =
-        count.Free |> List.exists _.Sort.IsMap
-
-    let thresholds =
-        [
-            for term in List.collect subterms (step.Guard :: [ for _, update in step.Updates -> update.Value ]) do
-                if term.Op.IsAtLeast && isRigid term.Arguments[1] && readsMap term then
-                    measureOf term, term.Arguments[1]
-        ]
+    let counts =
+        step.Guard :: [ for _, update in step.Updates -> update.Value ]
+        |> List.collect subterms
+        |> List.filter (fun term -> term.Op.IsAtLeast && isRigid term.Arguments[1])
 
     [
         for quorum in step.Log.Quorums do
             if quorum.HasMap && quorum.Formula.Op.IsAtLeast then
                 let agreeing = unquantified quorum.Formula.Arguments[0]
+                let hasOneAnswer = (List.filter Option.isNone quorum.Fields).Length = 1
 
-                for _, size in List.distinct thresholds |> List.filter (fst >> (=) (measureOf quorum.Formula)) do
-                    statementQuorum
-                        { quorum with
-                            Formula = recounted quorum.Formula agreeing size
-                        }
+                for count in counts |> List.filter (measureOf >> (=) (measureOf quorum.Formula)) do
+                    if
+                        count.Free |> List.exists _.Sort.IsMap
+                        || hasOneAnswer && count.Arguments[1] = quorum.Formula.Arguments[1]
+                    then
+                        statementQuorum
+                            { quorum with
+                                Formula = recounted quorum.Formula agreeing count.Arguments[1]
+                            }
     ]
 
 /// For each threshold that a set in the state is compared with: the membership, and that the set reaches the threshold.
@@ -102,9 +103,15 @@ let private collectedQuorum (program: Program) (membership: Term, quorum: Term) 
             subterms adds
             |> List.filter (fun term -> (term.Op.IsEqual || term.Op.IsLessOrEqual) && term.ReadsState)
 
-        let others = fields |> List.filter (fun field -> not (List.exists (mentions [ field ]) tests))
+        let others =
+            fields
+            |> List.filter (fun field -> not (List.exists (mentions [ field ]) tests))
 
-        let issuer = [ for var in statement.Arguments[0].Free -> var, Array.last membership.Arguments ]
+        let issuer =
+            [
+                for var in statement.Arguments[0].Free -> var, Array.last membership.Arguments
+            ]
+
         let said = exists others (substitute (issuer @ required) statement)
         let roles = List.except [ membership ] (conjuncts quorum.Arguments[0])
 
@@ -175,7 +182,10 @@ let private withRequest (system: TransitionSystem) (quorum: Template) : Template
 
         let hidden = List.except (quorum.Holes @ omitted) request.Free
 
-        if omitted.IsEmpty || not (mentions quorum.Holes (exists request.Arguments[0].Free request)) then
+        if
+            omitted.IsEmpty
+            || not (mentions quorum.Holes (exists request.Arguments[0].Free request))
+        then
             None
         else
             Some(generalise isValue (conj [ quorum.Body; exists hidden request ]))
@@ -191,7 +201,11 @@ let private withRequest (system: TransitionSystem) (quorum: Template) : Template
 /// Who receives the statements rarely matters to what could still happen.
 let private toAnyone (program: Program) (quorum: Template) : Template =
     quorum.Body
-    |> replace (fun term -> if isStatement term then Some(unaddressed program term) else None)
+    |> replace (fun term ->
+        if isStatement term then
+            Some(unaddressed program term)
+        else
+            None)
     |> generalise _.Op.IsVariable
 
 /// The quorums that have formed, and those of nodes that have published a record or whose state still lets them.
@@ -225,4 +239,7 @@ let quorumsOf (system: TransitionSystem) (terms: Term list) : Template list * Te
         @ List.map (snd >> generalise isPath) sets
         @ List.choose (toAnyone system.Program >> withRequest system) ofStatements
     ),
-    distinctScalar (List.choose (potential false) ofStatements @ List.choose (potential true) agreeing)
+    distinctScalar (
+        List.choose (potential false) ofStatements
+        @ List.choose (potential true) agreeing
+    )

@@ -102,7 +102,8 @@ let isStatement (term: Term) : bool =
     | Op.Apply symbol -> symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed
     | _ -> false
 
-let statementsOf (formula: Term) : Term list = List.filter isStatement (subterms formula)
+let statementsOf (formula: Term) : Term list =
+    List.filter isStatement (subterms formula)
 
 /// The statement without its verifier.
 let unaddressed (program: Program) (statement: Term) : Term =

@@ -37,6 +37,7 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
     let complexity: int =
         match origin with
         | Origin.Searched(frame, literals) -> frame.CostOf literals
+        | Origin.Provenance -> min cost 12
         | _ -> cost
 
     member _.Source: Hypothesis = source
@@ -45,6 +46,7 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
     /// the step whose counterexample suggested it
     member _.From: string = from
     member _.Cost: int = cost
+    member val Slice: Slices.Slice = Slices.sliceOf formula
 
     member _.Duties: Duty list =
         match duties, source with

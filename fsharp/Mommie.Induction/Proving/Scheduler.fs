@@ -32,15 +32,39 @@ let resourcesFor (duty: Duty) (available: Resource<Candidate> list) : Resource<C
 let itself (candidate: Candidate) : Resource<Candidate> =
     Hypotheses(1, fun _ -> if candidate.Origin.IsNoErrors then [] else [ candidate ])
 
+/// What a goal's duty tries when no lemma helps.
+let private lastResorts: Resource<Candidate> list =
+    [ Guessed(Structures.Guessing.Matches, 2); Extensionality; Coincidences ]
+
 /// How hard to try a duty. A false lemma takes the whole effort to fail, so the first attempts are modest.
-type private Effort = { Rounds: int; HighestCost: int }
+type private Effort =
+    {
+        Rounds: int
+        DeepRounds: int
+        HighestCost: int
+    }
 
 let private efforts: Effort[] =
     [|
-        { Rounds = 80; HighestCost = 32 }
-        { Rounds = 200; HighestCost = 36 }
-        { Rounds = 400; HighestCost = 46 }
+        {
+            Rounds = 80
+            DeepRounds = 250
+            HighestCost = 32
+        }
+        {
+            Rounds = 200
+            DeepRounds = 400
+            HighestCost = 36
+        }
+        {
+            Rounds = 400
+            DeepRounds = 600
+            HighestCost = 46
+        }
     |]
+
+/// A narrow search succeeds at once, or not at all.
+let private narrowRounds: int = 30
 
 /// A candidate stays failed at efforts up to the level.
 type private Failure =
@@ -129,7 +153,11 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
     /// Waits while only other threads have work.
     let rec take (goal: Candidate) (report: int -> unit) : Job option =
         let needed = neededBy goal
-        establish (needed |> List.filter (fun found -> not (found.IsEstablished || found.HasFailed)))
+
+        establish (
+            needed
+            |> List.filter (fun found -> not (found.IsEstablished || found.HasFailed))
+        )
 
         for candidate in supply.All do
             candidate.IsNeeded <- List.contains candidate needed
@@ -148,8 +176,8 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
     let weaken (candidate: Candidate) (duty: Duty) (reply: Reply<Candidate>) : unit =
         match candidate.Origin, reply with
         | Origin.Searched(search, literals), Satisfied(model, _) ->
-            search.Weaken(literals, Some(model.Structure, substitute duty.Names >> after duty.Step))
-        | Origin.Searched(search, literals), _ -> search.Weaken(literals, None)
+            search.Weaken(literals, model.Structure, substitute duty.Names >> after duty.Step)
+        | Origin.Searched(search, literals), _ -> search.Abandon literals
         | _ -> ()
 
     let fail (candidate: Candidate) (failure: Failure) : unit =
@@ -161,27 +189,38 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
 
     /// Most duties need no hypothesis but the candidate itself.
     let decide (session: Session) (isGoal: bool) (candidate: Candidate) (duty: Duty) : Reply<Candidate> =
-        let askWith (rounds: int) (resources: Resource<Candidate> list) : Reply<Candidate> =
-            ask
+        let askWith (rounds: int) (resources: Resource<Candidate> list) : Reply<Candidate> * Statistics<Candidate> =
+            askInDetail
                 session
-                { question (Mommie.Induction.Facts.Subject.Duty(duty, [])) (resourcesFor duty resources) with
+                { question (Facts.Subject.Duty(duty, [])) (resourcesFor duty resources) with
                     Rounds = rounds
                     Preferred = preferred
                     Observed = List.map snd duty.Names
                 }
 
-        let most = efforts[highest].Rounds
+        let effort, most = efforts[level], efforts[highest].Rounds
 
-        match askWith (if duty.Step.Name.IsNone then most else 20) (deepeningTo 2 [ itself candidate ]) with
+        let search (strategy: Supply.Strategy) (rounds: int) : Reply<Candidate> * Statistics<Candidate> =
+            supply.Resources(strategy, duty.Step.Name.Value, effort.HighestCost)
+            @ (if isGoal then lastResorts else [])
+            |> askWith rounds
+
+        let broadThenDeep () : Reply<Candidate> =
+            match search Supply.Strategy.Broad effort.Rounds with
+            | (Satisfied _ as reply), { IsCut = false }
+            | (Refuted _ as reply), _
+            | (SolverError _ as reply), _ -> reply
+            | reply, _ ->
+                match fst (search Supply.Strategy.Deep effort.DeepRounds) with
+                | TooLarge -> reply
+                | deeper -> deeper
+
+        match fst (askWith (if duty.Step.Name.IsNone then most else 20) (deepeningTo 2 [ itself candidate ])) with
         | Satisfied _
         | TooLarge when duty.Step.Name.IsSome ->
-            askWith
-                (if isGoal then most else efforts[level].Rounds)
-                (supply.Resources(duty.Step.Name.Value, efforts[level].HighestCost)
-                 @ (if isGoal then
-                        [ Guessed(Structures.Guessing.Matches, 2); Extensionality; Coincidences ]
-                    else
-                        []))
+            match fst (search (Supply.Strategy.Narrow(Slices.sliceOf duty.Formula)) narrowRounds) with
+            | Refuted _ as reply -> reply
+            | _ -> broadThenDeep ()
         | reply -> reply
 
     let perform (session: Session) (isGoal: bool) (candidate: Candidate) (duty: Duty) : unit =
@@ -208,20 +247,49 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
                     SolverError = None
                 }
 
-    let test (candidate: Candidate) : unit =
+    /// The failure of a clause that says the same in other words. Several frames can express one lemma.
+    let failedTwin (session: Session) (candidate: Candidate) : Failure option =
+        let follows (premise: Candidate) (conclusion: Candidate) : bool =
+            (ask
+                session
+                { about (neg conclusion.Formula) (deepeningTo 2 []) with
+                    Rounds = 10
+                    Assumed = [ premise ]
+                })
+                .IsRefuted
+
+        lock gate (fun () ->
+            [
+                for KeyValue(other, failure) in failures do
+                    if
+                        other.HasFailed
+                        && failure.Duty.Step.Name.IsSome
+                        && other.Slice = candidate.Slice
+                    then
+                        other, failure
+            ])
+        |> List.tryFind (fun (other, _) -> follows other candidate && follows candidate other)
+        |> Option.map snd
+
+    let test (session: Session) (candidate: Candidate) : unit =
         let known, count =
             lock gate (fun () -> tested.GetValueOrDefault(candidate, 0), supply.Samples.Count)
 
-        match candidate.Origin with
-        | Origin.Searched(search, literals) when search.IsRefuted(literals, known) ->
-            fail
-                candidate
-                {
-                    Duty = candidate.Duties.Head
-                    Level = highest
-                    SolverError = None
-                }
-        | _ -> lock gate (fun () -> tested[candidate] <- count)
+        let failure =
+            match candidate.Origin with
+            | Origin.Searched(search, literals) when search.IsRefuted(literals, known) ->
+                Some
+                    {
+                        Duty = candidate.Duties.Head
+                        Level = highest
+                        SolverError = None
+                    }
+            | _ when known = 0 -> failedTwin session candidate
+            | _ -> None
+
+        match failure with
+        | Some found -> fail candidate found
+        | None -> lock gate (fun () -> tested[candidate] <- count)
 
     /// The lowest level at which the goal has not failed. Without a search, more effort costs little.
     let levelFor (goal: Candidate) : int =
@@ -245,7 +313,7 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
             try
                 try
                     match job with
-                    | Job.Test candidate -> test candidate
+                    | Job.Test candidate -> test session candidate
                     | Job.Prove(candidate, duty) -> perform session (candidate = goal) candidate duty
 
                     if not problem.Stop.IsCancellationRequested then

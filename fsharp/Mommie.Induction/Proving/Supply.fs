@@ -21,6 +21,16 @@ let searchesOf (problem: Problem) (samples: Samples) (harmful: (string * string)
             FrameSearch(problem, samples, premises, lazy (Features.featuresOf program kinds catalogue premises))
     ]
 
+/// What a query tries first when a model satisfies all that it has assumed.
+[<RequireQualifiedAccess>]
+type Strategy =
+    /// a further lemma that reads no more than the duty does
+    | Narrow of Slices.Slice
+    /// a further lemma, even a long one, about the terms near the goal
+    | Broad
+    /// the statements that caused those of the model, and their causes in turn. Arguments about ballots need long chains of those.
+    | Deep
+
 /// Safe to use from several threads.
 [<Sealed>]
 type Supply(theory: Obligations.Theory, initial: Candidate list, searches: FrameSearch list, samples: Samples) =
@@ -42,12 +52,12 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
     let searched (from: string) (rank: int) (budget: Budget) : Resource<Candidate> =
         let propose (model: Relevance.Model) : Candidate seq =
             seq {
-                for search in searches |> List.takeWhile (fun frame -> frame.Premises.Cost < budget.Total) do
+                for search in searches |> List.filter _.Fits(budget) do
                     for literals in search.Separate(model, budget) do
                         let proposed = admit from rank search literals
 
                         if proposed.HasFailed then
-                            search.Weaken(literals, None)
+                            search.Abandon literals
                         else
                             yield proposed
             }
@@ -69,38 +79,75 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             stock 6 select
         ]
 
-    /// Cheap and likely sources come first. `from` names the step.
-    member _.Resources(from: string, highestCost: int) : Resource<Candidate> list =
-        let within (budget: int) : Resource<Candidate> list =
-            [
-                if budget <= highestCost then
-                    stock 6 (fun found -> found.Cost <= budget)
+    /// Cheap and likely sources come first. `from` names the step. A broad search ends at `highestCost`.
+    member _.Resources(strategy: Strategy, from: string, highestCost: int) : Resource<Candidate> list =
+        let slice =
+            match strategy with
+            | Strategy.Narrow slice -> Some slice
+            | _ -> None
 
-                    searched
-                        from
-                        budget
-                        {
-                            Total = budget
-                            PerLiteral = 10 + budget / 3
-                        }
+        let search (rank: int) (total: int) (perLiteral: int) : Resource<Candidate> =
+            searched
+                from
+                rank
+                {
+                    Total = total
+                    PerLiteral = perLiteral
+                    PerGeneration = if strategy.IsBroad then 3 else 6
+                    Slice = slice
+                }
+
+        let within (budgets: int list) : Resource<Candidate> list =
+            [
+                for budget in
+                    budgets
+                    |> List.filter (fun budget -> budget <= highestCost || not strategy.IsBroad) do
+                    stock 6 (fun found -> found.Cost <= budget && Option.forall found.Slice.IsSubsetOf slice)
+                    search budget budget (10 + budget / 3)
             ]
 
         // Uniqueness and order among the fields of two statements: long clauses, but they add nothing to a model.
-        let comparisons = searched from 15 { Total = 28; PerLiteral = 7 }
+        let comparisons = [ search 15 28 7 ]
 
-        let at (depth: int) : Resource<Candidate> list =
-            [ Depth depth; stock 100 (fun found -> found.IsEstablished || found.IsNeeded) ]
+        let at (depths: int list) : Resource<Candidate> list =
+            [
+                for depth in depths do
+                    Depth depth
+                    stock 100 (fun found -> found.IsEstablished || found.IsNeeded)
+            ]
 
-        [
-            yield! at 1
-            yield! List.collect within [ 10; 15 ]
-            comparisons
-            AllCountingFacts
-            yield! at 2
-            comparisons
-            yield! List.collect within [ 15; 20; 24; 28; 32 ]
-            AllCountingFacts
-            yield! at 3
-            AllCountingFacts
-            yield! List.collect within [ 36; 40; 46 ]
-        ]
+        match strategy with
+        | Strategy.Narrow _ ->
+            at [ 1 ]
+            @ within [ 10; 15 ]
+            @ comparisons
+            @ at [ 2 ]
+            @ within [ 20; 26; 32; 38; 46 ]
+            @ at [ 3 ]
+        | Strategy.Broad ->
+            at [ 1 ]
+            @ within [ 10; 15 ]
+            @ comparisons
+            @ [ AllCountingFacts ]
+            @ at [ 2 ]
+            @ comparisons
+            @ within [ 15; 20; 24; 28; 32 ]
+            @ [ AllCountingFacts ]
+            @ at [ 3 ]
+            @ [ AllCountingFacts ]
+            @ within [ 36; 40; 46 ]
+        | Strategy.Deep ->
+            at [ 1 ]
+            @ [ stock 100 _.Origin.IsProvenance ]
+            @ at [ 2 ]
+            @ within [ 10; 15 ]
+            @ comparisons
+            @ at [ 3; 4 ]
+            @ within [ 15 ]
+            @ comparisons
+            @ within [ 20; 24 ]
+            @ at [ 6 ]
+            @ within [ 28; 32 ]
+            @ at [ 8; 12; 16 ]
+            @ [ AllCountingFacts ]
+            @ within [ 36; 40; 46 ]
