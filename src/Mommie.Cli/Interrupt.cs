@@ -22,9 +22,11 @@ internal sealed class Interrupt
     internal CancellationToken Token => source.Token;
 
     /// <summary>Takes SIGINT, SIGTERM and SIGHUP. One that was ignored when the process started (`nohup`) stays so.</summary>
-    internal void Listen()
+    /// <param name="takesQuit">Whether to take SIGQUIT too, which does not reach children in process groups of their own.</param>
+    internal void Listen(bool takesQuit)
     {
-        foreach (var signal in new[] { PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP })
+        PosixSignal[] usual = [PosixSignal.SIGINT, PosixSignal.SIGTERM, PosixSignal.SIGHUP];
+        foreach (var signal in takesQuit ? [.. usual, PosixSignal.SIGQUIT] : usual)
             registrations.Add(
                 PosixSignalRegistration.Create(signal, context => context.Cancel = Take(Environment.TickCount64))
             );

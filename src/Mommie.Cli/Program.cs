@@ -19,7 +19,7 @@ internal static class Program
 
         // It is never disposed of: a signal may come until the very end.
         var interrupt = new Interrupt();
-        interrupt.Listen();
+        interrupt.Listen(takesQuit: args is ["drive", ..]);
 
         var terminal = Terminal.OfProcess(interrupt.Token);
         terminal.Watchdog.Start(terminal.Error, interrupt.Token);

@@ -56,6 +56,8 @@ type Index =
             Ignored: string list
             /// the number of the application's own lines
             Skipped: int
+            /// the keys of those that are objects, each list with its first line; a header's `node` counts as one
+            SkippedKeys: (string list * Line) list
             Warnings: Diagnostic list
         }
 
@@ -288,6 +290,7 @@ type private Indexer(needsHeader: bool) =
     let answering = List<Line * string option>()
     let ignored = SortedSet<string>(StringComparer.Ordinal)
     let warnings = List<Diagnostic>()
+    let skippedKeys = Dictionary<string list, Line>(HashIdentity.Structural)
     let mutable first: (Header * Line) option = None
     let mutable hasRestarts: bool = false
     let mutable parts: Source list = []
@@ -443,6 +446,10 @@ type private Indexer(needsHeader: bool) =
     let take (line: Line) (e: JsonElement) : unit =
         if isOthers line e then
             refuseHiddenEvent e
+
+            skippedKeys.TryAdd(keysOf e @ [ for _ in Option.toList usualNode -> "node" ], line)
+            |> ignore
+
             skipped <- skipped + 1
         else
             // A line that is not JSON is excused only by the start of the next process.
@@ -537,6 +544,7 @@ type private Indexer(needsHeader: bool) =
             HasRestarts = hasRestarts
             Ignored = List.ofSeq ignored
             Skipped = skipped
+            SkippedKeys = [ for KeyValue(keys, line) in skippedKeys -> keys, line ]
             Warnings = List.ofSeq warnings
         }
 

@@ -287,8 +287,25 @@ let internal guarded (program: Program) (work: unit -> 'a) : Result<'a, Diagnost
     | TooLarge message -> Error(Diagnostic.error "MOM4011" program.Heading message)
     | NoValue(span, message, _) -> Error(Diagnostic.error "MOM4003" span message)
 
+/// Refuses a node's skipped line that has only variables, and lists a variable in any other as ignored.
+let private withSkippedVariables (program: Program) (index: Index) : Index =
+    let variables =
+        program.Nodes |> List.collect Observables.typesOf |> List.map fst |> Set.ofList
+
+    for keys, line in index.SkippedKeys do
+        if List.contains "node" keys then
+            decoding line (fun () -> OtherLines.refuseFlatState variables keys)
+
+    let skipped =
+        index.SkippedKeys |> List.collect fst |> List.filter variables.Contains
+
+    { index with
+        Ignored = List.distinct (skipped @ index.Ignored)
+    }
+
 let replay (program: Program) (index: Index) (options: Options) : Result<Report, Diagnostic> =
     guarded program (fun () ->
+        let index = withSkippedVariables program index
         let named = LogStart.model program options.Model index.Header (spanOf index.First)
 
         let model =

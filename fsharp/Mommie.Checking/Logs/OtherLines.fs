@@ -107,25 +107,67 @@ let hasOnlyOtherFields (e: JsonElement) : bool =
 /// A key of an event, or of an object in one, at any depth. It may be inside a string, or be flattened as in `"state.term"`.
 let private partOfEvent: Regex =
     let quote = """(\\*["']|\\+u002[27])"""
+    let start = """(^|["'.]|u002[27])"""
     let composite = "received|called|dropped|answers|sent|outputs|state"
 
     Regex(
         String.concat
             "|"
             [
-                $@"({composite}|arguments){quote}\s*:\s*{quote}?[{{\[]"
-                $@"{quote}({composite})\.[\w.]+{quote}\s*:"
-                $@"(restart|transition|record){quote}\s*:"
+                $@"{start}(?<key>{composite}|arguments){quote}\s*:\s*{quote}?[{{\[]"
+                $@"{quote}(?<key>({composite})\.[\w.]+){quote}\s*:"
+                $@"{start}(?<key>restart|transition|record){quote}\s*:"
                 "mommie-trace"
             ],
-        RegexOptions.NonBacktracking
+        RegexOptions.NonBacktracking ||| RegexOptions.ExplicitCapture
     )
+
+/// Where the line seems to have an event in it, if it does.
+let private hiddenEvent (line: string) : string option =
+    if partOfEvent.IsMatch line then
+        match partOfEvent.Match(line).Groups["key"].Value with
+        | "" -> Some "at 'mommie-trace'"
+        | key -> Some $"at the key '{abbreviated 60 key}'"
+    else
+        None
 
 /// Raises `MalformedException` unless an object that is no event can be skipped.
 let refuseHiddenEvent (e: JsonElement) : unit =
-    if partOfEvent.IsMatch(Text.Encoding.UTF8.GetString(Runtime.InteropServices.JsonMarshal.GetRawUtf8Value e)) then
+    match hiddenEvent (Text.Encoding.UTF8.GetString(Runtime.InteropServices.JsonMarshal.GetRawUtf8Value e)) with
+    | Some place ->
         malformed
-            "the line is not an event, but seems to have one in it; log the event itself, or translate it with --map"
+            $"the line is not an event, but seems to have one in it, {place}; log the event itself, or translate it with --map"
+    | None -> ()
+
+let keysOf (e: JsonElement) : string list =
+    [ for p in e.EnumerateObject() -> p.Name ]
+
+/// What a logger adds to every line.
+let private stamps: Set<string> =
+    set
+        [
+            "node"
+            "time"
+            "timestamp"
+            "@timestamp"
+            "ts"
+            "level"
+            "caller"
+            "logger"
+            "pid"
+            "hostname"
+        ]
+
+/// Raises `MalformedException` if a line with these keys, which would be skipped, says nothing but the values of variables.
+let refuseFlatState (variables: Set<string>) (keys: string list) : unit =
+    match
+        keys
+        |> List.filter (fun key -> variables.Contains key || not (stamps.Contains key))
+    with
+    | first :: _ as own when List.forall variables.Contains own && not (List.forall stamps.Contains own) ->
+        malformed
+            $"the line is not an event, but '{first}' is a variable; put it inside \"state\", or give it a rule in a map's [state]"
+    | _ -> ()
 
 /// Whether the line is not meant as a JSON object. Words in braces, as Go prints a struct, have no key and so no part of an event.
 let isText (bytes: ReadOnlyMemory<byte>) : bool =
@@ -140,7 +182,7 @@ let isText (bytes: ReadOnlyMemory<byte>) : bool =
 let textProblem (bytes: ReadOnlyMemory<byte>) : string option =
     if bytes.Span.Contains 0uy then
         Some "the line has zero bytes, so a part of the log may be lost"
-    elif partOfEvent.IsMatch(Text.Encoding.UTF8.GetString bytes.Span) then
-        Some "the line is not a JSON object, but seems to have an event in it; write one object per line, or use --map"
     else
-        None
+        hiddenEvent (Text.Encoding.UTF8.GetString bytes.Span)
+        |> Option.map (fun place ->
+            $"the line is not a JSON object, but seems to have an event in it, {place}; write one object per line, or use --map")

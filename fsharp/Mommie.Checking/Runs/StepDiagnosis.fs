@@ -255,7 +255,7 @@ type Explainer(started: Started, machine: Step.Machine) =
 
             p.Span, $"{word} {asWritten program p} {mismatch}"
 
-    // For a real node: what it holds of the pattern's type, as far as that agrees with the bindings.
+    // For a real node: what it holds of the pattern's type, first what agrees with the bindings.
     let unmatched
         (instance: Instance)
         (known: Value[])
@@ -274,14 +274,16 @@ type Explainer(started: Started, machine: Step.Machine) =
             let held =
                 [
                     for h in Array.collect (fun (statements: Value) -> statements.Items) known do
-                        if
-                            Views.matches (Pool.record h).Text p
-                            && bound |> Option.forall ((=) (datum world (Pool.record h)))
-                        then
+                        if Views.matches (Pool.record h).Text p then
                             Pool.record h, (Pool.issuer h).Text
                 ]
 
-            match List.groupBy fst held |> List.rev with
+            let agreeing, others =
+                List.groupBy fst held
+                |> List.rev
+                |> List.partition (fun (record, _) -> bound |> Option.forall ((=) (datum world record)))
+
+            match (if agreeing.IsEmpty then [] else agreeing @ others) with
             | [] -> $"does not match: {instance.Principal.Text} holds no such statement"
             | groups ->
                 let from (record: Value, issuers: (Value * string) list) : string =

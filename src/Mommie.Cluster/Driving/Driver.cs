@@ -175,10 +175,14 @@ internal sealed class Driver(
             return true;
         var lines = first.Log.AsSpan(0, first.Log.CommonPrefixLength(second.Log)).Count((byte)'\n');
         var move = lines - subject.Model.Nodes.Count;
+        var difference =
+            first.Log.SequenceEqual(second.Log) ? "the same log, but a node misbehaved in another way or only once"
+            : move < 1 ? "another log at the start"
+            : $"another log in move {move}";
         Warn(
             "MOM8203",
-            $"the implementation is not deterministic: the same schedule gave another log {(move < 1 ? "at the start" : $"in move {move}")}, so the run is kept as it was found",
-            "Take time only from `tick` and `timeout`, and random numbers from the seed in `init`. Do not depend on threads or on the order of a hash table."
+            $"the implementation is not deterministic: the same schedule gave {difference}, so the run is kept as it was found",
+            "The failure stands. To have it shrunk, look for files outside the `dir` of `init`, the real clock, random numbers without its `seed`, work after `done`, and the order of a hash table."
         );
         return false;
     }

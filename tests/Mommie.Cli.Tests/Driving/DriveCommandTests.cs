@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Mommie.Cli.Tests.Executable;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Driving;
@@ -108,6 +109,21 @@ public sealed class DriveCommandTests : IDisposable
     }
 
     [Fact]
+    [Integration]
+    public void SIGQUIT_ends_the_nodes_too()
+    {
+        var words = Words("child; touch started; wait", "--step-timeout", "10min");
+        using var process = MomentTests.Start(words);
+        Assert.True(SpinWait.SpinUntil(() => File.Exists(place.PathOf("started")), TimeSpan.FromMinutes(1)));
+        var isIgnored = MomentTests.Ignores(process.Id, 3);
+        Assert.Equal(0, MomentTests.Send(process.Id, isIgnored ? 15 : 3));
+        process.WaitForExit();
+        Assert.SkipWhen(isIgnored, "The tests were started with this signal ignored.");
+        Assert.Equal((int)ExitCode.Undecided, process.ExitCode);
+        AssertNoneIsLeft();
+    }
+
+    [Fact]
     public void Arguments_reach_the_node_unchanged_and_are_quoted_in_the_command_that_repeats()
     {
         string[] arguments = ["two words", "$HOME;*", "--seed", "it's", ""];
@@ -191,6 +207,21 @@ public sealed class DriveCommandTests : IDisposable
             ).Output
         );
 
+    [Theory]
+    [InlineData("exit 7", "exited with code 7")]
+    [InlineData("""echo '{"dest":"p2","body":1}'""", "after the `done` of its previous step")]
+    public void What_a_node_does_just_after_its_last_step_is_noticed(string action, string message) =>
+        Assert.Contains(
+            message,
+            Drive(
+                $"read -r line; finish; read -r line; finish; i=0; while [ $i != 9000 ]; do i=$((i + 1)); done; {action}; {Idle}",
+                "--runs",
+                "1",
+                "--moves",
+                "1"
+            ).Output
+        );
+
     [Fact]
     [Integration]
     public void A_restart_waits_until_the_whole_group_has_released_its_locks()
@@ -217,6 +248,7 @@ public sealed class DriveCommandTests : IDisposable
     {
         var result = Tool.Run("drive", Program, "-o", place.PathOf("out"), "--", place.PathOf("missing"));
         Assert.Contains($"p1 cannot be started: {place.PathOf("missing")}: No such file", result.Output);
+        Assert.Contains("fix: Check the program's path", result.Output);
         Assert.Equal(ExitCode.Input, result.Code);
     }
 

@@ -47,6 +47,7 @@ public sealed class DriverTests
         var found = Drive(Terms, () => Peer(votesTwice: true), Short with { Seed = seed });
         Assert.Equal((ExitCode.Refuted, "MOM4102"), (found.Code, Assert.Single(found.Diagnostics).Code));
         Assert.InRange(found.Shown!.Run.Schedule.Moves.Count, 3, 6);
+        Assert.Matches("""receives Ask {"term":[0-9]+} from""", found.Shown.Run.Schedule.Moves[^1].Text);
 
         var schedule = Schedule.Read(new("s", found.Shown.Run.Schedule.ToText()), Model(Terms));
         var repeated = Drive(Terms, () => Peer(votesTwice: true), new() { Schedule = schedule });
@@ -101,6 +102,7 @@ public sealed class DriverTests
         var started = 0;
         var report = Drive(Terms, () => Peer(votesTwice: ++started <= 3), Short with { Moves = 300 });
         Assert.Equal(["MOM4102", "MOM8203"], report.Diagnostics.Select(d => d.Code));
+        Assert.Contains("`dir`", report.Diagnostics[1].Mend);
         Assert.Equal((ExitCode.Refuted, 300), (report.Code, report.Shown!.Run.Schedule.Moves.Count));
     }
 

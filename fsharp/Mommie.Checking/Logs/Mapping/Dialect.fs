@@ -73,7 +73,7 @@ type Dialect(language: Language, sections: Section list) as this =
                 applying <- part :: (if isWhole then excluded else [])
 
                 try
-                    Some(rule.Evaluate { Layers = [ e ]; Me = None })
+                    Some(rule.Evaluate { Layers = [ e ]; Me = lazy None })
                 finally
                     applying <- outer
             | _ when part.IsTRole || part.IsTPrincipal -> Some(principalAs world part (principalNamed (word e)))

@@ -12,8 +12,8 @@ type Subject =
     {
         /// `it`, and then the objects in which a name is sought if `it` lacks that field
         Layers: JsonElement seq
-        /// the principal that ME stands for, once that is known
-        Me: string option
+        /// the principal that ME stands for, if the line names one
+        Me: Lazy<string option>
     }
 
 [<RequireQualifiedAccess>]
@@ -189,3 +189,22 @@ let rec unreadParts (paths: Step list list) (whole: JsonElement) : (Step list * 
         |> Seq.mapi (fun i item -> inside (Step.Position(int64 i)) item)
         |> List.concat
     | _ -> [ [], whole ]
+
+/// Whether the part holds no value, and one of the paths leads through it.
+let isEmptyParent (paths: Step list list) (steps: Step list, part: JsonElement) : bool =
+    let inside =
+        [
+            for path in paths do
+                if path.Length > steps.Length && List.take steps.Length path = steps then
+                    List.skip steps.Length path
+        ]
+
+    let rec isEmpty (e: JsonElement) : bool =
+        match e.ValueKind with
+        | JsonValueKind.Object -> e.EnumerateObject() |> Seq.forall (_.Value >> isEmpty)
+        | JsonValueKind.Array -> e.GetArrayLength() = 0
+        | kind -> kind = JsonValueKind.Null
+
+    not inside.IsEmpty
+    && isEmpty part
+    && (isKind JsonValueKind.Null part || (unreadParts inside part).IsEmpty)

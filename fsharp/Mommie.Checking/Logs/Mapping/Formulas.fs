@@ -154,6 +154,21 @@ type Language(written: S.Program, started: Start.Started) =
 /// Decodes a field by its type. The flag says whether the field is `it` itself.
 type Decode = bool -> Type -> JsonElement -> Value
 
+/// What loggers leave out of a line, as Go's `omitempty` does.
+let private omitted: JsonElement list =
+    List.map Envelopes.parse [ "false"; "0"; "\"\""; "[]" ]
+
+/// A field's type, and its value as an OPTION or the reason why it has none.
+type private Given = Type * Result<Value, string>
+
+/// What a condition says of a line.
+[<RequireQualifiedAccess>]
+type Truth =
+    | True
+    | False
+    /// with the place in the map, and why
+    | Unknown of Span * string
+
 /// An expression of a map. Its constructor raises `UnusableException`, and its members `UntranslatableException`.
 [<Sealed>]
 type Formula(language: Language, decode: Decode, wanted: Type option, source: S.Expr) =
@@ -199,8 +214,16 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         | Some i -> fields[i].At
         | None -> if span.File = "" then source.Span else span
 
-    let asked: Type[] =
-        let typed, errors = language.Type([], wanted, withFields (fun _ -> S.Nil))
+    /// The type that each field's place asks for, if the fields of `known` have theirs.
+    let askedWith (known: Map<int, Type>) : Type[] =
+        let typed, errors =
+            withFields (fun i ->
+                if known.ContainsKey i then
+                    S.Identifier(nameOf i)
+                else
+                    S.Nil)
+            |> fun e -> language.Type([ for KeyValue(i, t) in known -> nameOf i, TOption t ], wanted, e)
+
         let found = Array.create fields.Count TBottom
 
         // Errors of names and of the number of arguments do not depend on the types of fields.
@@ -211,17 +234,35 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
                         Span = placed problem.Span
                     }
 
+        let note (e: M.Expr) (t: Type) : unit =
+            for i in Option.toList (indexOf e.Span) do
+                if isOpen found[i] then
+                    found[i] <- t
+
         for e in Walk.all typed do
-            match e.Node, indexOf e.Span with
-            | M.BuiltinCall(S.Builtin.Value, [ { Type = TOption t } ]), Some i -> found[i] <- t
+            match e.Node with
+            | M.BuiltinCall(S.Builtin.Value, [ { Type = TOption t } ]) -> note e t
+            | M.Binary(S.BinaryOp.In, item, { Type = TSet t }) when
+                indexOf item.Span |> Option.exists (fun i -> fields[i].Origin.IsPath)
+                ->
+                note item t
             | _ -> ()
 
         found
         |> Array.mapi (fun i t ->
             match fields[i].Origin, fields[i].Default with
+            | _ when known.ContainsKey i -> known[i]
             | Origin.Me, _ when not t.IsTRole -> TPrincipal
             | _, Some { Node = S.Nil } when not t.IsTOption -> TOption TBottom
             | _ -> if Subtyping.isError t then TBottom else t)
+
+    /// A field that is compared with ME takes its type from it, so ME is typed first.
+    let asked: Type[] =
+        let first = askedWith Map.empty
+
+        match first |> Array.indexed |> Array.filter (fun (i, _) -> fields[i].Origin.IsMe) with
+        | [||] -> first
+        | own -> askedWith (Map own)
 
     let named: S.Expr = withFields (nameOf >> S.Identifier)
 
@@ -259,14 +300,15 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         if not (Array.exists isOpen asked) then
             compiledFor (List.ofArray asked) |> Result.mapError refuse |> ignore
 
-    /// A field's type, and its value as an OPTION or the reason why it has none.
-    let read (subject: Subject) (i: int) : Type * Result<Value, string> =
+    let read (subject: Subject) (i: int) : Given =
         let field = fields[i]
 
-        match field.Origin, subject.Me with
-        | Origin.Me, None -> asked[i], Error "ME is not known here"
-        | Origin.Me, Some me -> asked[i], Ok(some (blaming field.At (fun () -> principalAs started.World asked[i] me)))
-        | Origin.Path steps, _ ->
+        match field.Origin with
+        | Origin.Me ->
+            match subject.Me.Value with
+            | None -> asked[i], Error "ME is not known here"
+            | Some me -> asked[i], Ok(some (blaming field.At (fun () -> principalAs started.World asked[i] me)))
+        | Origin.Path steps ->
             match blaming field.At (fun () -> find subject steps) with
             | None when field.Default.IsSome -> asked[i], Ok nil
             | None -> asked[i], Error $"the field '{describe steps}' is missing"
@@ -284,7 +326,7 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
                      else
                          Error reason)
 
-    let readAll (subject: Subject) : (Type * Result<Value, string>)[] =
+    let readAll (subject: Subject) : Given[] =
         for name in constants do
             if (blaming source.Span (fun () -> find subject [ Step.Key name ])).IsSome then
                 untranslatable
@@ -293,28 +335,71 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
 
         Array.init fields.Count (read subject)
 
-    let unread (given: (Type * Result<Value, string>)[]) (i: int) : (Span * string) option =
+    let unread (given: Given[]) (i: int) : (Span * string) option =
         match snd given[i] with
         | Error reason -> Some(fields[i].At, reason)
         | Ok _ -> None
 
-    let evaluate (given: (Type * Result<Value, string>)[]) : Value =
-        match compiledFor [ for t, _ in given -> t ] with
-        | Error problem ->
-            Seq.init given.Length id
-            |> Seq.tryPick (unread given)
-            |> Option.defaultValue (problem.Span, problem.Message)
-            ||> untranslatable
-        | Ok(_, run) ->
+    /// By field: the values that it may have had if the logger has omitted it.
+    let omissions: Lazy<Given list[]> =
+        let decoded (i: int) (e: JsonElement) : Given option =
             try
-                run (given |> Array.map (snd >> Result.defaultValue nil))
+                let t = completed asked[i] e
+                Some(t, Ok(some (decode false t e)))
+            with
+            | MalformedException _
+            | UntranslatableException _ -> None
+
+        lazy
+            (Array.init fields.Count (fun i ->
+                if fields[i].Origin.IsMe then
+                    []
+                else
+                    List.choose (decoded i) omitted))
+
+    /// The fields as they would be with such values in place of those that cannot be read.
+    let guesses (given: Given[]) : Given[] seq =
+        Seq.init omitted.Length (fun k ->
+            given
+            |> Array.mapi (fun i own ->
+                match snd own, omissions.Value[i] with
+                | Error _, (_ :: _ as values) -> values[min k (values.Length - 1)]
+                | _ -> own))
+
+    let compiledWith (given: Given[]) : Result<Type * (Value[] -> Value), Diagnostic> =
+        compiledFor [ for t, _ in given -> t ]
+
+    /// The value, or else the field without one that the evaluation has reached.
+    let attempt (given: Given[]) : Result<Value, int> =
+        // A field that is not reached needs a type all the same.
+        let typed () : (Value[] -> Value) option =
+            guesses given |> Seq.tryPick (compiledWith >> Result.toOption >> Option.map snd)
+
+        let run (code: Value[] -> Value) : Result<Value, int> =
+            try
+                Ok(code (given |> Array.map (snd >> Result.defaultValue nil)))
             with
             | World.NoValue(span, message, _) ->
-                indexOf span
-                |> Option.bind (unread given)
-                |> Option.defaultValue ((if span.File = source.Span.File then span else source.Span), message)
-                ||> untranslatable
+                match indexOf span |> Option.filter (unread given >> Option.isSome) with
+                | Some i -> Error i
+                | None -> untranslatable (if span.File = source.Span.File then span else source.Span) message
             | World.TooLarge message -> untranslatable source.Span message
+
+        match compiledWith given, Array.tryFindIndex (snd >> Result.isError) given with
+        | Ok(_, code), _ -> run code
+        | Error problem, None -> untranslatable problem.Span problem.Message
+        | Error _, Some first -> typed () |> Option.fold (fun _ -> run) (Error first)
+
+    let isMissing (subject: Subject) (field: Field) : bool =
+        match field.Origin with
+        | Origin.Path steps -> (blaming field.At (fun () -> find subject steps)).IsNone
+        | Origin.Me -> false
+
+    let mayHold (given: Given[]) : bool =
+        try
+            Result.isOk (compiledWith given) && attempt given |> Result.exists isTrue
+        with UntranslatableException _ ->
+            false
 
     member _.Span: Span = source.Span
 
@@ -325,20 +410,48 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         else
             compiledFor (List.ofArray asked) |> Result.toOption |> Option.map fst
 
-    /// Whether the subject has each field for which the expression has no default.
+    /// Whether the subject has each field that the evaluation reaches. One of another type counts, and is then an error.
     member _.IsPresent(subject: Subject) : bool =
-        fields
-        |> Seq.forall (fun field ->
-            match field.Origin, field.Default with
-            | Origin.Path steps, None -> (blaming field.At (fun () -> find subject steps)).IsSome
-            | _ -> true)
+        not (Seq.exists (isMissing subject) fields)
+        || match attempt (readAll subject) with
+           | Ok _ -> true
+           | Error i -> not (isMissing subject fields[i])
 
-    member _.Evaluate(subject: Subject) : Value = evaluate (readAll subject)
-
-    /// A condition is false for a line that lacks one of its fields, or has another type there, as the application's own lines may.
-    member _.Holds(subject: Subject) : bool =
+    member _.Evaluate(subject: Subject) : Value =
         let given = readAll subject
 
-        given |> Array.forall (snd >> Result.isOk)
-        && Result.isOk (compiledFor [ for t, _ in given -> t ])
-        && isTrue (evaluate given)
+        attempt given
+        |> Result.defaultWith (fun i -> (unread given i).Value ||> untranslatable)
+
+    /// The application's own lines may lack a field or have another type there, and the test is then false. But so may an event whose
+    /// logger has omitted an empty value, so the test is unknown if it would hold for one.
+    member _.Test(subject: Subject) : Truth =
+        let given = readAll subject
+
+        let lacking =
+            fields
+            |> Seq.indexed
+            |> Seq.filter (fun (i, _) -> Result.isError (snd given[i]))
+            |> Seq.map snd
+
+        let withPath (field: Field) : (Span * string) option =
+            match field.Origin with
+            | Origin.Path steps -> Some(field.At, describe steps)
+            | Origin.Me -> None
+
+        match Seq.tryPick withPath lacking, Seq.tryHead lacking with
+        | None, None ->
+            match compiledWith given with
+            | Error problem -> Truth.Unknown(problem.Span, problem.Message)
+            | Ok _ ->
+                if attempt given |> Result.exists isTrue then
+                    Truth.True
+                else
+                    Truth.False
+        | None, Some me -> Truth.Unknown(me.At, "the WHERE depends on ME, but the line names no node")
+        | Some _, _ when not (Seq.exists mayHold (guesses given)) -> Truth.False
+        | Some(at, name), _ ->
+            Truth.Unknown(
+                at,
+                $"the WHERE depends on the field '{name}', which is missing or has another type; give it a default, with GET(it, \"field\", value)"
+            )

@@ -26,6 +26,8 @@ type Rule =
         Field: string
         At: Span
         Applies: Subject -> bool
+        /// False for a [state] without WHERE, if the line has none of that section's fields. A default would claim a value there.
+        Concerns: Subject -> bool
         /// the objects for that field; the subject's `Me` is known
         Build: Subject -> Pairs list
         /// of a key of a [state]: the fields that it reads at the subject's node
@@ -45,38 +47,47 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
     let nodes: Node list = world.Plan.Nodes |> List.map _.Node
     let json: Value -> string = PlainJson.ofValue world.Program
 
-    /// A comparison is false if a field is missing, and the connectives apply to that result. So a negation keeps such a line, and a field
-    /// that one side lacks does not decide the other. A binder may hide a negation, so a missing field under one is an error.
-    let rec condition (e: S.Expr) : Subject -> bool =
-        let either (test: S.Expr) (whenTrue: Subject -> bool) (whenFalse: Subject -> bool) : Subject -> bool =
+    /// Kleene's logic over the tests. A binder may hide a negation, so a missing field under one is an error.
+    let rec condition (e: S.Expr) : Subject -> Truth =
+        let either (test: S.Expr) (whenTrue: Subject -> Truth) (whenFalse: Subject -> Truth) : Subject -> Truth =
             let holds = condition test
 
             fun subject ->
-                if holds subject then
-                    whenTrue subject
-                else
-                    whenFalse subject
+                match holds subject with
+                | Truth.True -> whenTrue subject
+                | Truth.False -> whenFalse subject
+                | unknown ->
+                    match whenTrue subject with
+                    | both when both = whenFalse subject -> both
+                    | _ -> unknown
 
-        let differs (a: S.Expr) (b: S.Expr) : Subject -> bool =
-            condition
+        let yes, no = (fun (_: Subject) -> Truth.True), (fun (_: Subject) -> Truth.False)
+
+        match e.Node with
+        | S.Binary(S.BinaryOp.And, a, b) -> either a (condition b) no
+        | S.Binary(S.BinaryOp.Or, a, b) -> either a yes (condition b)
+        | S.Binary(S.BinaryOp.Implies, a, b) -> either a (condition b) yes
+        | S.IfThenElse(test, a, b) -> either test (condition a) (condition b)
+        | S.Unary(S.UnaryOp.Not, a) -> either a no yes
+        | S.Binary(S.BinaryOp.NotEqual, a, b) ->
+            either
                 { e with
                     Node = S.Binary(S.BinaryOp.Equal, a, b)
                 }
-            >> not
-
-        match e.Node with
-        | S.Binary(S.BinaryOp.And, a, b) -> either a (condition b) (fun _ -> false)
-        | S.Binary(S.BinaryOp.Or, a, b) -> either a (fun _ -> true) (condition b)
-        | S.Binary(S.BinaryOp.Implies, a, b) -> either a (condition b) (fun _ -> true)
-        | S.IfThenElse(test, a, b) -> either test (condition a) (condition b)
-        | S.Unary(S.UnaryOp.Not, a) -> condition a >> not
-        | S.Binary(S.BinaryOp.NotEqual, a, b) -> differs a b
-        | S.Binary(S.BinaryOp.Equal, a, { Node = S.BoolLiteral false })
-        | S.Binary(S.BinaryOp.Equal, { Node = S.BoolLiteral false }, a) when not a.Node.IsBoolLiteral ->
-            differs a { e with Node = S.BoolLiteral true }
+                no
+                yes
         | S.Let _
-        | S.Quantified _ -> dialect.Formula(Some TBool, e).Evaluate >> isTrue
-        | _ -> dialect.Formula(Some TBool, e).Holds
+        | S.Quantified _ ->
+            dialect.Formula(Some TBool, e).Evaluate
+            >> fun v -> if isTrue v then Truth.True else Truth.False
+        | _ -> dialect.Formula(Some TBool, e).Test
+
+    /// To skip a line in doubt could drop an event, and to take it could invent one.
+    let applies (where: S.Expr) : Subject -> bool =
+        condition where
+        >> function
+            | Truth.Unknown(span, reason) -> untranslatable span reason
+            | known -> known.IsTrue
 
     /// Strings and numbers as they are written, and principals by name. The flag says that the word is a principal's name already.
     let words (e: S.Expr) : Subject -> (string * bool) list =
@@ -297,7 +308,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 name.Text
 
         fun subject ->
-            subject.Me
+            subject.Me.Value
             |> Option.bind (nodeAt world)
             |> Option.bind (fun node -> compiled.TryFind node.Role)
 
@@ -315,7 +326,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         fun subject ->
             match compiled subject with
             | Some rest -> [ ("name", PlainJson.quoted name.Text) :: rest subject ]
-            | None -> untranslatable name.Span $"{subject.Me.Value} has no {kind} {name.Text}"
+            | None -> untranslatable name.Span $"{subject.Me.Value.Value} has no {kind} {name.Text}"
 
     let answer (section: Section) : Subject -> Pairs list =
         allowKeys [ "WHERE"; "call"; "value" ] section
@@ -347,8 +358,8 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 ]
             ]
 
-    /// Without WHERE, a variable is logged by the lines that have its fields.
-    let variable (where: S.Expr option) (entry: Entry) : Rule =
+    /// Without WHERE, a variable is logged by the lines that have the fields which its evaluation reaches.
+    let variable (where: S.Expr option) (concerns: Subject -> bool) (entry: Entry) : Rule =
         let formulas = ResizeArray<Formula>()
 
         let paths =
@@ -369,7 +380,11 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         {
             Field = "state"
             At = entry.KeySpan
-            Applies = defaultArg (Option.map condition where) formulas[0].IsPresent
+            Applies =
+                match where with
+                | Some test -> applies test
+                | None -> fun subject -> (defaultArg (own subject) formulas[0]).IsPresent subject
+            Concerns = concerns
             Reads = fun subject -> if (own subject).IsSome then paths else []
             Build =
                 fun subject ->
@@ -384,7 +399,8 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 {
                     Field = section.Name
                     At = section.Heading
-                    Applies = condition (parse (required "WHERE" section))
+                    Applies = applies (parse (required "WHERE" section))
+                    Concerns = fun _ -> true
                     Build = build
                     Reads = fun _ -> []
                 }
@@ -403,9 +419,19 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         | "state" ->
             let where = section.TryFind "WHERE" |> Option.map parse
 
-            section.Entries
-            |> List.filter (fun entry -> entry.Key <> "WHERE")
-            |> List.map (variable where)
+            let keys = section.Entries |> List.filter (fun entry -> entry.Key <> "WHERE")
+
+            let roots =
+                keys
+                |> List.collect (parse >> pathsIn language.IsField)
+                |> List.map (List.truncate 1)
+                |> List.distinct
+
+            let concerns (line: Subject) : bool =
+                where.IsSome
+                || blaming section.Heading (fun () -> List.exists (find line >> Option.isSome) roots)
+
+            List.map (variable where concerns) keys
         | _ -> []
 
     member val Rules: Rule list = List.collect rulesOf sections
@@ -415,7 +441,9 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
     /// The records of a message, by [records].
     member _.Records(message: Subject) : Pairs list = ofMessage message
 
-    member _.Condition(entry: Entry) : Subject -> bool = condition (parse entry)
+    /// A line in doubt is kept, since the rules or the reader of plain logs still judge it.
+    member _.Filter(entry: Entry) : Subject -> bool =
+        condition (parse entry) >> _.IsFalse >> not
 
     member _.Principal(entry: Entry) : Subject -> string =
         principals (parse entry) >> single entry.Span

@@ -82,7 +82,7 @@ let header (map: Parsed) (sources: Source list) : Result<(Header * Span) option,
                 | _ -> None)))
 
 /// The fields that a line has from its surroundings: the columns of the text before its JSON, and the name of its file.
-let private surroundings (path: string) (prefix: string) : JsonElement =
+let private surroundings (file: string) (prefix: string) : JsonElement =
     let columns =
         prefix.Split(
             (if prefix.Contains '\t' then '\t' else ' '),
@@ -92,7 +92,7 @@ let private surroundings (path: string) (prefix: string) : JsonElement =
     PlainJson.object
         [
             "prefix", PlainJson.array (Array.map PlainJson.quoted columns)
-            "file", PlainJson.quoted (LogParts.stem path)
+            "file", PlainJson.quoted file
         ]
     |> Envelopes.parse
 
@@ -104,9 +104,10 @@ type Translator internal (map: Parsed, language: Language) =
     let compiler = Rules.Compiler(language, dialect, map.Sections)
     let renamer = Renaming.Renamer(world, dialect)
     let rules: Rules.Rule[] = Array.ofList compiler.Rules
+    let plainParts = PlainParts.Finder(world.Program, map.Start)
 
     let selects: (Subject -> bool) option =
-        map.Log.TryFind "WHERE" |> Option.map compiler.Condition
+        map.Log.TryFind "WHERE" |> Option.map compiler.Filter
 
     let ownNode: (Subject -> string) option =
         map.Log.TryFind "node" |> Option.map compiler.Principal
@@ -125,76 +126,99 @@ type Translator internal (map: Parsed, language: Language) =
         | None, _, None ->
             untranslatable map.Start "it has no field 'node'; say what names the node in [log], as in node = \"file\""
 
-    let fieldsBy (applying: Rules.Rule[]) (line: Subject) : Rules.Pairs =
-        used.UnionWith applying
+    let tryNodeOf (usual: string option) (line: Subject) : string option =
+        try
+            Some(nodeOf usual line)
+        with
+        | UntranslatableException _
+        | MalformedException _
+        | :? InvalidOperationException -> None
 
+    /// the fields that name a line's node
+    let nodeFields: string list =
         [
-            for field, same in Array.groupBy (fun (rule: Rules.Rule) -> rule.Field) applying do
-                match
-                    field,
-                    [
-                        for rule in same do
-                            yield! rule.Build line
-                    ]
-                with
-                | _, [] -> ()
-                | "restart", _ -> field, "true"
-                | "state", all -> field, PlainJson.object (List.distinct (List.concat all))
-                | _, all -> field, PlainJson.array (List.map PlainJson.object all)
+            for entry in Option.toList (map.Log.TryFind "node") do
+                for steps in pathsIn language.IsField (Formulas.parse entry) -> describe (List.truncate 1 steps)
         ]
 
-    /// Rules replace the whole line. So one of them must stand for each part that a plain log would check, or the log could pass
-    /// without it.
-    let refuseDropped (applying: Rules.Rule[]) (line: Subject) : unit =
-        let read = applying |> List.ofArray |> List.collect (fun rule -> rule.Reads line)
+    /// What stands for an object that is no event.
+    let passedOver (line: Subject) : string =
+        let keys = OtherLines.keysOf (Seq.head line.Layers) |> List.except nodeFields
 
-        let isVariable (name: string) : bool =
-            world.Program.Nodes
-            |> List.exists (_.Variables >> List.exists (fun v -> v.Name = name))
+        if List.exists plainParts.Variables.Contains keys && line.Me.Value.IsSome then
+            OtherLines.refuseFlatState plainParts.Variables keys
 
-        let isDropped (steps: Step list, e: JsonElement) : bool =
-            match steps, e.ValueKind with
-            | [ Step.Key "state"; Step.Key name ], _ -> isVariable name
-            | [ Step.Key "state" ], JsonValueKind.Object -> e.EnumerateObject() |> Seq.exists (_.Name >> isVariable)
-            | [ Step.Key("sent" | "received" | "called" | "dropped" | "outputs" | "answers" as field) ],
-              (JsonValueKind.Object | JsonValueKind.Array) -> applying |> Array.forall (fun rule -> rule.Field <> field)
-            | _ -> false
+        skipped
 
-        for steps, _ in unreadParts read (Seq.head line.Layers) |> List.filter isDropped do
-            untranslatable
-                rules[0].At
-                $"no rule that applies reads the field '{describe steps}', so it would go unchecked"
+    /// The event that the rules build, together with the plain fields of the line.
+    let joinedEvent (me: string) (built: (string * Rules.Pairs list) list) (kept: Rules.Pairs) : string =
+        let plain =
+            lazy (Envelopes.parse (renamer.Event(me, Envelopes.parse (PlainJson.object kept))))
+
+        let keptAs (field: string) : JsonElement list =
+            if List.exists (fst >> (=) field) kept then
+                [ plain.Value.GetProperty field ]
+            else
+                []
+
+        let json (field: string) : string =
+            let own = built |> List.filter (fst >> (=) field) |> List.collect snd
+
+            match field, keptAs field with
+            | "restart", _ -> "true"
+            | "state", states ->
+                PlainJson.object
+                    [
+                        yield! List.distinct (List.concat own)
+                        for state in states do
+                            for p in state.EnumerateObject() -> p.Name, p.Value.GetRawText()
+                    ]
+            | _, [ e ] -> e.GetRawText()
+            | _ -> PlainJson.array (List.map PlainJson.object own)
+
+        let fields = List.distinct (List.map fst built @ List.map fst kept)
+        PlainJson.object (("node", PlainJson.quoted me) :: [ for field in fields -> field, json field ])
 
     let byRules (usual: string option) (line: Subject) : string =
-        match rules |> Array.filter (fun rule -> rule.Applies line) with
-        | [||] ->
-            refuseDropped [||] line
-            skipped
-        | applying ->
-            let me = nodeOf usual line
-            refuseDropped applying { line with Me = Some me }
+        let applying =
+            rules
+            |> Array.filter (fun rule -> rule.Concerns line && rule.Applies line)
+            |> List.ofArray
 
-            match fieldsBy applying { line with Me = Some me } with
-            | [] -> skipped
-            | fields ->
-                logged.Add me |> ignore
-                PlainJson.object (("node", PlainJson.quoted me) :: fields)
+        // If the line names no node, this raises the reason.
+        let me () : string =
+            line.Me.Value |> Option.defaultWith (fun () -> nodeOf usual line)
+
+        if not applying.IsEmpty then
+            me () |> ignore
+            used.UnionWith applying
+
+        let built =
+            [ for rule in applying -> rule.Field, rule.Build line ]
+            |> List.filter (snd >> List.isEmpty >> not)
+
+        let state =
+            built |> List.filter (fst >> (=) "state") |> List.collect (snd >> List.concat)
+
+        match built, plainParts.Kept(applying, state, line) with
+        | [], [] when applying.IsEmpty -> passedOver line
+        | [], [] -> skipped
+        | _, kept ->
+            logged.Add(me ()) |> ignore
+            joinedEvent (me ()) built kept
 
     /// As without a map, a misspelt field is an error, and so is one of the wrong form in a line that names its node.
     let asEvent (usual: string option) (line: Subject) (e: JsonElement) : string =
-        let hasNode () : bool =
-            try
-                nodeOf usual line <> ""
-            with UntranslatableException _ ->
-                false
-
-        if OtherLines.mayBeEvent e || not (OtherLines.hasOnlyOtherFields e) && hasNode () then
+        if
+            OtherLines.mayBeEvent e
+            || not (OtherLines.hasOnlyOtherFields e) && line.Me.Value.IsSome
+        then
             let me = nodeOf usual line
             logged.Add me |> ignore
             renamer.Event(me, e)
         else
             OtherLines.refuseHiddenEvent e
-            skipped
+            passedOver line
 
     /// The reader of plain logs refuses text that resembles an event.
     let asText (text: string) : string =
@@ -203,24 +227,24 @@ type Translator internal (map: Parsed, language: Language) =
         | _ -> text.ReplaceLineEndings " "
 
     /// A node's first line names it even if that is no event, since the statements of a node without a log would be trusted.
-    let withoutEvent (usual: string option) (line: Subject) : string =
-        try
-            match nodeOf usual line with
-            | me when logged.Add me -> PlainJson.object [ "node", PlainJson.quoted me; "logged", "true" ]
-            | _ -> skipped
-        with
-        | UntranslatableException _
-        | MalformedException _
-        | :? InvalidOperationException -> skipped
+    let withoutEvent (line: Subject) : string =
+        match line.Me.Value with
+        | Some me when logged.Add me -> PlainJson.object [ "node", PlainJson.quoted me; "logged", "true" ]
+        | _ -> skipped
 
-    let translated (path: string) (usual: string option) (content: Content) : string =
+    let translated (file: string) (usual: string option) (content: Content) : string =
         let selected (layers: JsonElement list) (prefix: string) (translate: Subject -> string) : string =
-            let outermost = lazy (surroundings path prefix)
+            let outermost = lazy (surroundings file prefix)
 
-            let line =
+            let unnamed: Subject =
                 {
                     Layers = Seq.append layers (Seq.delay (fun () -> Seq.singleton outermost.Value))
-                    Me = None
+                    Me = lazy None
+                }
+
+            let line =
+                { unnamed with
+                    Me = lazy (tryNodeOf usual unnamed)
                 }
 
             let plain =
@@ -230,7 +254,7 @@ type Translator internal (map: Parsed, language: Language) =
                     skipped
 
             if plain = skipped && logged.Count < world.ByName.Count then
-                withoutEvent usual line
+                withoutEvent line
             else
                 plain
 
@@ -261,15 +285,21 @@ type Translator internal (map: Parsed, language: Language) =
             use writer = new StreamWriter(target, utf8, 65_536, leaveOpen = true)
             let mutable number = 1
 
+            // node-1.log may be a part of node.log, or the log of node-1.
+            let file =
+                match LogParts.stem [] source.Path with
+                | own when dialect.Nodes.ContainsKey own -> own
+                | _ -> LogParts.stem [ for part, _ in parts -> part.Path ] source.Path
+
             for line, bytes, isWhole in lines source do
                 progress source.Path line.Number
                 let before = usual
 
+                let content = atLine line (fun () -> opener.Open(utf8.GetString bytes.Span))
+
                 let plain, node =
                     atLine line (fun () ->
-                        let content = opener.Open(utf8.GetString bytes.Span)
-
-                        match translated source.Path before content, content with
+                        match translated file before content, content with
                         // Replacing invalid bytes could make different strings equal.
                         | plain, _ when plain.Contains '\uFFFD' && not (Text.Unicode.Utf8.IsValid bytes.Span) ->
                             malformed "a string is not valid Unicode; write the log as UTF-8"
@@ -279,7 +309,15 @@ type Translator internal (map: Parsed, language: Language) =
 
                 writer.Write(String('\n', line.Number - number))
                 writer.Write plain
-                writer.Write(if isWhole then "\n" else "")
+
+                // A line with a whole object does not continue in the next part.
+                let isClosed =
+                    match content with
+                    | Content.Objects _
+                    | Content.Text(_, _ :: _) -> true
+                    | _ -> isWhole
+
+                writer.Write(if isClosed then "\n" else "")
                 number <- line.Number + 1
                 usual <- node
                 last <- Some line
@@ -291,7 +329,7 @@ type Translator internal (map: Parsed, language: Language) =
 
     let forNode (me: string) (e: JsonElement) (translate: Subject -> string list) : Result<string list, Diagnostic> =
         try
-            Ok(blaming map.Start (fun () -> translate { Layers = [ e ]; Me = Some me }))
+            Ok(blaming map.Start (fun () -> translate { Layers = [ e ]; Me = lazy (Some me) }))
         with
         | UntranslatableException(rule, message) -> Error(Diagnostic.error "MOM4116" rule message)
         | :? InvalidOperationException -> Error(Diagnostic.error "MOM4116" map.Start "a string is not valid Unicode")
@@ -330,8 +368,11 @@ type Translator internal (map: Parsed, language: Language) =
                     | _ -> ()
             ]
 
+        let parents = own |> List.ofArray |> List.collect (fun rule -> rule.Reads state)
+
         let unread =
             unreadParts read reported
+            |> List.filter (isEmptyParent parents >> not)
             |> List.filter (fun (steps, _) -> not (List.exists (fst >> (=) (List.truncate 1 steps)) variablesRead))
 
         List.distinct built @ List.map passed (variablesRead @ unread)

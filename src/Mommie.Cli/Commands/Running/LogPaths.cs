@@ -4,7 +4,7 @@ using Mommie.Tooling.Input;
 namespace Mommie.Cli.Commands;
 
 /// <summary>The traces and logs that arguments name, and the other entries of the directories among them.</summary>
-internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string> Skipped)
+internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string> Skipped, bool IsMapped = false)
 {
     private const int MostNamed = 10;
 
@@ -17,7 +17,7 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
                 new(
                     "file-names",
                     $"{string.Join(", ", Skipped.Take(MostNamed))}{(Skipped.Count > MostNamed ? $" and {Words.Number(Skipped.Count - MostNamed)} more" : "")}, "
-                        + "since a directory stands for its .ndjson and .jsonl files, each part once",
+                        + $"since a directory stands for its {(IsMapped ? ".ndjson, .jsonl, .log and .json" : ".ndjson and .jsonl")} files, each part once",
                     Skipped.Count,
                     ""
                 ),
@@ -28,7 +28,7 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
         var each = arguments
             .Select(path => Directory.Exists(path) ? In(path, isMapped) : new LogPaths([path], []))
             .ToList();
-        return new([.. each.SelectMany(paths => paths.Logs)], [.. each.SelectMany(paths => paths.Skipped)]);
+        return new([.. each.SelectMany(paths => paths.Logs)], [.. each.SelectMany(paths => paths.Skipped)], isMapped);
     }
 
     private static LogPaths In(string directory, bool isMapped)
@@ -43,7 +43,9 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
                 "MOM8002",
                 directory,
                 "this directory contains no trace file",
-                "Name a .jsonl or .ndjson file, or the directory of `mommie run --trace`."
+                isMapped
+                    ? "Name the files, unless their names end in .ndjson, .jsonl, .log or .json."
+                    : "Name a .jsonl or .ndjson file, or the directory of `mommie run --trace`."
             );
 
         bool IsCopy(string file) =>

@@ -14,7 +14,7 @@ internal interface INodeChannel : IDisposable
     /// <exception cref="NodeException">The node has ended, takes too long or prints too much.</exception>
     byte[] ReadLine();
 
-    /// <summary>Looks, without waiting, at what the node has done since its last step. A next step would show that too.</summary>
+    /// <summary>Lets the node come to rest, and looks at what it has done since its last step. A next step would show that too.</summary>
     /// <exception cref="NodeException">The node has ended or printed something.</exception>
     void ExpectIdle();
 }

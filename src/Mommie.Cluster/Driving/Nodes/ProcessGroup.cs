@@ -62,7 +62,9 @@ internal sealed class ProcessGroup : INodeChannel
         throw new NodeException(
             Misbehaviour.Protocol,
             $"cannot be started: {command[0]}: {Marshal.GetPInvokeErrorMessage(failure)}",
-            "After --, give a program and its arguments as separate words. No shell reads them."
+            command[0].Contains(' ', StringComparison.Ordinal)
+                ? "After --, give a program and its arguments as separate words. No shell reads them."
+                : "Check the program's path, that it is executable, and the #! line of a script. A name without a / is sought in PATH."
         );
     }
 
@@ -84,7 +86,7 @@ internal sealed class ProcessGroup : INodeChannel
     {
         stepBegan = Stopwatch.GetTimestamp();
         if (hasStepped)
-            ExpectIdle();
+            ExpectNothing();
         hasStepped = true;
         start = scanned = end = 0;
         try
@@ -127,16 +129,16 @@ internal sealed class ProcessGroup : INodeChannel
     /// <inheritdoc/>
     public void ExpectIdle()
     {
-        Poll(isWriting: false, milliseconds: 0);
-        // It would be lost, or taken for the answer to the next step.
-        if (!Unread.Trim(" \t\r\n"u8).IsEmpty)
-            throw new NodeException(
-                Misbehaviour.Protocol,
-                $"printed {Protocol.Excerpt(Unread)} after the `done` of its previous step",
-                "Print exactly one `done` for each line of input, and nothing after it. Log to standard error."
-            );
-        if (!isOutputOpen)
-            throw Ended();
+        // A thread that ends may wake one that was already looked at, so one quiet look is not enough.
+        var began = Stopwatch.GetTimestamp();
+        for (var quiet = 0; quiet < 2 && end <= MostStepBytes && Stopwatch.GetElapsedTime(began) < LastWords; )
+        {
+            cancel.ThrowIfCancellationRequested();
+            quiet = Posix.IsGroupBusy(process) ? 0 : quiet + 1;
+            Poll(isWriting: false, milliseconds: quiet == 0 ? 1 : 0);
+        }
+
+        ExpectNothing();
     }
 
     /// <inheritdoc/>
@@ -148,6 +150,20 @@ internal sealed class ProcessGroup : INodeChannel
     }
 
     private static int Descriptor(SafeHandle handle) => (int)handle.DangerousGetHandle();
+
+    private void ExpectNothing()
+    {
+        Poll(isWriting: false, milliseconds: 0);
+        // It would be lost, or taken for the answer to the next step.
+        if (!Unread.Trim(" \t\r\n"u8).IsEmpty)
+            throw new NodeException(
+                Misbehaviour.Protocol,
+                $"printed {Protocol.Excerpt(Unread)} after the `done` of its previous step",
+                "Print exactly one `done` for each line of input, and nothing after it. Log to standard error."
+            );
+        if (!isOutputOpen)
+            throw Ended();
+    }
 
     /// <summary>Waits briefly within the step's limits. Returns whether the input takes more.</summary>
     private bool Wait(bool isWriting)

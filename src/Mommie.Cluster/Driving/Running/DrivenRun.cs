@@ -106,7 +106,7 @@ internal sealed class DrivenRun : IDisposable
         };
         if (HasEnded || !isPossible)
             return false;
-        moves.Add(move);
+        moves.Add(move with { Value = message?.Value ?? "" });
         Guarded(move.Node, () => Step(move.Node, move, message, Prepare(move, message)));
         return true;
     }

@@ -24,6 +24,9 @@ internal sealed record Move(
     MessageId Message = default
 )
 {
+    /// <summary>The value of the statement that a delivery has carried, once the move is made. It decides nothing.</summary>
+    internal string Value { get; init; } = "";
+
     internal static Move Delivering(Message message) =>
         new(MoveKind.Deliver, message.To, message.Kind, Message: message.Id);
 
@@ -32,7 +35,7 @@ internal sealed record Move(
         Kind switch
         {
             MoveKind.Deliver =>
-                $"{Node} receives {Name} from {Message.From}, sent {(Message.Move == 0 ? "at the start" : $"in move {Message.Move}")}",
+                $"{Node} receives {Name}{(Value is "" or "{}" ? "" : $" {Words.Short(Value)}")} from {Message.From}, sent {(Message.Move == 0 ? "at the start" : $"in move {Message.Move}")}",
             MoveKind.Tick => $"{Node} ticks",
             MoveKind.Timeout => $"{Node} times out: {Name}",
             MoveKind.Call => $"{Node} is called: {Name}{(Arguments == "{}" ? "" : $" {Arguments}")}",

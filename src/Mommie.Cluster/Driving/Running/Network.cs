@@ -27,6 +27,10 @@ internal sealed class Message(MessageId id, JsonElement body, IReadOnlyList<Json
     /// <summary>Its name in schedules: its first record, or else the <c>type</c> of its body.</summary>
     internal string Kind { get; } =
         statements.Count > 0 ? Protocol.Text(statements[0], "record")! : Protocol.Text(body, "type") ?? "message";
+
+    /// <summary>The JSON of its first record's value, if it has one.</summary>
+    internal string Value =>
+        Statements is [var first, ..] && Protocol.Field(first, "value") is { } value ? value.GetRawText() : "";
 }
 
 /// <summary>

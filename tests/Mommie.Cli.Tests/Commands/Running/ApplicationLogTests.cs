@@ -23,6 +23,7 @@ public sealed class ApplicationLogTests : IDisposable
     [InlineData("{'level':'info','msg':'listening'}")]
     [InlineData("{'level':'info','sent':512,'state':'running'}")]
     [InlineData("{'node':'p1','msg':'ready','stage':'init','input':'a.txt'}")]
+    [InlineData("{'present':['p1'],'hard_state':{'term':0},'auto-restart':false,'srv_record':'peers'}")]
     public void The_applications_lines_are_skipped_and_counted(string line)
     {
         var report = JsonElement.Parse(Replay([line, Header, Call, line, Length], "--format", "json").Output);
@@ -45,6 +46,9 @@ public sealed class ApplicationLogTests : IDisposable
     [InlineData("{'node':'p1','event':'sent','to':'p2','record':'Gap'}", "seems to have one in it")]
     [InlineData("{'node':'p1','event':'called','name':'propose','arguments':['a']}", "seems to have one in it")]
     [InlineData("{'node':'p1','state.length':1}", "seems to have one in it")]
+    [InlineData("{'level':'info','event.sent':{}}", "at the key 'sent'")]
+    [InlineData("{'node':'p1','length':2,'mode':'Busy'}", "'length' is a variable")]
+    [InlineData("{'ts':1,'level':'info','node':'p1','mode':'Busy'}", "'mode' is a variable")]
     [InlineData("{node: p1, state: {length: 1}}", "invalid JSON")]
     [InlineData("{'state':{'length':1}}", "the field 'node' is missing")]
     [InlineData("{'node':'p1','stat':{'length':1}}", "did you mean 'state'?")]
@@ -59,6 +63,13 @@ public sealed class ApplicationLogTests : IDisposable
         Assert.Contains("(3,1,3,1): error MOM4101", outcome.Output);
         Assert.Contains(message, outcome.Output);
     }
+
+    [Fact]
+    public void A_variable_in_a_skipped_line_is_listed_as_ignored() =>
+        Assert.Contains(
+            "ignored fields: mode\n",
+            Replay([Header, Call, "{'node':'p1','msg':'working','mode':'Busy'}", Length]).Output
+        );
 
     [Fact]
     public void A_field_is_not_a_misspelling_of_one_that_the_line_has() =>
@@ -117,6 +128,31 @@ public sealed class ApplicationLogTests : IDisposable
         var outcome = Replay([Header, Call, "{'node':'p1','state':{" + state + "}}"]);
         Assert.Equal(ExitCode.Refuted, outcome.Code);
         Assert.Contains(message, outcome.Output);
+    }
+
+    [Fact]
+    public void A_quorum_that_does_not_match_lists_all_that_the_node_holds()
+    {
+        const string Program = """
+            PROGRAM Learning
+            ROLE Peer P;
+            RECORD Vote { Int term; }
+            NODE Peer IN P {
+              OUTPUT won(Int term);
+              TRANSITION Win WHEN [P >= 2, ME, NOONE] Vote v @@{ EMIT won(v.term); @@}
+            }
+            MODEL two { P = { p1, p2, p3 }; }
+            """;
+        var log = Write([
+            Header,
+            "{'node':'p1','received':{'from':'p2','record':'Vote','value':{'term':3}}}",
+            "{'node':'p1','received':{'from':'p3','record':'Vote','value':{'term':4}}}",
+            "{'node':'p1','outputs':{'name':'won','arguments':[4]}}",
+        ]);
+        Assert.Contains(
+            "p1 holds Vote(4) from p3, Vote(3) from p2",
+            Tool.Run("replay", scratch.Write("Learning.mommie", Program), log).Output
+        );
     }
 
     [Fact]

@@ -43,14 +43,123 @@ public sealed class LogMapTests : IDisposable
     }
 
     [Theory]
-    [InlineData("""{"node":"p1","state":{"size":0},"sent":{"to":"p2","record":"Ship"}}""", "sent")]
-    [InlineData("""{"node":"p1","sent":{"to":"p2","record":"Ship"}}""", "sent")]
-    [InlineData("""{"node":"p1","state":{"size":0,"mode":"Busy"}}""", "state.mode")]
-    public void A_part_of_a_plain_event_that_no_rule_reads_is_an_error(string line, string field)
+    [InlineData("""{"node":"p1","state":{"size":0},"sent":{"to":"p2","record":"Gap"}}""", "p1 sends Gap")]
+    [InlineData("""{"node":"p1","sent":{"to":"p2","record":"Gap"}}""", "p1 sends Gap")]
+    [InlineData("""{"node":"p1","outputs":"{\"name\":\"stored\",\"arguments\":[1]}"}""", "MOM4102")]
+    [InlineData("""{"node":"p1","state":{"size":0,"mode":"Busy"}}""", "p1.mode is Busy")]
+    [InlineData("""{"node":"p1","state":{"lastIndex":3}}""", "MOM4102")]
+    [InlineData("""{"node":"p1","transition":"Store","state":{"size":0}}""", "MOM4102")]
+    public void Rules_leave_the_plain_parts_of_a_line_to_be_checked(string line, string message)
     {
         var outcome = Replay("[state]\nlength = \"state.size\"\n", line + "\n");
+        Assert.Contains(message, outcome.Output);
+        Assert.Equal(ExitCode.Refuted, outcome.Code);
+    }
+
+    [Theory]
+    [InlineData("""{"sent":[{"to":"p2","record":"Gap"},{"to":"p2","record":"Stored"}]}""", "'sent' is already")]
+    [InlineData("""{"received":{"form":"p2","recrd":"Gap"}}""", "reads the field 'received'")]
+    [InlineData("""{"size":0,"state":{"length":1}}""", "reads the field 'state.length'")]
+    [InlineData("""{"mode":"Busy"}""", "'mode' is a variable")]
+    public void A_rule_cannot_replace_what_a_plain_log_would_check(string line, string message)
+    {
+        const string Map = """
+            [log]
+            node = "p1"
+            [sent]
+            WHERE = "sent != NIL"
+            to = "sent[0].to"
+            record = "Gap()"
+            [state]
+            length = "size"
+            """;
+        var outcome = Replay(Map, line + "\n");
+        Assert.Contains(message, outcome.Output);
         Assert.Equal(ExitCode.Input, outcome.Code);
-        Assert.Contains($"reads the field '{field}'", outcome.Output + outcome.Error);
+    }
+
+    [Theory]
+    [InlineData("IF role == \"leader\" THEN last ELSE copied", "\"role\":\"leader\",\"last\":3", "3")]
+    [InlineData("IF role == \"leader\" THEN last ELSE LEN(copied)", "\"role\":\"leader\",\"last\":3", "3")]
+    [InlineData("IF tail == NIL THEN 0 ELSE tail.index", "\"tail\":null", "0")]
+    [InlineData("IF tail == NIL THEN 0 ELSE tail.index", "\"tail\":{\"index\":2}", "2")]
+    [InlineData("IF leader == ME THEN last ELSE copied", "\"leader\":\"p1\",\"last\":3", "3")]
+    public void A_variable_needs_only_the_fields_that_its_evaluation_reads(string rule, string fields, string value)
+    {
+        var map = $"[state]\nlength = '{rule}'";
+        Assert.Equal(
+            $$$"""{"node":"p1","state":{"length":{{{value}}}}}""" + "\n",
+            Replay(
+                map,
+                $$"""{"node":"p1",{{fields}}}""" + "\nready\n{\"node\":\"p1\",\"a\":1}\n",
+                "--translated"
+            ).Output
+        );
+        Assert.Equal([$$"""{"length":{{value}}}"""], Read(map).State(JsonElement.Parse($"{{{fields}}}"), "p1").Objects);
+    }
+
+    [Theory]
+    [InlineData("leader == ME", "MOM4102")]
+    [InlineData("ME == leader", "MOM4102")]
+    [InlineData("ME == p1", "MOM4102")]
+    [InlineData("ME IN P", "MOM4102")]
+    [InlineData("leader IN P", "MOM4102")]
+    [InlineData("leader != ME", "MOM4117")]
+    [InlineData("ok != FALSE", "depends on the field 'ok'")]
+    [InlineData("!(ok == FALSE)", "depends on the field 'ok'")]
+    [InlineData("ok == FALSE", "depends on the field 'ok'")]
+    [InlineData("code == 0", "depends on the field 'code'")]
+    [InlineData("failure == \"\"", "depends on the field 'failure'")]
+    [InlineData("tries < 3", "depends on the field 'tries'")]
+    [InlineData("(tries < 3 || last == 3)", "MOM4102")]
+    [InlineData("tries < 3 && last == 4", "MOM4117")]
+    [InlineData("GET(it, \"ok\", TRUE)", "MOM4102")]
+    [InlineData("!retry", "MOM4102")]
+    [InlineData("kind IN { \"a\", \"b\" }", "MOM4117")]
+    public void A_rule_skips_a_line_only_if_its_condition_is_false(string test, string message) =>
+        Assert.Contains(
+            message,
+            Replay(
+                $"[nodes]\none = 'p1'\n[state]\nWHERE = '{test} && msg == \"status\"'\nlength = 'last'",
+                "ready\n" + """{"node":"one","msg":"status","leader":"one","last":3}"""
+            ).Output
+        );
+
+    [Theory]
+    [InlineData("""{"status":{}}""")]
+    [InlineData("""{"status":null}""")]
+    [InlineData("""{"status":{"log":null}}""")]
+    public void A_reported_state_may_have_an_empty_parent(string state) =>
+        Assert.Null(Read("[state]\nlength = 'status.log.last'").State(JsonElement.Parse(state), "p1").Problem);
+
+    [Theory]
+    [InlineData("p1.log.2", "p1.log.1")]
+    [InlineData("p1.2027-01-04.9.log", "p1.2027-01-04.10.log")]
+    [InlineData("p1-2027-01-04-2.log", "p1-2027-01-05-1.log")]
+    [InlineData("p1.2027-01-04.log", "p1.2027-01-05.log")]
+    [InlineData("p1-9.log", "p1-10.log")]
+    [InlineData("p1.2.log", "p1.1.log")]
+    public void Rotated_parts_are_one_log_also_without_their_last_line_ends(string oldest, string older)
+    {
+        foreach (var (i, name) in new[] { oldest, older, "p1.log" }.Index())
+            scratch.Write($"logs/{name}", $$"""{"data":"a","last":{{i + 1}}}""" + "\n{\"msg\":\"rotating\"}");
+        Assert.Contains("3 events, all valid", ReplayDirectory().Output);
+    }
+
+    [Fact]
+    public void Numbered_files_may_be_of_different_nodes_and_parts_may_have_no_gap()
+    {
+        const string Line = """{"data":"a","last":1}""" + "\n";
+        scratch.Write("logs/node-1.log", Line);
+        scratch.Write("logs/node-2.log", Line);
+        scratch.Write("logs/node.log", "ready\n");
+        scratch.Write("logs/notes.txt", "");
+        Assert.Matches(@"(?s)2 events, all valid.*\.log and \.json files", ReplayDirectory().Output);
+
+        scratch.Write("logs/a.2027-01-04.0.log", "ready\n");
+        scratch.Write("logs/a.2027-01-04.2.log", "ready\n");
+        var outcome = ReplayDirectory();
+        Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
     }
 
     [Fact]
@@ -158,10 +267,7 @@ public sealed class LogMapTests : IDisposable
     [InlineData("[log]\nnode = 'prefix[0]'", "p2 | ready")]
     [InlineData("[log]\nnode = 'prefix[0]'", "p2 | {\"msg\":\"ready\"}")]
     [InlineData("[log]\nnode = 'prefix[0]'\nWHERE = 'msg == NIL'", "p2 | {\"msg\":\"ready\"}")]
-    [InlineData(
-        "[log]\nnode = 'prefix[0]'\n[received]\nWHERE = 'received != NIL'\nfrom = 'p2'\nrecord = 'Gap()'\n[state]\nlength = 'state.length'",
-        "p2 | ready"
-    )]
+    [InlineData("[log]\nnode = 'prefix[0]'\n[state]\nlength = 'state.length'", "p2 | ready")]
     public void A_node_that_only_other_lines_name_is_not_trusted(string map, string line)
     {
         const string Receipt = """p1 | {"received":{"from":"p2","record":"Gap"},"state":{"length":0}}""";
@@ -322,6 +428,31 @@ public sealed class LogMapTests : IDisposable
         Assert.Contains(old, text);
         return text.Replace(old, replacement);
     }
+
+    private Outcome ReplayDirectory() =>
+        Tool.Run(
+            "replay",
+            scratch.Write("Copies.mommie", LoggerForms.Program),
+            scratch.PathOf("logs"),
+            "--model",
+            "two",
+            "--map",
+            scratch.Write(
+                "run.map",
+                """
+                [log]
+                node = "file"
+                [nodes]
+                node-1 = "p1"
+                node-2 = "p2"
+                [called]
+                WHERE = "data != NIL"
+                call = "propose(data)"
+                [state]
+                length = "last"
+                """
+            )
+        );
 
     private Outcome Replay(string map, string log, params string[] options) =>
         Tool.Run([
