@@ -390,10 +390,10 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         | Error problem, None -> untranslatable problem.Span problem.Message
         | Error _, Some first -> typed () |> Option.fold (fun _ -> run) (Error first)
 
-    let isMissing (subject: Subject) (field: Field) : bool =
+    let missing (subject: Subject) (field: Field) : Step list option =
         match field.Origin with
-        | Origin.Path steps -> (blaming field.At (fun () -> find subject steps)).IsNone
-        | Origin.Me -> false
+        | Origin.Path steps when (blaming field.At (fun () -> find subject steps)).IsNone -> Some steps
+        | _ -> None
 
     let mayHold (given: Given[]) : bool =
         try
@@ -410,12 +410,14 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         else
             compiledFor (List.ofArray asked) |> Result.toOption |> Option.map fst
 
-    /// Whether the subject has each field that the evaluation reaches. One of another type counts, and is then an error.
-    member _.IsPresent(subject: Subject) : bool =
-        not (Seq.exists (isMissing subject) fields)
-        || match attempt (readAll subject) with
-           | Ok _ -> true
-           | Error i -> not (isMissing subject fields[i])
+    /// The missing field that the evaluation reaches, if any. One of another type is not missing, but an error of `Evaluate`.
+    member _.Lacks(subject: Subject) : Step list option =
+        if Seq.exists (missing subject >> Option.isSome) fields then
+            match attempt (readAll subject) with
+            | Ok _ -> None
+            | Error i -> missing subject fields[i]
+        else
+            None
 
     member _.Evaluate(subject: Subject) : Value =
         let given = readAll subject

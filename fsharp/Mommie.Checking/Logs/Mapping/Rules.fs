@@ -28,6 +28,8 @@ type Rule =
         Applies: Subject -> bool
         /// False for a [state] without WHERE, if the line has none of that section's fields. A default would claim a value there.
         Concerns: Subject -> bool
+        /// of such a key: the missing field for which it does not apply
+        Lacks: Subject -> Step list option
         /// the objects for that field; the subject's `Me` is known
         Build: Subject -> Pairs list
         /// of a key of a [state]: the fields that it reads at the subject's node
@@ -377,13 +379,14 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                     formulas.Add(dialect.Formula(Some t, parse entry))
                     Seq.last formulas)
 
+        let lacks (subject: Subject) : Step list option =
+            (defaultArg (own subject) formulas[0]).Lacks subject
+
         {
             Field = "state"
             At = entry.KeySpan
-            Applies =
-                match where with
-                | Some test -> applies test
-                | None -> fun subject -> (defaultArg (own subject) formulas[0]).IsPresent subject
+            Applies = defaultArg (Option.map applies where) (lacks >> Option.isNone)
+            Lacks = if where.IsSome then (fun _ -> None) else lacks
             Concerns = concerns
             Reads = fun subject -> if (own subject).IsSome then paths else []
             Build =
@@ -401,6 +404,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                     At = section.Heading
                     Applies = applies (parse (required "WHERE" section))
                     Concerns = fun _ -> true
+                    Lacks = fun _ -> None
                     Build = build
                     Reads = fun _ -> []
                 }

@@ -114,6 +114,9 @@ type Translator internal (map: Parsed, language: Language) =
 
     let used = HashSet<Rules.Rule>(HashIdentity.Reference)
 
+    /// the fields for whose lack a key of a [state] has skipped a line, and those of such keys that some line has had
+    let lacked, seen = Dictionary<Step list, Rules.Rule>(), HashSet<Step list>()
+
     /// the nodes that the translation has named so far
     let logged = HashSet<string>()
 
@@ -179,11 +182,24 @@ type Translator internal (map: Parsed, language: Language) =
         let fields = List.distinct (List.map fst built @ List.map fst kept)
         PlainJson.object (("node", PlainJson.quoted me) :: [ for field in fields -> field, json field ])
 
+    /// A field may be misspelt in one branch of a key that applies through the other.
+    let appliesTo (line: Subject) (rule: Rules.Rule) : bool =
+        if rule.Concerns line then
+            for steps in rule.Reads line do
+                if not (seen.Contains steps) && (find line steps).IsSome then
+                    seen.Add steps |> ignore
+
+            let applies = rule.Applies line
+
+            if not applies then
+                rule.Lacks line |> Option.iter (fun steps -> lacked[steps] <- rule)
+
+            applies
+        else
+            false
+
     let byRules (usual: string option) (line: Subject) : string =
-        let applying =
-            rules
-            |> Array.filter (fun rule -> rule.Concerns line && rule.Applies line)
-            |> List.ofArray
+        let applying = rules |> Array.filter (appliesTo line) |> List.ofArray
 
         // If the line names no node, this raises the reason.
         let me () : string =
@@ -401,6 +417,8 @@ type Translator internal (map: Parsed, language: Language) =
         : Result<Diagnostic list, Diagnostic> =
         attempt (fun () ->
             used.Clear()
+            lacked.Clear()
+            seen.Clear()
             logged.Clear()
 
             [
@@ -414,6 +432,13 @@ type Translator internal (map: Parsed, language: Language) =
                             $"this rule for '{rule.Field}' applies to no line of the logs"
                         |> Diagnostic.withMend
                             "Check the names and values of its fields, unless the run had no such event."
+                for KeyValue(steps, rule) in lacked do
+                    if used.Contains rule && not (seen.Contains steps) then
+                        Diagnostic.warning
+                            "MOM4117"
+                            rule.At
+                            $"this rule needs the field '{describe steps}' for some lines, but no line has it"
+                        |> Diagnostic.withMend "Check that field's name. The rule has skipped those lines."
             ])
 
 /// `header` says which MODEL the logs are of, and where it says so.

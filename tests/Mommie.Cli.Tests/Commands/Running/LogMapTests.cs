@@ -226,6 +226,23 @@ public sealed class LogMapTests : IDisposable
             Replay(Changed(ZapMap, "status.last", "status.lats"), Zap).Output
         );
 
+    [Theory]
+    [InlineData("copied", false)]
+    [InlineData("coiped", true)]
+    public void A_branch_whose_field_no_line_has_is_reported(string field, bool isReported)
+    {
+        const string Log = """
+            {"node":"p1","leads":true,"last":0}
+            {"node":"p2","leads":false}
+            {"node":"p2","leads":false,"copied":0}
+            """;
+        var output = Replay($"[state]\nlength = 'IF leads THEN last ELSE {field}'", Log).Output;
+        Assert.Equal(
+            isReported,
+            output.Contains($"MOM4117: this rule needs the field '{field}'", StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public void A_field_named_like_a_constant_is_not_taken_for_it()
     {
