@@ -58,6 +58,8 @@ type Index =
             Skipped: int
             /// the keys of those that are objects, each list with its first line; a header's `node` counts as one
             SkippedKeys: (string list * Line) list
+            /// the paths of each rotated log's parts, in order
+            Rotated: string list list
             Warnings: Diagnostic list
         }
 
@@ -291,6 +293,7 @@ type private Indexer(needsHeader: bool) =
     let ignored = SortedSet<string>(StringComparer.Ordinal)
     let warnings = List<Diagnostic>()
     let skippedKeys = Dictionary<string list, Line>(HashIdentity.Structural)
+    let rotated = List<string list>()
     let mutable first: (Header * Line) option = None
     let mutable hasRestarts: bool = false
     let mutable parts: Source list = []
@@ -302,13 +305,8 @@ type private Indexer(needsHeader: bool) =
     let mutable usualNode: string option = None
     let mutable torn: (Diagnostic * bool) option = None
 
-    let misspelling (owner: string) (name: string) (meant: string) : unit =
-        malformed $"{owner} has no field '{name}'; did you mean '{meant}'?"
-
-    let refuseMisspelt (e: JsonElement) : unit =
-        for p in e.EnumerateObject() do
-            if not (List.contains p.Name eventFields) then
-                misspelt e p |> Option.iter (misspelling "an event" p.Name)
+    let refuseHidden: JsonElement -> unit =
+        refuseHiddenEvent "log the event itself, or translate it with --map"
 
     /// Most inner keys are optional, so a misspelt one would silently weaken the check. Short keys resemble too many others.
     let ignoringInside (owner: string) (known: string list) (inner: JsonElement) : unit =
@@ -445,7 +443,7 @@ type private Indexer(needsHeader: bool) =
 
     let take (line: Line) (e: JsonElement) : unit =
         if isOthers line e then
-            refuseHiddenEvent e
+            refuseHidden e
 
             skippedKeys.TryAdd(keysOf e @ [ for _ in Option.toList usualNode -> "node" ], line)
             |> ignore
@@ -488,7 +486,7 @@ type private Indexer(needsHeader: bool) =
                 saysPlain e || not isPrefix && isRestart e && isStartOfJson cut && isCut cut
 
             let isBanner (cut: ReadOnlyMemory<byte>) (e: JsonElement) : bool =
-                refuseHiddenEvent e
+                refuseHidden e
                 not (mayBeEvent e) && isStartOfJson cut && isCut cut
 
             match appended isStart line bytes with
@@ -509,6 +507,10 @@ type private Indexer(needsHeader: bool) =
     /// Takes the parts of one log, in order. Only the first needs a header.
     member _.Add(log: Source list, progress: Line -> unit) : unit =
         parts <- log
+
+        if log.Length > 1 then
+            rotated.Add(List.map _.Path log)
+
         hasHeader <- false
         usualNode <- None
         let mutable cut: Line option = None
@@ -545,6 +547,7 @@ type private Indexer(needsHeader: bool) =
             Ignored = List.ofSeq ignored
             Skipped = skipped
             SkippedKeys = [ for KeyValue(keys, line) in skippedKeys -> keys, line ]
+            Rotated = List.ofSeq rotated
             Warnings = List.ofSeq warnings
         }
 

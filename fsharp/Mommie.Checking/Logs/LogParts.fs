@@ -11,6 +11,10 @@ let private name: Regex =
         RegexOptions.IgnoreCase ||| RegexOptions.ExplicitCapture
     )
 
+/// Spring Boot puts a date and a number after the extension.
+let private numberedDate: Regex =
+    Regex(@"^(?<date>[0-9]{4}(-[0-9]{2}){2}([T_-][0-9]{2})?)\.(?<index>[0-9]{1,5})$", RegexOptions.ExplicitCapture)
+
 /// Sorts a log's parts from the oldest to the current one.
 [<RequireQualifiedAccess>]
 type private Age =
@@ -43,6 +47,9 @@ let private partOf (isRotated: string -> bool) (path: string) : Part =
         && Seq.forall System.Char.IsAsciiDigit counter
         ->
         part whole (Age.Numbered -(int counter))
+    | _, _, suffix when numberedDate.IsMatch suffix ->
+        let groups = numberedDate.Match(suffix).Groups
+        part whole (Age.Dated(groups["date"].Value, Some(int groups["index"].Value)))
     | _, _, date when date <> "" -> part whole (Age.Dated(date, None))
     | "", "", _ -> part whole Age.Current
     | "", _, _ when not (isRotated (group "log" + group "type")) -> part whole Age.Current
@@ -88,11 +95,21 @@ let grouped (pathOf: 'file -> string) (files: 'file list) : 'file list list =
 let gapIn (paths: string list) : (string * string) option =
     let age: string -> Age = partAmong paths >> _.Age
 
+    // Each date's numbers begin at 0 with logback, and at 1 with log4j.
+    let lowest =
+        paths
+        |> List.map (fun path ->
+            match age path with
+            | Age.Dated(_, Some 0) -> 0
+            | _ -> 1)
+        |> List.fold min 1
+
     paths
     |> List.pairwise
     |> List.tryFind (fun (older, newer) ->
         match age older, age newer with
         | Age.Numbered first, Age.Numbered second -> second <> first + 1
         | Age.Numbered first, Age.Current -> first < -1
-        | Age.Dated(day, Some first), Age.Dated(same, Some second) -> day = same && second <> first + 1
+        | Age.Dated(day, Some first), Age.Dated(same, Some second) when day = same -> second <> first + 1
+        | Age.Dated _, Age.Dated(_, Some second) -> second > lowest
         | _ -> false)

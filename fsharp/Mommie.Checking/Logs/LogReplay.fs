@@ -67,6 +67,24 @@ let asViolation (d: Diagnostic) : Trace.Violated =
         Values = []
     }
 
+/// Correct code is refused too if the oldest parts of a log are gone, or if their names suggest the wrong order.
+let private withParts (index: Index) (d: Diagnostic) : Diagnostic =
+    match index.Rotated |> List.sortBy (List.contains d.Span.File >> not) with
+    | [] -> d
+    | parts :: _ ->
+        let names = [ for path in parts -> string (System.IO.Path.GetFileName path) ]
+
+        let shown =
+            if names.Length > 4 then
+                [ names[0]; names[1]; "..."; List.last names ]
+            else
+                names
+
+        d
+        |> Diagnostic.withRelated
+            { Span.none with File = parts.Head }
+            $"""this log's parts were read in the order {String.concat ", " shown}; check that order, and that no older part is gone, since a log must begin at the node's start"""
+
 [<Sealed>]
 type private Validation(program: Program, index: Index, options: Options, prepared: LogStart.Prepared) =
     let world: World = prepared.Started.World
@@ -259,7 +277,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
             Diagnostics =
                 [
                     yield! index.Warnings
-                    yield! stop |> Option.map _.Diagnostic |> Option.toList
+                    yield! stop |> Option.map (_.Diagnostic >> withParts index) |> Option.toList
                     if total = 0 && index.Skipped > 0 then
                         checksNothing
                             (spanOf index.First)

@@ -364,6 +364,10 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
 
                 match patterns |> List.tryFindIndex (fun p -> Span.same p.Span reason.Span) with
                 | Some i -> Distance.Patterns(patterns.Length - i), reason
+                // `repeated` has found that none of those firings would close the gap.
+                | None when reason.Message = hasFired (nameOf move) ->
+                    Distance.Guard,
+                    at reason.Span $"it has fired for what {me} has received, and none of those firings does that"
                 | None -> Distance.Guard, reason
 
     /// The instance that would close the gap, had it not fired before.

@@ -83,6 +83,15 @@ let misspelt (e: JsonElement) (p: JsonProperty) : string option =
     resembledEventFields.GetOrAdd(p.Name, resembled eventFields)
     |> Option.filter (fun meant -> fits meant p.Value && lacks e meant)
 
+let misspelling (owner: string) (name: string) (meant: string) : unit =
+    malformed $"{owner} has no field '{name}'; did you mean '{meant}'?"
+
+/// Raises `MalformedException` if a field of the object is probably meant for one of an event.
+let refuseMisspelt (e: JsonElement) : unit =
+    for p in e.EnumerateObject() do
+        if not (List.contains p.Name eventFields) then
+            misspelt e p |> Option.iter (misspelling "an event" p.Name)
+
 /// Whether a field of the object says what a node did, or would if it were spelt correctly.
 let mayBeEvent (e: JsonElement) : bool =
     e.EnumerateObject()
@@ -132,11 +141,9 @@ let private hiddenEvent (line: string) : string option =
         None
 
 /// Raises `MalformedException` unless an object that is no event can be skipped.
-let refuseHiddenEvent (e: JsonElement) : unit =
+let refuseHiddenEvent (advice: string) (e: JsonElement) : unit =
     match hiddenEvent (Text.Encoding.UTF8.GetString(Runtime.InteropServices.JsonMarshal.GetRawUtf8Value e)) with
-    | Some place ->
-        malformed
-            $"the line is not an event, but seems to have one in it, {place}; log the event itself, or translate it with --map"
+    | Some place -> malformed $"the line is not an event, but seems to have one in it, {place}; {advice}"
     | None -> ()
 
 let keysOf (e: JsonElement) : string list =

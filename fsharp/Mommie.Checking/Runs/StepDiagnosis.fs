@@ -18,6 +18,9 @@ open Mommie.Core.Semantics.Trace
 /// A reason: where in the program, and a sentence.
 type Reason = { Span: Span; Message: string }
 
+let hasFired (transition: string) : string =
+    $"{transition} has fired already with these values"
+
 /// A value of the semantics, as traces compare it.
 let datum (world: World) (v: Value) = normal (Data.ofValue world.Program v)
 
@@ -491,7 +494,7 @@ type Explainer(started: Started, machine: Step.Machine) =
                 && matching plan'.Steps.Length most.Value (fun trigger ->
                     contains state[place] (tuple (trigger.Instance |> Array.map (fun slot -> ctx.Frame[slot]))))
             then
-                Some(at t.Span $"{t.Name} has fired already with these values")
+                Some(at t.Span (hasFired t.Name))
             else
                 None
 

@@ -35,5 +35,8 @@ internal sealed record DriveReport
     /// <summary>How many moves that run had before it was shrunk.</summary>
     internal required int OriginalMoves { get; init; }
 
+    /// <summary>The number of the move at which its log is refused, if it is.</summary>
+    internal int? FailingMove { get; init; }
+
     internal IReadOnlyList<string> Unexercised => [.. Coverage.Where(c => c.Runs == 0).Select(c => c.Transition)];
 }

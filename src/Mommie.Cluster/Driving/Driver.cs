@@ -64,6 +64,8 @@ internal sealed class Driver(
             LeftOut = leftOut,
             Shown = shown,
             OriginalMoves = originalMoves,
+            FailingMove =
+                shown?.Error is { } error && error.Span.File == options.LogPath ? MoveAt(error.Span.StartLine) : null,
         };
     }
 
@@ -171,14 +173,12 @@ internal sealed class Driver(
     private bool IsRepeatable(Recording first)
     {
         var second = Follow(first.Schedule);
-        if (first.Log.SequenceEqual(second.Log) && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
+        var differing = EventLog.FirstDifference(first.Log, second.Log);
+        if (differing is null && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
             return true;
-        var lines = first.Log.AsSpan(0, first.Log.CommonPrefixLength(second.Log)).Count((byte)'\n');
-        var move = lines - subject.Model.Nodes.Count;
-        var difference =
-            first.Log.SequenceEqual(second.Log) ? "the same log, but a node misbehaved in another way or only once"
-            : move < 1 ? "another log at the start"
-            : $"another log in move {move}";
+        var difference = differing is var (line, before, after)
+            ? $"another log {(MoveAt(line) < 1 ? "at the start" : $"in move {MoveAt(line)}")}, first {before} and then {after}"
+            : "the same log, but a node misbehaved in another way or only once";
         Warn(
             "MOM8203",
             $"the implementation is not deterministic: the same schedule gave {difference}, so the run is kept as it was found",
@@ -186,6 +186,9 @@ internal sealed class Driver(
         );
         return false;
     }
+
+    /// <summary>The move that a line of a run's log records. The header and the nodes' starts come before the first.</summary>
+    private int MoveAt(int line) => line - 1 - subject.Model.Nodes.Count;
 
     private void Warn(string code, string message, string fix) =>
         warnings.Add(Diagnostic.Create(code, Severity.Warning, SourceSpan.WholeFile(""), message, fix));

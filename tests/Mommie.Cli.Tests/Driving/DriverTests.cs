@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
+using Mommie.Cli.Rendering;
 using Mommie.Cluster.Driving;
 using Mommie.Simulation;
 using Xunit;
@@ -104,6 +106,31 @@ public sealed class DriverTests
         Assert.Equal(["MOM4102", "MOM8203"], report.Diagnostics.Select(d => d.Code));
         Assert.Contains("`dir`", report.Diagnostics[1].Mend);
         Assert.Equal((ExitCode.Refuted, 300), (report.Code, report.Shown!.Run.Schedule.Moves.Count));
+        Assert.Matches("""in move [0-9]+, first '.*"sent".*' and then '.*"state".*'""", report.Diagnostics[1].Message);
+
+        // The header and the starts of three nodes come before the first move.
+        var refused = report.Diagnostics[0].Span.StartLine - 4;
+        Assert.Contains(
+            new DriveSummary(report, null, null, null).Lines,
+            line => line.StartsWith($"{refused, 4}. ", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
+    public void The_order_of_keys_does_not_keep_a_run_from_being_shrunk()
+    {
+        var started = 0;
+        Func<JsonNode, IEnumerable<byte[]>> Start()
+        {
+            var (peer, swaps) = (Peer(votesTwice: true), ++started % 2 == 0);
+            byte[] Swapped(byte[] line) =>
+                Line(Regex.Replace(Encoding.UTF8.GetString(line), """("term":[0-9]+),("led":[0-9]+)""", "$2,$1"));
+            return line => swaps ? peer(line).Select(Swapped) : peer(line);
+        }
+
+        var report = Drive(Terms, Start, Short);
+        Assert.Equal("MOM4102", Assert.Single(report.Diagnostics).Code);
+        Assert.InRange(report.Shown!.Run.Schedule.Moves.Count, 3, 6);
     }
 
     [Fact]

@@ -49,16 +49,16 @@ type Content =
     | Objects of JsonElement list * prefix: string
     /// text without JSON, and its envelopes
     | Text of string * JsonElement list
-    /// JSON that is cut off or invalid
-    | Broken of string
+    /// JSON that is cut off, invalid or followed by more; its envelopes, and the text before it
+    | Broken of string * JsonElement list * prefix: string
     /// the start of a line that the next envelope continues
     | Continued
 
 let private objectStart: Regex =
     Regex("""^\s*\{|\{\s*"[^"]*"\s*:""", RegexOptions.NonBacktracking)
 
-/// The object with which the text begins, if only text without a further object follows it.
-let private leadingObject (json: string) : JsonElement option =
+/// The object with which the text begins, and the text after it.
+let private firstObject (json: string) : (JsonElement * string) option =
     let bytes = Encoding.UTF8.GetBytes json
 
     let mutable reader =
@@ -66,13 +66,33 @@ let private leadingObject (json: string) : JsonElement option =
 
     try
         let found = JsonElement.ParseValue &reader
-
-        if Array.IndexOf(bytes, byte '{', int reader.BytesConsumed) < 0 then
-            Some found
-        else
-            None
+        let length = int reader.BytesConsumed
+        Some(found, Encoding.UTF8.GetString(bytes, length, bytes.Length - length))
     with :? JsonException ->
         None
+
+/// The objects in a text, if all are whole and there are only a few.
+let wholeObjects (line: string) : JsonElement list option =
+    let rec from (found: JsonElement list) (rest: string) : JsonElement list option =
+        match objectStart.Match rest with
+        | start when not start.Success -> Some found
+        | _ when found.Length = 100 -> None
+        | start ->
+            firstObject (rest.Substring start.Index)
+            |> Option.bind (fun (e, after) -> from (e :: found) after)
+
+    from [] line
+
+/// The object with which a damaged line ends, and the text before it.
+let lastObject (line: string) : (string * JsonElement) option =
+    seq { line.Length - 1 .. -1 .. max 1 (line.Length - 10_000) }
+    |> Seq.filter (fun start -> line[start] = '{')
+    |> Seq.tryPick (fun start -> tryParse line[start..] |> Option.map (fun e -> line[.. start - 1], e))
+
+/// As Go prints a struct.
+let private isWordsInBraces (line: string) : bool =
+    not (line.Contains '"')
+    && OtherLines.isText (ReadOnlyMemory(Encoding.UTF8.GetBytes line))
 
 /// Docker divides a line into pieces of 16 KiB, and ends only the last with a line end. A shorter piece is never continued: some
 /// collectors drop all line ends, and one damaged line would then swallow the rest of the log.
@@ -102,11 +122,14 @@ type Opener(path: string list) =
 
     let rec ofText (steps: string list) (outer: JsonElement list) (prefix: string) (line: string) : Content =
         match objectStart.Match line with
-        | start when not start.Success -> Content.Text(prefix + line, outer)
+        | start when not start.Success || isWordsInBraces line -> Content.Text(prefix + line, outer)
         | start ->
-            match leadingObject (line.Substring start.Index) with
-            | Some found -> ofObject steps outer (prefix + line.Substring(0, start.Index)) found
-            | None -> Content.Broken(line.Substring start.Index)
+            let json, before =
+                line.Substring start.Index, prefix + line.Substring(0, start.Index)
+
+            match firstObject json with
+            | Some(found, after) when not (after.Contains '{') -> ofObject steps outer before found
+            | _ -> Content.Broken(json, outer, before)
 
     and ofObject (steps: string list) (outer: JsonElement list) (prefix: string) (e: JsonElement) : Content =
         match List.tryHead steps |> Option.bind (fun step -> fieldOf step e) with

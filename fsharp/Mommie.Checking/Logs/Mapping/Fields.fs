@@ -34,6 +34,8 @@ type Field =
         At: Span
         /// what the expression has for the field if that is missing
         Default: Expr option
+        /// whether the expression only compares it with NIL
+        IsProbed: bool
     }
 
 let describe (steps: Step list) : string =
@@ -102,13 +104,16 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
                 | FromPublished _ -> q, bound)
             []
 
-    let field (origin: Origin) (fallback: Expr option) : Expr =
+    let occurrence (isProbed: bool) (origin: Origin) (fallback: Expr option) : Expr =
         replace
             {
                 Origin = origin
                 At = e.Span
                 Default = fallback
+                IsProbed = isProbed
             }
+
+    let field: Origin -> Expr option -> Expr = occurrence false
 
     let isPath (part: Expr) : bool = (pathOf isField part).IsSome
     let node (made: ExprNode) : Expr = { e with Node = made }
@@ -122,7 +127,7 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
     | _, Binary((BinaryOp.Equal | BinaryOp.NotEqual as op), a, b) when isPath a && not (isPath b) ->
         go (node (Binary(op, b, a)))
     | _, Binary((BinaryOp.Equal | BinaryOp.NotEqual as op), ({ Node = Nil } as a), b) when isPath b ->
-        node (Binary(op, a, field (Origin.Path (pathOf isField b).Value) (Some a)))
+        node (Binary(op, a, occurrence true (Origin.Path (pathOf isField b).Value) (Some a)))
     | _, Binary(op, a, b) -> node (Binary(op, go a, go b))
     | _, Call(name, arguments) -> node (Call(name, List.map go arguments))
     | _, BuiltinCall(builtin, arguments) -> node (BuiltinCall(builtin, List.map go arguments))
@@ -152,19 +157,28 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
     // The rest has no parts, or is refused by the type checker.
     | _ -> e
 
-/// The paths of the fields in an expression.
-let pathsIn (isField: string -> bool) (e: Expr) : Step list list =
+let private pathsWhere (isWanted: Field -> bool) (isField: string -> bool) (e: Expr) : Step list list =
     let found = ResizeArray<Step list>()
 
     let note (field: Field) : Expr =
         match field.Origin with
-        | Origin.Path steps -> found.Add steps
-        | Origin.Me -> ()
+        | Origin.Path steps when isWanted field -> found.Add steps
+        | _ -> ()
 
         e
 
     substitute isField note e |> ignore
     List.ofSeq found
+
+/// The paths of the fields in an expression.
+let pathsIn (isField: string -> bool) (e: Expr) : Step list list = pathsWhere (fun _ -> true) isField e
+
+/// Those whose values it uses.
+let valuesIn (isField: string -> bool) (e: Expr) : Step list list =
+    pathsWhere (_.IsProbed >> not) isField e
+
+/// Whether one of the paths leads to the other, or to the same place.
+let overlap (a: Step list) (b: Step list) : bool = Seq.forall2 (=) a b
 
 /// The outermost parts of a value that none of the paths reads, each with its own path.
 let rec unreadParts (paths: Step list list) (whole: JsonElement) : (Step list * JsonElement) list =

@@ -401,6 +401,21 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
         with UntranslatableException _ ->
             false
 
+    /// A number that is no Int is not a sign of another kind of line, as a value of another type is.
+    let oddNumber (subject: Subject) (given: Given[]) (i: int) : (Span * string) option =
+        let isNumber (e: JsonElement) : bool =
+            isKind JsonValueKind.Number e
+            || isKind JsonValueKind.String e
+               && fst (bigint.TryParse(abbreviated 1000 (text e)))
+
+        match fields[i].Origin, unread given i with
+        | Origin.Path steps, (Some(at, _) as reason) when
+            asked[i] = TInt
+            && blaming at (fun () -> find subject steps |> Option.exists isNumber)
+            ->
+            reason
+        | _ -> None
+
     member _.Span: Span = source.Span
 
     /// The type of the result, if it does not depend on the JSON.
@@ -441,6 +456,8 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
             | Origin.Path steps -> Some(field.At, describe steps)
             | Origin.Me -> None
 
+        let odd = Seq.init fields.Count (oddNumber subject given) |> Seq.tryPick id
+
         match Seq.tryPick withPath lacking, Seq.tryHead lacking with
         | None, None ->
             match compiledWith given with
@@ -451,6 +468,7 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
                 else
                     Truth.False
         | None, Some me -> Truth.Unknown(me.At, "the WHERE depends on ME, but the line names no node")
+        | Some _, _ when odd.IsSome -> Truth.Unknown odd.Value
         | Some _, _ when not (Seq.exists mayHold (guesses given)) -> Truth.False
         | Some(at, name), _ ->
             Truth.Unknown(

@@ -1,4 +1,4 @@
-/// The parts of a line that a plain log would check. Rules add to them and cannot replace them, so no map makes that check weaker.
+/// What the rules leave of a line. It is judged as in a plain log, so no map makes that check weaker.
 module internal Mommie.Checking.Logs.PlainParts
 
 open System.Text.Json
@@ -6,6 +6,32 @@ open Mommie.Core.Model.Tree
 open Mommie.Checking.Logs.PlainValues
 open Mommie.Checking.Logs.Fields
 open Mommie.Checking.Logs.Formulas
+
+/// The fields that these rules have used up: those that their values read, and the scalars by which they select the line. A variable is
+/// not checked by being tested.
+let consumed (variables: Set<string>) (applying: Rules.Rule list) (line: Subject) : Step list list =
+    let selects (steps: Step list) : bool =
+        match List.tryLast steps, find line steps |> Option.map (Envelopes.unquoted >> _.ValueKind) with
+        | Some(Step.Key name), _ when variables.Contains name -> false
+        | _, Some(JsonValueKind.Object | JsonValueKind.Array) -> false
+        | _ -> not steps.IsEmpty
+
+    applying
+    |> List.collect (fun rule -> rule.Reads line @ List.filter selects rule.Names)
+
+/// Whether the value of one of these rules reads the field, or a part of it.
+let isReadBy (rules: Rules.Rule list) (line: Subject) (steps: Step list) : bool =
+    rules |> List.exists (fun rule -> List.exists (overlap steps) (rule.Reads line))
+
+type Remainder =
+    {
+        /// the fields of an event
+        Plain: Rules.Pairs
+        /// the other fields, by their paths
+        Other: Rules.Pairs
+        /// the application's own values in fields that an event has too, under names that none has
+        Homonyms: Rules.Pairs
+    }
 
 /// Its members raise `UntranslatableException` and `MalformedException`. `start` is the place in the map for an error without a rule.
 [<Sealed>]
@@ -36,71 +62,95 @@ type Finder(program: Program, start: Mommie.Core.Text.Span) =
     let unchecked (path: string) : 'a =
         untranslatable start $"no rule that applies reads the field '{path}', so it would go unchecked"
 
+    /// A misspelt name is kept too, so that the reader refuses it.
+    let resembles (names: Set<string>) (name: string) : bool =
+        names.Contains name
+        || (Mommie.Core.Typing.Suggest.nearest (List.ofSeq names) name).IsSome
+
     /// A field in the application's own form is its rule's to read.
-    let items (applying: Rules.Rule list) (field: string) (e: JsonElement) : string option =
+    let isPlainItems (applying: Rules.Rule list) (line: Subject) (field: string) (e: JsonElement) : bool =
         let key, names = naming[field]
         let all = oneOrMany id e |> Array.filter (isKind JsonValueKind.Object)
+        let own = applying |> List.filter (fun rule -> rule.Field = field)
 
-        match
-            all |> Array.exists (Envelopes.fieldOf key >> Option.exists (isOneOf names)),
-            applying |> List.tryFind (fun rule -> rule.Field = field)
-        with
-        | true, None -> Some(e.GetRawText())
-        | true, Some rule ->
+        match all |> Array.exists (Envelopes.fieldOf key >> Option.exists (isOneOf names)), own with
+        | true, [] -> true
+        | true, rule :: _ ->
             untranslatable
                 rule.At
                 $"its field '{field}' is already that of an event, and is checked as it is; leave this line out of the rule, and use [nodes] and [types] for its values"
-        | false, None when all.Length > 0 -> unchecked field
-        | false, _ -> None
+        | false, _ when all.Length > 0 && not (isReadBy own line [ Step.Key field ]) -> unchecked field
+        | false, _ -> false
 
-    /// A variable stays, unless its own rule reads it.
-    let state (applying: Rules.Rule list) (built: Rules.Pairs) (line: Subject) (e: JsonElement) : string option =
-        let isKept (name: string) : bool =
-            let isInside (steps: Step list) : bool =
-                List.forall2
-                    (=)
-                    (List.truncate 2 steps)
-                    (List.truncate steps.Length [ Step.Key "state"; Step.Key name ])
+    /// A variable stays, unless its own rule reads it. If any rule reads from `state`, its other keys are the application's.
+    let isPlainVariable (applying: Rules.Rule list) (built: Rules.Pairs) (line: Subject) (name: string) : bool =
+        let own = applying |> List.filter (fun rule -> rule.Variable = Some name)
 
-            if not (List.exists (fst >> (=) name) built) then
-                variables.Contains name
-            elif applying |> List.exists (fun rule -> List.exists isInside (rule.Reads line)) then
-                false
-            else
-                unchecked $"state.{name}"
-
-        match
-            [
-                for p in e.EnumerateObject() do
-                    if isKept p.Name then
-                        p.Name, p.Value.GetRawText()
-            ]
-        with
-        | [] -> None
-        | kept -> Some(PlainJson.object kept)
+        if not (List.exists (fst >> (=) name) built) then
+            variables.Contains name
+            || not (isReadBy applying line [ Step.Key "state" ]) && resembles variables name
+        elif isReadBy own line [ Step.Key "state"; Step.Key name ] then
+            false
+        else
+            unchecked $"state.{name}"
 
     /// The variables and FUNCTIONs that a `state` may name at some node.
     member _.Variables: Set<string> = variables
 
-    /// The plain fields of a line to which these rules apply. `built` is the state that they give.
-    member _.Kept(applying: Rules.Rule list, built: Rules.Pairs, line: Subject) : Rules.Pairs =
-        let whole = Seq.head line.Layers
-
+    /// What these rules leave of a line's object. `built` is the state that they give, and `used` has the fields that [log] reads.
+    member _.Remainder
+        (applying: Rules.Rule list, built: Rules.Pairs, used: Step list list, line: Subject, whole: JsonElement)
+        : Remainder =
         let isNamed =
-            Envelopes.fieldOf "transition" whole |> Option.exists (isOneOf transitions)
+            Envelopes.fieldOf "transition" whole
+            |> Option.exists (fun e ->
+                isOneOf transitions e
+                || isKind JsonValueKind.String e
+                   && not (isReadBy applying line [ Step.Key "transition" ])
+                   && resembles transitions (text e))
 
-        let kept (field: string) (e: JsonElement) : string option =
-            match field with
-            | "state" when isKind JsonValueKind.Object e -> state applying built line e
-            | "restart" when isKind JsonValueKind.True e -> Some "true"
-            | "transition"
-            | "bindings" when isNamed -> Some(e.GetRawText())
-            | _ when naming.ContainsKey field -> items applying field e
-            | _ -> None
+        let plain (field: string) (e: JsonElement) : (string * Step list list) option =
+            let isPlain =
+                match field with
+                | "restart" -> isKind JsonValueKind.True e
+                | "transition"
+                | "bindings" -> isNamed
+                | _ -> naming.ContainsKey field && isPlainItems applying line field e
 
-        [
-            for field in OtherLines.eventFields do
-                match Envelopes.fieldOf field whole |> Option.bind (Envelopes.unquoted >> kept field) with
-                | Some json -> field, json
-                | None -> ()
-        ]
+            if field = "state" && isKind JsonValueKind.Object e then
+                match
+                    [
+                        for p in e.EnumerateObject() do
+                            if isPlainVariable applying built line p.Name then
+                                p.Name, p.Value.GetRawText()
+                    ]
+                with
+                | [] -> None
+                | kept -> Some(PlainJson.object kept, [ for name, _ in kept -> [ Step.Key field; Step.Key name ] ])
+            elif isPlain then
+                Some(e.GetRawText(), [ [ Step.Key field ] ])
+            else
+                None
+
+        let kept =
+            [
+                for field in OtherLines.eventFields do
+                    match Envelopes.fieldOf field whole |> Option.bind (Envelopes.unquoted >> plain field) with
+                    | Some(json, paths) -> (field, json), paths
+                    | None -> ()
+            ]
+
+        let homonyms, other =
+            unreadParts (used @ consumed variables applying line @ List.collect snd kept) whole
+            |> List.partition (fun (steps, _) -> List.contains (describe [ steps.Head ]) OtherLines.eventFields)
+
+        // Nothing compares these values, so bytes that are not UTF-8 do no harm in them.
+        let named (start: string) (steps: Step list, e: JsonElement) : string * string =
+            let harmless (s: string) : string = s.Replace('\uFFFD', '?')
+            harmless (start + describe steps), harmless (e.GetRawText())
+
+        {
+            Plain = List.map fst kept
+            Other = List.map (named "") other
+            Homonyms = List.map (named "it.") homonyms
+        }

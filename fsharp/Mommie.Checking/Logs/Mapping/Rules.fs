@@ -24,6 +24,8 @@ type Rule =
     {
         /// the field of an event that it builds
         Field: string
+        /// of a key of a [state]
+        Variable: string option
         At: Span
         Applies: Subject -> bool
         /// False for a [state] without WHERE, if the line has none of that section's fields. A default would claim a value there.
@@ -32,8 +34,11 @@ type Rule =
         Lacks: Subject -> Step list option
         /// the objects for that field; the subject's `Me` is known
         Build: Subject -> Pairs list
-        /// of a key of a [state]: the fields that it reads at the subject's node
+        /// the fields whose values go into those objects
         Reads: Subject -> Step list list
+        /// the fields that decide whether it applies
+        Names: Step list list
+        Marks: Marks.Mark list list
     }
 
 /// The role whose NODE runs at a principal.
@@ -217,6 +222,36 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 table.Heading
                 $"[records] has no key '{abbreviated 60 kind}'; add it, with \"NIL\" if such a message has no record"
 
+    let valuesOf (entry: Entry) : Step list list = valuesIn language.IsField (parse entry)
+
+    /// The fields of a line that a section's values read.
+    let readsOf (section: Section) : Subject -> Step list list =
+        let own =
+            section.Entries
+            |> List.filter (fun entry -> entry.Key <> "WHERE")
+            |> List.collect (fun entry ->
+                if entry.Key = "message" then
+                    valuesIn (fun _ -> true) (parse entry)
+                else
+                    valuesOf entry)
+
+        if
+            [ "message"; "record"; "call" ]
+            |> List.exists (section.TryFind >> Option.isSome)
+        then
+            fun _ -> own
+        else
+            let kinds =
+                Map
+                    [
+                        for entry in table.Entries -> entry.Key, own @ valuesIn language.IsField by @ valuesOf entry
+                    ]
+
+            fun line ->
+                if section.Name = "restart" then own
+                elif (variant (Seq.head line.Layers)).IsSome then [ [] ]
+                else defaultArg (kinds.TryFind(kindOf line)) own
+
     let statements (section: Section) (peer: string) : Subject -> Pairs list =
         allowKeys [ "WHERE"; peer; "message"; "record" ] section
         let named = parse (required peer section)
@@ -241,7 +276,9 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                     blaming entry.Span (fun () ->
                         match find line steps with
                         | None -> malformed $"the field '{describe steps}' is missing"
-                        | Some found when isKind JsonValueKind.Null found -> []
+                        | Some found when isKind JsonValueKind.Null found ->
+                            malformed
+                                $"the field '{describe steps}' is null; if such a line has no message, add {describe steps} != NIL to the WHERE"
                         | Some found ->
                             [
                                 for message in oneOrMany Envelopes.unquoted (Envelopes.unquoted found) ->
@@ -274,6 +311,8 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         match e.Node with
         | S.Call(name, given) -> name, given
         | S.Identifier name -> { Text = name; Span = e.Span }, []
+        | S.IfThenElse _ ->
+            invalid e.Span $"expected one call; repeat [{section.Name}] for each, with the condition in its WHERE"
         | _ -> invalid e.Span "expected a name and its arguments, as in propose(command)"
 
     let arguments (name: S.Name) (parameters: Binder list) (given: S.Expr list) : Subject -> string =
@@ -364,7 +403,9 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
     let variable (where: S.Expr option) (concerns: Subject -> bool) (entry: Entry) : Rule =
         let formulas = ResizeArray<Formula>()
 
-        let paths =
+        let values = valuesOf entry
+
+        let names =
             List.collect (pathsIn language.IsField) (parse entry :: Option.toList where)
 
         let own =
@@ -384,11 +425,14 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
 
         {
             Field = "state"
+            Variable = Some entry.Key
             At = entry.KeySpan
             Applies = defaultArg (Option.map applies where) (lacks >> Option.isNone)
             Lacks = if where.IsSome then (fun _ -> None) else lacks
             Concerns = concerns
-            Reads = fun subject -> if (own subject).IsSome then paths else []
+            Reads = fun subject -> if (own subject).IsSome then values else []
+            Names = names
+            Marks = Marks.ofRule language.IsField where names
             Build =
                 fun subject ->
                     [
@@ -398,15 +442,21 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
 
     let rulesOf (section: Section) : Rule list =
         let rule (build: Subject -> Pairs list) : Rule list =
+            let where = parse (required "WHERE" section)
+            let names = pathsIn language.IsField where
+
             [
                 {
                     Field = section.Name
+                    Variable = None
                     At = section.Heading
-                    Applies = applies (parse (required "WHERE" section))
+                    Applies = applies where
                     Concerns = fun _ -> true
                     Lacks = fun _ -> None
                     Build = build
-                    Reads = fun _ -> []
+                    Reads = readsOf section
+                    Names = names
+                    Marks = Marks.ofRule language.IsField (Some where) names
                 }
             ]
 

@@ -30,6 +30,17 @@ type Parsed =
 /// What stands for a line without an event. The reader of plain logs counts it as the application's own.
 let private skipped: string = "-"
 
+/// What a line's object or text turns out to be.
+[<RequireQualifiedAccess>]
+type private Meaning =
+    /// a line for the reader of plain logs to take or refuse
+    | Plain of string
+    /// the application's own line, with the variables among its fields
+    | Own of Rules.Pairs
+
+let private leaveOut: string =
+    "give it a rule, or leave it out with the WHERE of [log]"
+
 let private attempt (read: unit -> 'a) : Result<'a, Diagnostic> =
     try
         Ok(read ())
@@ -110,15 +121,36 @@ type Translator internal (map: Parsed, language: Language) =
         map.Log.TryFind "WHERE" |> Option.map compiler.Filter
 
     let ownNode: (Subject -> string) option =
-        map.Log.TryFind "node" |> Option.map compiler.Principal
+        map.Log.TryFind "node"
+        |> Option.map (fun entry ->
+            let named = compiler.Principal entry
+
+            // Many loggers have a field `file` for the caller.
+            if entry.Text.Trim() = "file" then
+                fun (line: Subject) ->
+                    named
+                        { line with
+                            Layers = [ Seq.last line.Layers ]
+                        }
+            else
+                named)
+
+    let logMarks: Marks.Mark list list =
+        Marks.ofRule language.IsField (map.Log.TryFind "WHERE" |> Option.map Formulas.parse) []
 
     let used = HashSet<Rules.Rule>(HashIdentity.Reference)
 
     /// the fields for whose lack a key of a [state] has skipped a line, and those of such keys that some line has had
     let lacked, seen = Dictionary<Step list, Rules.Rule>(), HashSet<Step list>()
 
+    /// the keys of a [state] that have skipped lines with some of their fields: the first missing field, and the number of lines
+    let partial = Dictionary<Rules.Rule, Step list * int>(HashIdentity.Reference)
+
     /// the nodes that the translation has named so far
     let logged = HashSet<string>()
+
+    /// the variables that it has found in the application's own lines
+    let listed = HashSet<string>()
 
     /// `usual` is the node of the log's header.
     let nodeOf (usual: string option) (line: Subject) : string =
@@ -137,24 +169,64 @@ type Translator internal (map: Parsed, language: Language) =
         | MalformedException _
         | :? InvalidOperationException -> None
 
-    /// the fields that name a line's node
-    let nodeFields: string list =
-        [
-            for entry in Option.toList (map.Log.TryFind "node") do
-                for steps in pathsIn language.IsField (Formulas.parse entry) -> describe (List.truncate 1 steps)
-        ]
+    let fieldsOfLog (key: string) : Step list list =
+        Option.toList (map.Log.TryFind key)
+        |> List.collect (Formulas.parse >> pathsIn language.IsField)
 
-    /// What stands for an object that is no event.
-    let passedOver (line: Subject) : string =
-        let keys = OtherLines.keysOf (Seq.head line.Layers) |> List.except nodeFields
+    /// the fields that name a line's node, or hold its text
+    let framing: Step list list =
+        [ for key in "node" :: map.Envelope -> [ Step.Key key ] ] @ fieldsOfLog "node"
+
+    let nodeFields: string list =
+        [ for steps in fieldsOfLog "node" -> describe (List.truncate 1 steps) ]
+
+    /// the fields by which any WHERE tells lines apart
+    let tested: Set<string> =
+        set
+            [
+                for entry in List.choose (fun (section: Section) -> section.TryFind "WHERE") map.Sections do
+                    yield! List.map describe (pathsIn language.IsField (Formulas.parse entry))
+            ]
+        - plainParts.Variables
+
+    /// The guards of a plain log for an object that is no event.
+    let passedOver (e: JsonElement) : Meaning =
+        if OtherLines.mayBeEvent e then
+            OtherLines.refuseMisspelt e
+
+        OtherLines.refuseHiddenEvent leaveOut e
+
+        Meaning.Own
+            [
+                for name in OtherLines.keysOf e |> List.filter plainParts.Variables.Contains do
+                    if not (List.contains name OtherLines.eventFields) then
+                        name, "null"
+            ]
+
+    let refuseFlatState (line: Subject) (e: JsonElement) : unit =
+        let keys = OtherLines.keysOf e |> List.except nodeFields
 
         if List.exists plainParts.Variables.Contains keys && line.Me.Value.IsSome then
             OtherLines.refuseFlatState plainParts.Variables keys
 
-        skipped
+    /// Nothing but a rule reads an envelope, so the fields of an event would be lost there.
+    let refuseInEnvelopes (read: Step list list) (envelopes: JsonElement list) : unit =
+        for envelope in envelopes do
+            let rest =
+                PlainJson.object
+                    [
+                        for steps, e in unreadParts (framing @ read) envelope -> describe steps, e.GetRawText()
+                    ]
+
+            if OtherLines.mayBeEvent (Envelopes.parse rest) then
+                untranslatable
+                    map.Start
+                    $"it has the fields of an event beside the envelope '{List.last map.Envelope}'; log them inside it, {leaveOut}"
 
     /// The event that the rules build, together with the plain fields of the line.
-    let joinedEvent (me: string) (built: (string * Rules.Pairs list) list) (kept: Rules.Pairs) : string =
+    let joinedEvent (me: string) (built: (string * Rules.Pairs list) list) (left: PlainParts.Remainder) : string =
+        let kept = left.Plain
+
         let plain =
             lazy (Envelopes.parse (renamer.Event(me, Envelopes.parse (PlainJson.object kept))))
 
@@ -180,25 +252,60 @@ type Translator internal (map: Parsed, language: Language) =
             | _ -> PlainJson.array (List.map PlainJson.object own)
 
         let fields = List.distinct (List.map fst built @ List.map fst kept)
-        PlainJson.object (("node", PlainJson.quoted me) :: [ for field in fields -> field, json field ])
+
+        PlainJson.object
+            [
+                "node", PlainJson.quoted me
+                for field in fields do
+                    field, json field
+                for name, value in left.Other @ left.Homonyms do
+                    if not (tested.Contains name) || value.AsSpan().IndexOfAny('{', '[') >= 0 then
+                        name, value
+            ]
+
+    /// A key of a [state] lacks a field. If the same object has another of its fields, the logger has omitted an empty value.
+    let noteLack (line: Subject) (rule: Rules.Rule) (steps: Step list) : unit =
+        let parent = List.truncate (steps.Length - 1) steps
+        let present = rule.Reads line |> List.filter (find line >> Option.isSome)
+        lacked[steps] <- rule
+
+        if
+            not parent.IsEmpty
+            && present
+               |> List.exists (fun other -> other.Length > parent.Length && overlap parent other)
+        then
+            let key = describe [ List.last steps ]
+
+            untranslatable
+                rule.At
+                $"""the field '{describe steps}' is missing, but '{describe parent}' has others that this rule reads; give it a default, as in GET({describe parent}, "{key}", 0)"""
+        elif
+            not present.IsEmpty
+            || not parent.IsEmpty
+               && find line parent
+                  |> Option.exists (Envelopes.unquoted >> isKind JsonValueKind.Object)
+        then
+            let first, count = partial.GetValueOrDefault(rule, (steps, 0))
+            partial[rule] <- first, count + 1
 
     /// A field may be misspelt in one branch of a key that applies through the other.
     let appliesTo (line: Subject) (rule: Rules.Rule) : bool =
         if rule.Concerns line then
-            for steps in rule.Reads line do
+            for steps in rule.Names do
                 if not (seen.Contains steps) && (find line steps).IsSome then
                     seen.Add steps |> ignore
 
             let applies = rule.Applies line
 
             if not applies then
-                rule.Lacks line |> Option.iter (fun steps -> lacked[steps] <- rule)
+                rule.Lacks line |> Option.iter (noteLack line rule)
 
             applies
         else
             false
 
-    let byRules (usual: string option) (line: Subject) : string =
+    /// `objects` are those of the line, from the inside out.
+    let byRules (usual: string option) (objects: JsonElement list) (line: Subject) : Meaning =
         let applying = rules |> Array.filter (appliesTo line) |> List.ofArray
 
         // If the line names no node, this raises the reason.
@@ -216,80 +323,162 @@ type Translator internal (map: Parsed, language: Language) =
         let state =
             built |> List.filter (fst >> (=) "state") |> List.collect (snd >> List.concat)
 
-        match built, plainParts.Kept(applying, state, line) with
-        | [], [] when applying.IsEmpty -> passedOver line
-        | [], [] -> skipped
-        | _, kept ->
+        let whole =
+            List.tryHead objects |> Option.defaultWith (fun () -> Envelopes.parse "{}")
+
+        let left = plainParts.Remainder(applying, state, framing, line, whole)
+
+        if objects.Length > 1 then
+            refuseInEnvelopes (applying |> List.collect (fun rule -> rule.Reads line)) objects.Tail
+
+        if not (built.IsEmpty && left.Plain.IsEmpty) then
             logged.Add(me ()) |> ignore
-            joinedEvent (me ()) built kept
+            Meaning.Plain(joinedEvent (me ()) built left)
+        elif applying.IsEmpty && line.Me.Value.IsSome then
+            refuseFlatState line whole
+            passedOver whole
+        else
+            passedOver (Envelopes.parse (PlainJson.object left.Other))
 
     /// As without a map, a misspelt field is an error, and so is one of the wrong form in a line that names its node.
-    let asEvent (usual: string option) (line: Subject) (e: JsonElement) : string =
+    let asEvent (usual: string option) (line: Subject) (e: JsonElement) : Meaning =
         if
             OtherLines.mayBeEvent e
             || not (OtherLines.hasOnlyOtherFields e) && line.Me.Value.IsSome
         then
             let me = nodeOf usual line
             logged.Add me |> ignore
-            renamer.Event(me, e)
+            Meaning.Plain(renamer.Event(me, e))
         else
-            OtherLines.refuseHiddenEvent e
-            passedOver line
+            refuseFlatState line e
+            passedOver e
 
     /// The reader of plain logs refuses text that resembles an event.
-    let asText (text: string) : string =
+    let asText (text: string) (own: Meaning) : Meaning =
         match OtherLines.textProblem (ReadOnlyMemory(utf8.GetBytes text)) with
-        | None when not (String.IsNullOrWhiteSpace text) -> skipped
-        | _ -> text.ReplaceLineEndings " "
+        | None when not (String.IsNullOrWhiteSpace text) -> own
+        | _ -> Meaning.Plain(text.ReplaceLineEndings " ")
 
-    /// A node's first line names it even if that is no event, since the statements of a node without a log would be trusted.
-    let withoutEvent (line: Subject) : string =
-        match line.Me.Value with
-        | Some me when logged.Add me -> PlainJson.object [ "node", PlainJson.quoted me; "logged", "true" ]
-        | _ -> skipped
+    /// A node's first line names it even if that is no event, since the statements of a node without a log would be trusted. The reader
+    /// lists the variables as ignored.
+    let withoutEvent (line: Subject) (variables: Rules.Pairs) : string =
+        let node =
+            [
+                if logged.Count < world.ByName.Count then
+                    for me in Option.toList line.Me.Value |> List.filter logged.Add do
+                        "node", PlainJson.quoted me
+            ]
 
-    let translated (file: string) (usual: string option) (content: Content) : string =
-        let selected (layers: JsonElement list) (prefix: string) (translate: Subject -> string) : string =
-            let outermost = lazy (surroundings file prefix)
+        let unlisted = variables |> List.filter (fst >> listed.Add)
 
-            let unnamed: Subject =
-                {
-                    Layers = Seq.append layers (Seq.delay (fun () -> Seq.singleton outermost.Value))
-                    Me = lazy None
-                }
+        if node.IsEmpty && unlisted.IsEmpty then
+            skipped
+        else
+            PlainJson.object (node @ [ "logged", "true" ] @ unlisted)
 
-            let line =
-                { unnamed with
-                    Me = lazy (tryNodeOf usual unnamed)
-                }
+    let refuseNearMiss (line: Subject, written: string, prefix: string) : unit =
+        for rule in rules do
+            match Marks.misplaced rule.Marks (line, written, prefix) with
+            | Some mark ->
+                untranslatable
+                    rule.At
+                    $"it seems to have {mark.Description}, but not where this rule reads that; it may be quoted, nested, spread over several lines, or in a column that a tab has moved. Log it like the other events, or leave it out with the WHERE of [log]"
+            | None -> ()
 
-            let plain =
-                if selects |> Option.forall (fun holds -> holds line) then
-                    translate line
-                else
-                    skipped
+    /// `written` is the whole line. `objects` are its JSON from the inside out, and `isText` says that all are envelopes.
+    let meaningOf
+        (file: string, usual: string option, written: string)
+        (objects: JsonElement list, coloured: string, isText: bool)
+        : Subject * Meaning =
+        let prefix = Marks.withoutColours coloured
+        let outermost = lazy (surroundings file prefix)
 
-            if plain = skipped && logged.Count < world.ByName.Count then
-                withoutEvent line
+        let unnamed: Subject =
+            {
+                Layers = Seq.append objects (Seq.delay (fun () -> Seq.singleton outermost.Value))
+                Me = lazy None
+            }
+
+        let line =
+            { unnamed with
+                Me = lazy (tryNodeOf usual unnamed)
+            }
+
+        let isSelected = selects |> Option.forall (fun holds -> holds line)
+
+        let meaning =
+            if not isSelected then
+                Meaning.Own []
+            elif rules.Length > 0 then
+                byRules usual objects line
             else
-                plain
+                refuseInEnvelopes [] (if isText then objects else objects.Tail)
+
+                if isText then
+                    Meaning.Own []
+                else
+                    asEvent usual line objects.Head
+
+        match meaning with
+        | Meaning.Plain _ -> line, meaning
+        | Meaning.Own _ ->
+            let whole = line, Marks.withoutColours written, prefix
+
+            // The WHERE of [log] fails on an event in another encoding too.
+            if isSelected || (Marks.misplaced logMarks whole).IsSome then
+                refuseNearMiss whole
+
+            line,
+            (if isSelected && isText then
+                 asText coloured meaning
+             else
+                 meaning)
+
+    let translated (file: string) (usual: string option) (written: string) (content: Content) : string =
+        let read = meaningOf (file, usual, written)
+
+        let plain (line: Subject, meaning: Meaning) : string =
+            match meaning with
+            | Meaning.Plain json -> json
+            | Meaning.Own variables -> withoutEvent line variables
+
+        let isOwn (objects: JsonElement list, prefix: string) : bool =
+            not (isHeader objects.Head) && (snd (read (objects, prefix, false))).IsOwn
+
+        // Only a restart excuses a damaged line. Text after any other object keeps the reader from skipping it, as it may be an event.
+        let damaged (json: string, outer: JsonElement list, prefix: string) : string =
+            let isRestart (e: JsonElement) : bool =
+                let line = { Layers = e :: outer; Me = lazy None }
+
+                rules
+                |> Array.exists (fun rule ->
+                    rule.Field = "restart"
+                    && rule.Marks |> List.exists (List.forall (fun mark -> mark.Holds line)))
+
+            match lastObject json with
+            | Some(cut, e) when isRestart e -> cut + plain (read (e :: outer, prefix, false))
+            | _ -> json + skipped
 
         match content with
         | Content.Continued -> ""
-        // An object at the end of a damaged line may be an event by the rules. Text after it keeps the reader from skipping it.
-        | Content.Broken json when rules.Length > 0 && not (isStartOfJson (ReadOnlyMemory(utf8.GetBytes json))) ->
-            json.ReplaceLineEndings " " + skipped
-        | Content.Broken json -> json.ReplaceLineEndings " "
-        | Content.Text(text, _) when text.Contains '\000' -> "\000"
-        | Content.Text(text, outer) when rules.Length = 0 -> selected outer text (fun _ -> asText text)
-        | Content.Text(text, outer) -> selected outer text (byRules usual)
-        | Content.Objects(e :: _, _) when isHeader e -> renamer.Header e
-        | Content.Objects(layers, prefix) ->
-            selected layers prefix (fun line ->
-                if rules.Length = 0 then
-                    asEvent usual line layers.Head
-                else
-                    byRules usual line)
+        | Content.Objects(e :: _, prefix) when isHeader e ->
+            (if prefix.Contains '\000' then "\000" else "") + renamer.Header e
+        | Content.Objects(_, text)
+        | Content.Text(text, _) when text.Contains '\000' || written.Contains '\000' -> "\000"
+        | Content.Broken(_, _, text) when text.Contains '\000' -> "\000"
+        | Content.Text(text, outer) -> plain (read (outer, text, true))
+        | Content.Objects(objects, prefix) -> plain (read (objects, prefix, false))
+        | Content.Broken(json, outer, prefix) when
+            not (String.IsNullOrWhiteSpace prefix || json.Contains '\000')
+            && wholeObjects json
+               |> Option.exists (List.forall (fun e -> isOwn (e :: outer, prefix)))
+            ->
+            plain (read (outer, prefix + json, true))
+        | Content.Broken(json, outer, prefix) when
+            rules.Length > 0 && not (isStartOfJson (ReadOnlyMemory(utf8.GetBytes json)))
+            ->
+            (damaged (json, outer, prefix)).ReplaceLineEndings " "
+        | Content.Broken(json, _, _) -> json.ReplaceLineEndings " "
 
     /// Translates the parts of one log, in order.
     let translate (progress: string -> int -> unit) (parts: (Source * Stream) list) : Diagnostic list =
@@ -311,11 +500,12 @@ type Translator internal (map: Parsed, language: Language) =
                 progress source.Path line.Number
                 let before = usual
 
-                let content = atLine line (fun () -> opener.Open(utf8.GetString bytes.Span))
+                let written = utf8.GetString bytes.Span
+                let content = atLine line (fun () -> opener.Open written)
 
                 let plain, node =
                     atLine line (fun () ->
-                        match translated file before content, content with
+                        match translated file before written content, content with
                         // Replacing invalid bytes could make different strings equal.
                         | plain, _ when plain.Contains '\uFFFD' && not (Text.Unicode.Utf8.IsValid bytes.Span) ->
                             malformed "a string is not valid Unicode; write the log as UTF-8"
@@ -356,7 +546,11 @@ type Translator internal (map: Parsed, language: Language) =
         (variables: (string * Mommie.Core.Model.Types.Type) list)
         (state: Subject)
         : Rules.Pairs =
-        let applying = own |> List.ofArray |> List.filter (fun rule -> rule.Applies state)
+        let applying =
+            own
+            |> List.ofArray
+            |> List.filter (fun rule -> rule.Concerns state && rule.Applies state)
+
         let built = applying |> List.collect (fun rule -> List.concat (rule.Build state))
 
         let free =
@@ -367,20 +561,23 @@ type Translator internal (map: Parsed, language: Language) =
             match free |> List.tryFind (fun (name, _) -> steps = [ Step.Key name ]) with
             | Some(name, t) ->
                 name, within (fun () -> name) (fun () -> PlainJson.ofValue world.Program (dialect.Decode(false, t, e)))
+            | None when steps.IsEmpty -> expected "an object" e
             | None ->
                 untranslatable
                     own[0].At
-                    $"no rule of [state] that applies reads the field '{describe steps}', so it would go unchecked"
+                    $"no rule of [state] that applies takes its value from the field '{describe steps}', so it would go unchecked"
 
-        let read = applying |> List.collect (fun rule -> rule.Reads state)
-        let reported = Seq.head state.Layers
+        let read = PlainParts.consumed plainParts.Variables applying state
+        let reported = Envelopes.unquoted (Seq.head state.Layers)
 
-        // That another variable's rule reads a field does not check it.
+        // Only a variable's own rule checks it.
         let variablesRead =
             [
-                for name, _ in free do
-                    match reported.TryGetProperty name with
-                    | true, e -> [ Step.Key name ], e
+                for name, _ in variables do
+                    let giving = applying |> List.filter (fun rule -> rule.Variable = Some name)
+
+                    match Envelopes.fieldOf name reported with
+                    | Some e when not (PlainParts.isReadBy giving state [ Step.Key name ]) -> [ Step.Key name ], e
                     | _ -> ()
             ]
 
@@ -420,6 +617,8 @@ type Translator internal (map: Parsed, language: Language) =
             lacked.Clear()
             seen.Clear()
             logged.Clear()
+            listed.Clear()
+            partial.Clear()
 
             [
                 for parts in LogParts.grouped (fun (source: Source, _) -> source.Path) logs do
@@ -439,6 +638,14 @@ type Translator internal (map: Parsed, language: Language) =
                             rule.At
                             $"this rule needs the field '{describe steps}' for some lines, but no line has it"
                         |> Diagnostic.withMend "Check that field's name. The rule has skipped those lines."
+                for KeyValue(rule, (steps, count)) in partial do
+                    if seen.Contains steps then
+                        Diagnostic.warning
+                            "MOM4117"
+                            rule.At
+                            $"""this rule has skipped {Mommie.Checking.Budgets.counted (int64 count) "line"} with only some of its fields, first for lack of '{describe steps}'"""
+                        |> Diagnostic.withMend
+                            "If your logger omits empty values, give that field a default with GET. Otherwise select the lines with a WHERE."
             ])
 
 /// `header` says which MODEL the logs are of, and where it says so.

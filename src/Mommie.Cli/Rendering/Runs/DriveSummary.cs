@@ -65,9 +65,13 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
         if (moves.Count == 0 || failed.Code != ExitCode.Refuted)
             yield break;
         var shrunk = moves.Count < Report.OriginalMoves ? $", shrunk from {Words.Number(Report.OriginalMoves)}" : "";
-        var last = moves.Count > MostMovesListed ? $"; the last {MostMovesListed} are" : "";
+        var end = Math.Min(moves.Count, Math.Max(MostMovesListed, Report.FailingMove ?? moves.Count));
+        var last =
+            end < moves.Count ? $"; the {MostMovesListed} up to move {end} are"
+            : moves.Count > MostMovesListed ? $"; the last {MostMovesListed} are"
+            : "";
         yield return $"seed {seed} fails in {Words.Count(moves.Count, "move")}{shrunk}{last}:";
-        foreach (var (i, move) in moves.Index().TakeLast(MostMovesListed))
+        foreach (var (i, move) in moves.Index().Take(end).TakeLast(MostMovesListed))
             yield return $"{i + 1, 4}. {move.Text}";
     }
 

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 
 namespace Mommie.Cluster.Driving;
@@ -5,6 +6,9 @@ namespace Mommie.Cluster.Driving;
 /// <summary>The plain log of a driven run (docs/implementations.md): a header, a line for each node's start, and one for each move.</summary>
 internal sealed class EventLog
 {
+    private const int ExcerptLength = 200;
+    private static readonly JsonDocumentOptions Reading = new() { MaxDepth = 1024 };
+
     private readonly List<byte> bytes = [];
 
     internal EventLog(string model, string? setting) =>
@@ -21,6 +25,22 @@ internal sealed class EventLog
         );
 
     internal int Events { get; private set; }
+
+    /// <summary>The first line in which two logs differ by more than the order of keys: its number, and an excerpt from each.</summary>
+    internal static (int Line, string First, string Second)? FirstDifference(byte[] first, byte[] second)
+    {
+        var (left, right) = (Encoding.UTF8.GetString(first).Split('\n'), Encoding.UTF8.GetString(second).Split('\n'));
+        // Each ends with an empty string, so a shorter log differs there.
+        foreach (var (i, (one, other)) in left.Zip(right).Index())
+        {
+            if (one == other || one.Length > 0 && other.Length > 0 && AreEqual(one, other))
+                continue;
+            var start = Math.Max(0, one.AsSpan().CommonPrefixLength(other) - ExcerptLength / 2);
+            return (i + 1, Excerpt(one, start), Excerpt(other, start));
+        }
+
+        return null;
+    }
 
     internal byte[] ToArray() => [.. bytes];
 
@@ -64,6 +84,27 @@ internal sealed class EventLog
         });
         bytes.AddRange(line);
         Events++;
+    }
+
+    private static bool AreEqual(string one, string other)
+    {
+        try
+        {
+            return JsonElement.DeepEquals(JsonElement.Parse(one, Reading), JsonElement.Parse(other, Reading));
+        }
+        catch (ArgumentOutOfRangeException)
+        {
+            // A number's exponent is too large to compare.
+            return false;
+        }
+    }
+
+    private static string Excerpt(string line, int start)
+    {
+        var end = Math.Min(line.Length, start + ExcerptLength);
+        return line.Length == 0
+            ? "no line"
+            : $"'{(start > 0 ? "..." : "")}{line[start..end]}{(end < line.Length ? "..." : "")}'";
     }
 
     private static void WriteStatements(Utf8JsonWriter json, IReadOnlyList<Message> messages, bool areReceived)

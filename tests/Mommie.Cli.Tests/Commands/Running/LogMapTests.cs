@@ -137,6 +137,7 @@ public sealed class LogMapTests : IDisposable
     [InlineData("p1.2027-01-04.9.log", "p1.2027-01-04.10.log")]
     [InlineData("p1-2027-01-04-2.log", "p1-2027-01-05-1.log")]
     [InlineData("p1.2027-01-04.log", "p1.2027-01-05.log")]
+    [InlineData("p1.log.2027-01-04.9", "p1.log.2027-01-04.10")]
     [InlineData("p1-9.log", "p1-10.log")]
     [InlineData("p1.2.log", "p1.1.log")]
     public void Rotated_parts_are_one_log_also_without_their_last_line_ends(string oldest, string older)
@@ -162,12 +163,42 @@ public sealed class LogMapTests : IDisposable
         Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
     }
 
+    [Theory]
+    [InlineData("a.log.2027-01-04.0", "a.log.2027-01-04.2")]
+    [InlineData("a.2027-01-04.0.log", "a.2027-01-05.1.log")]
+    [InlineData("a-2027-01-04-3.log", "a-2027-01-05-2.log")]
+    public void A_gap_in_the_numbers_of_a_date_is_refused(string older, string newer)
+    {
+        scratch.Write($"logs/{older}", "ready\n");
+        scratch.Write($"logs/{newer}", "ready\n");
+        var outcome = ReplayDirectory();
+        Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
+    }
+
+    [Fact]
+    public void A_refusal_in_a_rotated_log_gives_the_order_of_its_parts()
+    {
+        scratch.Write("logs/p1.2027-01-04.3.log", """{"data":"a","last":7}""");
+        scratch.Write("logs/p1.log", "ready\n");
+        Assert.Matches(
+            "(?s)MOM4102.*in the order p1.2027-01-04.3.log, p1.log;.*no older part",
+            ReplayDirectory().Output
+        );
+    }
+
+    [Fact]
+    public void The_name_of_the_file_names_the_node_although_a_line_has_a_field_of_that_name()
+    {
+        scratch.Write("logs/p1.log", """{"data":"a","last":1,"file":"raft.go:12"}""");
+        Assert.Contains("all valid", ReplayDirectory().Output);
+    }
+
     [Fact]
     public void The_translation_is_a_plain_log()
     {
         var plain = Replay(ZapMap, Zap, "--translated").Output;
         Assert.Equal(
-            """{"node":"p1","sent":[{"to":["p2"],"record":"Ship","value":{"first":0,"entries":[{"index":0,"command":"é=1"}]}}],"state":{"length":1,"mode":"Busy","source":null}}""",
+            """{"node":"p1","sent":[{"to":["p2"],"record":"Ship","value":{"first":0,"entries":[{"index":0,"command":"é=1"}]}}],"state":{"length":1,"mode":"Busy","source":null},"level":"info","ts":1.5}""",
             plain.Split('\n')[2]
         );
         var again = Tool.RunWith(plain, "replay", scratch.PathOf("Copies.mommie"), "-", "--model", "two");
@@ -211,6 +242,7 @@ public sealed class LogMapTests : IDisposable
     [InlineData("to = \"peer\"", "too = \"peer\"", 29, "[sent] has no key 'too'")]
     [InlineData("WHERE = 'msg == \"step\"'", "", 32, "[received] needs the key 'WHERE'")]
     [InlineData("propose(data)", "propose()", 25, "expected propose(c)")]
+    [InlineData("propose(data)", "IF a THEN propose(a) ELSE propose(b)", 25, "repeat [called]")]
     [InlineData("length =", "lenght =", 42, "did you mean 'length'?")]
     public void An_error_in_the_map_names_its_line(string right, string wrong, int line, string message)
     {
@@ -297,6 +329,15 @@ public sealed class LogMapTests : IDisposable
     [InlineData("length = 'status.last'", """{"status":{"last":3,"mode":"Busy"}}""", "'status.mode'")]
     [InlineData("length = 'GET(it, \"lats\", 0)'", """{"last":3}""", "'last'")]
     [InlineData("WHERE = 'msg == \"status\"'\nlength = 'last'", """{"last":3}""", "'last'")]
+    [InlineData("WHERE = 'status != NIL'\nlength = 'status.last'", """{"status":{"last":3,"a":1}}""", "'status.a'")]
+    [InlineData("length = 'IF status == NIL THEN 0 ELSE status.last'", """{"status":{"last":3,"a":1}}""", "'status.a'")]
+    [InlineData("WHERE = 'length != NIL'\nlength = 'last'", """{"last":3,"length":4}""", "'length'")]
+    [InlineData(
+        "length = 'last'\nmode = 'IF length > 0 THEN Busy ELSE Quiet'",
+        """{"last":3,"length":4}""",
+        "'length'"
+    )]
+    [InlineData("length = 'last'", "\"last=3\"", "expected an object")]
     [InlineData("length = 'last'", """{"last":3,"length":4}""", "'length'")]
     public void A_reported_field_that_no_rule_reads_is_an_error(string rules, string state, string field) =>
         Assert.Contains(field, Read($"[state]\n{rules}").State(JsonElement.Parse(state), "p1").Problem?.Message);
@@ -306,6 +347,15 @@ public sealed class LogMapTests : IDisposable
         Assert.Equal(
             ["""{"length":4,"mode":"Busy"}"""],
             Read("[state]\nlength = 'IF mode == Busy THEN 4 ELSE 0'")
+                .State(JsonElement.Parse("""{"mode":"Busy"}"""), "p1")
+                .Objects
+        );
+
+    [Fact]
+    public void A_default_needs_a_reported_field_of_its_section() =>
+        Assert.Equal(
+            ["""{"mode":"Busy"}"""],
+            Read("[state]\nlength = 'GET(it, \"last\", 0)'")
                 .State(JsonElement.Parse("""{"mode":"Busy"}"""), "p1")
                 .Objects
         );

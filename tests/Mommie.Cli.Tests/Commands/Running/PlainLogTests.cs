@@ -96,6 +96,7 @@ public sealed class PlainLogTests
                 "(5,",
                 "Book: it has fired already for c = c, p = Pay(id = 1, amount = 5)"
             },
+            { [Receipt, Reply, Receipt, Reply.Replace("1", "9")], "(5,", "none of those firings does that" },
             { [Receipt, Reply, Total.Replace("5", "6")], "(4,", "s.total is 6 instead of 5" },
             {
                 [Receipt, Total, Receipt],
