@@ -67,6 +67,24 @@ let asViolation (d: Diagnostic) : Trace.Violated =
         Values = []
     }
 
+/// Correct code is refused too if the oldest parts of a log are gone, or if their names suggest the wrong order.
+let private withParts (index: Index) (d: Diagnostic) : Diagnostic =
+    match index.Rotated |> List.sortBy (List.contains d.Span.File >> not) with
+    | [] -> d
+    | parts :: _ ->
+        let names = [ for path in parts -> string (System.IO.Path.GetFileName path) ]
+
+        let shown =
+            if names.Length > 4 then
+                [ names[0]; names[1]; "..."; List.last names ]
+            else
+                names
+
+        d
+        |> Diagnostic.withRelated
+            { Span.none with File = parts.Head }
+            $"""this log's parts were read in the order {String.concat ", " shown}; check that order, and that no older part is gone, since a log must begin at the node's start"""
+
 [<Sealed>]
 type private Validation(program: Program, index: Index, options: Options, prepared: LogStart.Prepared) =
     let world: World = prepared.Started.World
@@ -259,7 +277,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
             Diagnostics =
                 [
                     yield! index.Warnings
-                    yield! stop |> Option.map _.Diagnostic |> Option.toList
+                    yield! stop |> Option.map (_.Diagnostic >> withParts index) |> Option.toList
                     if total = 0 && index.Skipped > 0 then
                         checksNothing
                             (spanOf index.First)
@@ -287,8 +305,25 @@ let internal guarded (program: Program) (work: unit -> 'a) : Result<'a, Diagnost
     | TooLarge message -> Error(Diagnostic.error "MOM4011" program.Heading message)
     | NoValue(span, message, _) -> Error(Diagnostic.error "MOM4003" span message)
 
+/// Refuses a node's skipped line that has only variables, and lists a variable in any other as ignored.
+let private withSkippedVariables (program: Program) (index: Index) : Index =
+    let variables =
+        program.Nodes |> List.collect Observables.typesOf |> List.map fst |> Set.ofList
+
+    for keys, line in index.SkippedKeys do
+        if List.contains "node" keys then
+            decoding line (fun () -> OtherLines.refuseFlatState variables keys)
+
+    let skipped =
+        index.SkippedKeys |> List.collect fst |> List.filter variables.Contains
+
+    { index with
+        Ignored = List.distinct (skipped @ index.Ignored)
+    }
+
 let replay (program: Program) (index: Index) (options: Options) : Result<Report, Diagnostic> =
     guarded program (fun () ->
+        let index = withSkippedVariables program index
         let named = LogStart.model program options.Model index.Header (spanOf index.First)
 
         let model =

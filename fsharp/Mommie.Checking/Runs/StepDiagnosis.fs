@@ -18,6 +18,9 @@ open Mommie.Core.Semantics.Trace
 /// A reason: where in the program, and a sentence.
 type Reason = { Span: Span; Message: string }
 
+let hasFired (transition: string) : string =
+    $"{transition} has fired already with these values"
+
 /// A value of the semantics, as traces compare it.
 let datum (world: World) (v: Value) = normal (Data.ofValue world.Program v)
 
@@ -255,7 +258,7 @@ type Explainer(started: Started, machine: Step.Machine) =
 
             p.Span, $"{word} {asWritten program p} {mismatch}"
 
-    // For a real node: what it holds of the pattern's type, as far as that agrees with the bindings.
+    // For a real node: what it holds of the pattern's type, first what agrees with the bindings.
     let unmatched
         (instance: Instance)
         (known: Value[])
@@ -274,14 +277,16 @@ type Explainer(started: Started, machine: Step.Machine) =
             let held =
                 [
                     for h in Array.collect (fun (statements: Value) -> statements.Items) known do
-                        if
-                            Views.matches (Pool.record h).Text p
-                            && bound |> Option.forall ((=) (datum world (Pool.record h)))
-                        then
+                        if Views.matches (Pool.record h).Text p then
                             Pool.record h, (Pool.issuer h).Text
                 ]
 
-            match List.groupBy fst held |> List.rev with
+            let agreeing, others =
+                List.groupBy fst held
+                |> List.rev
+                |> List.partition (fun (record, _) -> bound |> Option.forall ((=) (datum world record)))
+
+            match (if agreeing.IsEmpty then [] else agreeing @ others) with
             | [] -> $"does not match: {instance.Principal.Text} holds no such statement"
             | groups ->
                 let from (record: Value, issuers: (Value * string) list) : string =
@@ -489,7 +494,7 @@ type Explainer(started: Started, machine: Step.Machine) =
                 && matching plan'.Steps.Length most.Value (fun trigger ->
                     contains state[place] (tuple (trigger.Instance |> Array.map (fun slot -> ctx.Frame[slot]))))
             then
-                Some(at t.Span $"{t.Name} has fired already with these values")
+                Some(at t.Span (hasFired t.Name))
             else
                 None
 

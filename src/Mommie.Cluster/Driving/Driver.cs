@@ -64,6 +64,8 @@ internal sealed class Driver(
             LeftOut = leftOut,
             Shown = shown,
             OriginalMoves = originalMoves,
+            FailingMove =
+                shown?.Error is { } error && error.Span.File == options.LogPath ? MoveAt(error.Span.StartLine) : null,
         };
     }
 
@@ -171,17 +173,22 @@ internal sealed class Driver(
     private bool IsRepeatable(Recording first)
     {
         var second = Follow(first.Schedule);
-        if (first.Log.SequenceEqual(second.Log) && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
+        var differing = EventLog.FirstDifference(first.Log, second.Log);
+        if (differing is null && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
             return true;
-        var lines = first.Log.AsSpan(0, first.Log.CommonPrefixLength(second.Log)).Count((byte)'\n');
-        var move = lines - subject.Model.Nodes.Count;
+        var difference = differing is var (line, before, after)
+            ? $"another log {(MoveAt(line) < 1 ? "at the start" : $"in move {MoveAt(line)}")}, first {before} and then {after}"
+            : "the same log, but a node misbehaved in another way or only once";
         Warn(
             "MOM8203",
-            $"the implementation is not deterministic: the same schedule gave another log {(move < 1 ? "at the start" : $"in move {move}")}, so the run is kept as it was found",
-            "Take time only from `tick` and `timeout`, and random numbers from the seed in `init`. Do not depend on threads or on the order of a hash table."
+            $"the implementation is not deterministic: the same schedule gave {difference}, so the run is kept as it was found",
+            "The failure stands. To have it shrunk, look for files outside the `dir` of `init`, the real clock, random numbers without its `seed`, work after `done`, and the order of a hash table."
         );
         return false;
     }
+
+    /// <summary>The move that a line of a run's log records. The header and the nodes' starts come before the first.</summary>
+    private int MoveAt(int line) => line - 1 - subject.Model.Nodes.Count;
 
     private void Warn(string code, string message, string fix) =>
         warnings.Add(Diagnostic.Create(code, Severity.Warning, SourceSpan.WholeFile(""), message, fix));

@@ -30,6 +30,17 @@ type Parsed =
 /// What stands for a line without an event. The reader of plain logs counts it as the application's own.
 let private skipped: string = "-"
 
+/// What a line's object or text turns out to be.
+[<RequireQualifiedAccess>]
+type private Meaning =
+    /// a line for the reader of plain logs to take or refuse
+    | Plain of string
+    /// the application's own line, with the variables among its fields
+    | Own of Rules.Pairs
+
+let private leaveOut: string =
+    "give it a rule, or leave it out with the WHERE of [log]"
+
 let private attempt (read: unit -> 'a) : Result<'a, Diagnostic> =
     try
         Ok(read ())
@@ -82,7 +93,7 @@ let header (map: Parsed) (sources: Source list) : Result<(Header * Span) option,
                 | _ -> None)))
 
 /// The fields that a line has from its surroundings: the columns of the text before its JSON, and the name of its file.
-let private surroundings (path: string) (prefix: string) : JsonElement =
+let private surroundings (file: string) (prefix: string) : JsonElement =
     let columns =
         prefix.Split(
             (if prefix.Contains '\t' then '\t' else ' '),
@@ -92,7 +103,7 @@ let private surroundings (path: string) (prefix: string) : JsonElement =
     PlainJson.object
         [
             "prefix", PlainJson.array (Array.map PlainJson.quoted columns)
-            "file", PlainJson.quoted (LogParts.stem path)
+            "file", PlainJson.quoted file
         ]
     |> Envelopes.parse
 
@@ -104,17 +115,42 @@ type Translator internal (map: Parsed, language: Language) =
     let compiler = Rules.Compiler(language, dialect, map.Sections)
     let renamer = Renaming.Renamer(world, dialect)
     let rules: Rules.Rule[] = Array.ofList compiler.Rules
+    let plainParts = PlainParts.Finder(world.Program, map.Start)
 
     let selects: (Subject -> bool) option =
-        map.Log.TryFind "WHERE" |> Option.map compiler.Condition
+        map.Log.TryFind "WHERE" |> Option.map compiler.Filter
 
     let ownNode: (Subject -> string) option =
-        map.Log.TryFind "node" |> Option.map compiler.Principal
+        map.Log.TryFind "node"
+        |> Option.map (fun entry ->
+            let named = compiler.Principal entry
+
+            // Many loggers have a field `file` for the caller.
+            if entry.Text.Trim() = "file" then
+                fun (line: Subject) ->
+                    named
+                        { line with
+                            Layers = [ Seq.last line.Layers ]
+                        }
+            else
+                named)
+
+    let logMarks: Marks.Mark list list =
+        Marks.ofRule language.IsField (map.Log.TryFind "WHERE" |> Option.map Formulas.parse) []
 
     let used = HashSet<Rules.Rule>(HashIdentity.Reference)
 
+    /// the fields for whose lack a key of a [state] has skipped a line, and those of such keys that some line has had
+    let lacked, seen = Dictionary<Step list, Rules.Rule>(), HashSet<Step list>()
+
+    /// the keys of a [state] that have skipped lines with some of their fields: the first missing field, and the number of lines
+    let partial = Dictionary<Rules.Rule, Step list * int>(HashIdentity.Reference)
+
     /// the nodes that the translation has named so far
     let logged = HashSet<string>()
+
+    /// the variables that it has found in the application's own lines
+    let listed = HashSet<string>()
 
     /// `usual` is the node of the log's header.
     let nodeOf (usual: string option) (line: Subject) : string =
@@ -125,131 +161,324 @@ type Translator internal (map: Parsed, language: Language) =
         | None, _, None ->
             untranslatable map.Start "it has no field 'node'; say what names the node in [log], as in node = \"file\""
 
-    let fieldsBy (applying: Rules.Rule[]) (line: Subject) : Rules.Pairs =
-        used.UnionWith applying
-
-        [
-            for field, same in Array.groupBy (fun (rule: Rules.Rule) -> rule.Field) applying do
-                match
-                    field,
-                    [
-                        for rule in same do
-                            yield! rule.Build line
-                    ]
-                with
-                | _, [] -> ()
-                | "restart", _ -> field, "true"
-                | "state", all -> field, PlainJson.object (List.distinct (List.concat all))
-                | _, all -> field, PlainJson.array (List.map PlainJson.object all)
-        ]
-
-    /// Rules replace the whole line. So one of them must stand for each part that a plain log would check, or the log could pass
-    /// without it.
-    let refuseDropped (applying: Rules.Rule[]) (line: Subject) : unit =
-        let read = applying |> List.ofArray |> List.collect (fun rule -> rule.Reads line)
-
-        let isVariable (name: string) : bool =
-            world.Program.Nodes
-            |> List.exists (_.Variables >> List.exists (fun v -> v.Name = name))
-
-        let isDropped (steps: Step list, e: JsonElement) : bool =
-            match steps, e.ValueKind with
-            | [ Step.Key "state"; Step.Key name ], _ -> isVariable name
-            | [ Step.Key "state" ], JsonValueKind.Object -> e.EnumerateObject() |> Seq.exists (_.Name >> isVariable)
-            | [ Step.Key("sent" | "received" | "called" | "dropped" | "outputs" | "answers" as field) ],
-              (JsonValueKind.Object | JsonValueKind.Array) -> applying |> Array.forall (fun rule -> rule.Field <> field)
-            | _ -> false
-
-        for steps, _ in unreadParts read (Seq.head line.Layers) |> List.filter isDropped do
-            untranslatable
-                rules[0].At
-                $"no rule that applies reads the field '{describe steps}', so it would go unchecked"
-
-    let byRules (usual: string option) (line: Subject) : string =
-        match rules |> Array.filter (fun rule -> rule.Applies line) with
-        | [||] ->
-            refuseDropped [||] line
-            skipped
-        | applying ->
-            let me = nodeOf usual line
-            refuseDropped applying { line with Me = Some me }
-
-            match fieldsBy applying { line with Me = Some me } with
-            | [] -> skipped
-            | fields ->
-                logged.Add me |> ignore
-                PlainJson.object (("node", PlainJson.quoted me) :: fields)
-
-    /// As without a map, a misspelt field is an error, and so is one of the wrong form in a line that names its node.
-    let asEvent (usual: string option) (line: Subject) (e: JsonElement) : string =
-        let hasNode () : bool =
-            try
-                nodeOf usual line <> ""
-            with UntranslatableException _ ->
-                false
-
-        if OtherLines.mayBeEvent e || not (OtherLines.hasOnlyOtherFields e) && hasNode () then
-            let me = nodeOf usual line
-            logged.Add me |> ignore
-            renamer.Event(me, e)
-        else
-            OtherLines.refuseHiddenEvent e
-            skipped
-
-    /// The reader of plain logs refuses text that resembles an event.
-    let asText (text: string) : string =
-        match OtherLines.textProblem (ReadOnlyMemory(utf8.GetBytes text)) with
-        | None when not (String.IsNullOrWhiteSpace text) -> skipped
-        | _ -> text.ReplaceLineEndings " "
-
-    /// A node's first line names it even if that is no event, since the statements of a node without a log would be trusted.
-    let withoutEvent (usual: string option) (line: Subject) : string =
+    let tryNodeOf (usual: string option) (line: Subject) : string option =
         try
-            match nodeOf usual line with
-            | me when logged.Add me -> PlainJson.object [ "node", PlainJson.quoted me; "logged", "true" ]
-            | _ -> skipped
+            Some(nodeOf usual line)
         with
         | UntranslatableException _
         | MalformedException _
-        | :? InvalidOperationException -> skipped
+        | :? InvalidOperationException -> None
 
-    let translated (path: string) (usual: string option) (content: Content) : string =
-        let selected (layers: JsonElement list) (prefix: string) (translate: Subject -> string) : string =
-            let outermost = lazy (surroundings path prefix)
+    let fieldsOfLog (key: string) : Step list list =
+        Option.toList (map.Log.TryFind key)
+        |> List.collect (Formulas.parse >> pathsIn language.IsField)
 
-            let line =
-                {
-                    Layers = Seq.append layers (Seq.delay (fun () -> Seq.singleton outermost.Value))
-                    Me = None
-                }
+    /// the fields that name a line's node, or hold its text
+    let framing: Step list list =
+        [ for key in "node" :: map.Envelope -> [ Step.Key key ] ] @ fieldsOfLog "node"
 
-            let plain =
-                if selects |> Option.forall (fun holds -> holds line) then
-                    translate line
-                else
-                    skipped
+    let nodeFields: string list =
+        [ for steps in fieldsOfLog "node" -> describe (List.truncate 1 steps) ]
 
-            if plain = skipped && logged.Count < world.ByName.Count then
-                withoutEvent usual line
+    /// the fields by which any WHERE tells lines apart
+    let tested: Set<string> =
+        set
+            [
+                for entry in List.choose (fun (section: Section) -> section.TryFind "WHERE") map.Sections do
+                    yield! List.map describe (pathsIn language.IsField (Formulas.parse entry))
+            ]
+        - plainParts.Variables
+
+    /// The guards of a plain log for an object that is no event.
+    let passedOver (e: JsonElement) : Meaning =
+        if OtherLines.mayBeEvent e then
+            OtherLines.refuseMisspelt e
+
+        OtherLines.refuseHiddenEvent leaveOut e
+
+        Meaning.Own
+            [
+                for name in OtherLines.keysOf e |> List.filter plainParts.Variables.Contains do
+                    if not (List.contains name OtherLines.eventFields) then
+                        name, "null"
+            ]
+
+    let refuseFlatState (line: Subject) (e: JsonElement) : unit =
+        let keys = OtherLines.keysOf e |> List.except nodeFields
+
+        if List.exists plainParts.Variables.Contains keys && line.Me.Value.IsSome then
+            OtherLines.refuseFlatState plainParts.Variables keys
+
+    /// Nothing but a rule reads an envelope, so the fields of an event would be lost there.
+    let refuseInEnvelopes (read: Step list list) (envelopes: JsonElement list) : unit =
+        for envelope in envelopes do
+            let rest =
+                PlainJson.object
+                    [
+                        for steps, e in unreadParts (framing @ read) envelope -> describe steps, e.GetRawText()
+                    ]
+
+            if OtherLines.mayBeEvent (Envelopes.parse rest) then
+                untranslatable
+                    map.Start
+                    $"it has the fields of an event beside the envelope '{List.last map.Envelope}'; log them inside it, {leaveOut}"
+
+    /// The event that the rules build, together with the plain fields of the line.
+    let joinedEvent (me: string) (built: (string * Rules.Pairs list) list) (left: PlainParts.Remainder) : string =
+        let kept = left.Plain
+
+        let plain =
+            lazy (Envelopes.parse (renamer.Event(me, Envelopes.parse (PlainJson.object kept))))
+
+        let keptAs (field: string) : JsonElement list =
+            if List.exists (fst >> (=) field) kept then
+                [ plain.Value.GetProperty field ]
             else
-                plain
+                []
+
+        let json (field: string) : string =
+            let own = built |> List.filter (fst >> (=) field) |> List.collect snd
+
+            match field, keptAs field with
+            | "restart", _ -> "true"
+            | "state", states ->
+                PlainJson.object
+                    [
+                        yield! List.distinct (List.concat own)
+                        for state in states do
+                            for p in state.EnumerateObject() -> p.Name, p.Value.GetRawText()
+                    ]
+            | _, [ e ] -> e.GetRawText()
+            | _ -> PlainJson.array (List.map PlainJson.object own)
+
+        let fields = List.distinct (List.map fst built @ List.map fst kept)
+
+        PlainJson.object
+            [
+                "node", PlainJson.quoted me
+                for field in fields do
+                    field, json field
+                for name, value in left.Other @ left.Homonyms do
+                    if not (tested.Contains name) || value.AsSpan().IndexOfAny('{', '[') >= 0 then
+                        name, value
+            ]
+
+    /// A key of a [state] lacks a field. If the same object has another of its fields, the logger has omitted an empty value.
+    let noteLack (line: Subject) (rule: Rules.Rule) (steps: Step list) : unit =
+        let parent = List.truncate (steps.Length - 1) steps
+        let present = rule.Reads line |> List.filter (find line >> Option.isSome)
+        lacked[steps] <- rule
+
+        if
+            not parent.IsEmpty
+            && present
+               |> List.exists (fun other -> other.Length > parent.Length && overlap parent other)
+        then
+            let key = describe [ List.last steps ]
+
+            untranslatable
+                rule.At
+                $"""the field '{describe steps}' is missing, but '{describe parent}' has others that this rule reads; give it a default, as in GET({describe parent}, "{key}", 0)"""
+        elif
+            not present.IsEmpty
+            || not parent.IsEmpty
+               && find line parent
+                  |> Option.exists (Envelopes.unquoted >> isKind JsonValueKind.Object)
+        then
+            let first, count = partial.GetValueOrDefault(rule, (steps, 0))
+            partial[rule] <- first, count + 1
+
+    /// A field may be misspelt in one branch of a key that applies through the other.
+    let appliesTo (line: Subject) (rule: Rules.Rule) : bool =
+        if rule.Concerns line then
+            for steps in rule.Names do
+                if not (seen.Contains steps) && (find line steps).IsSome then
+                    seen.Add steps |> ignore
+
+            let applies = rule.Applies line
+
+            if not applies then
+                rule.Lacks line |> Option.iter (noteLack line rule)
+
+            applies
+        else
+            false
+
+    /// `objects` are those of the line, from the inside out.
+    let byRules (usual: string option) (objects: JsonElement list) (line: Subject) : Meaning =
+        let applying = rules |> Array.filter (appliesTo line) |> List.ofArray
+
+        // If the line names no node, this raises the reason.
+        let me () : string =
+            line.Me.Value |> Option.defaultWith (fun () -> nodeOf usual line)
+
+        if not applying.IsEmpty then
+            me () |> ignore
+            used.UnionWith applying
+
+        let built =
+            [ for rule in applying -> rule.Field, rule.Build line ]
+            |> List.filter (snd >> List.isEmpty >> not)
+
+        let state =
+            built |> List.filter (fst >> (=) "state") |> List.collect (snd >> List.concat)
+
+        let whole =
+            List.tryHead objects |> Option.defaultWith (fun () -> Envelopes.parse "{}")
+
+        let left = plainParts.Remainder(applying, state, framing, line, whole)
+
+        if objects.Length > 1 then
+            refuseInEnvelopes (applying |> List.collect (fun rule -> rule.Reads line)) objects.Tail
+
+        if not (built.IsEmpty && left.Plain.IsEmpty) then
+            logged.Add(me ()) |> ignore
+            Meaning.Plain(joinedEvent (me ()) built left)
+        elif applying.IsEmpty && line.Me.Value.IsSome then
+            refuseFlatState line whole
+            passedOver whole
+        else
+            passedOver (Envelopes.parse (PlainJson.object left.Other))
+
+    /// As without a map, a misspelt field is an error, and so is one of the wrong form in a line that names its node.
+    let asEvent (usual: string option) (line: Subject) (e: JsonElement) : Meaning =
+        if
+            OtherLines.mayBeEvent e
+            || not (OtherLines.hasOnlyOtherFields e) && line.Me.Value.IsSome
+        then
+            let me = nodeOf usual line
+            logged.Add me |> ignore
+            Meaning.Plain(renamer.Event(me, e))
+        else
+            refuseFlatState line e
+            passedOver e
+
+    /// The reader of plain logs refuses text that resembles an event.
+    let asText (text: string) (own: Meaning) : Meaning =
+        match OtherLines.textProblem (ReadOnlyMemory(utf8.GetBytes text)) with
+        | None when not (String.IsNullOrWhiteSpace text) -> own
+        | _ -> Meaning.Plain(text.ReplaceLineEndings " ")
+
+    /// A node's first line names it even if that is no event, since the statements of a node without a log would be trusted. The reader
+    /// lists the variables as ignored.
+    let withoutEvent (line: Subject) (variables: Rules.Pairs) : string =
+        let node =
+            [
+                if logged.Count < world.ByName.Count then
+                    for me in Option.toList line.Me.Value |> List.filter logged.Add do
+                        "node", PlainJson.quoted me
+            ]
+
+        let unlisted = variables |> List.filter (fst >> listed.Add)
+
+        if node.IsEmpty && unlisted.IsEmpty then
+            skipped
+        else
+            PlainJson.object (node @ [ "logged", "true" ] @ unlisted)
+
+    let refuseNearMiss (line: Subject, written: string, prefix: string) : unit =
+        for rule in rules do
+            match Marks.misplaced rule.Marks (line, written, prefix) with
+            | Some mark ->
+                untranslatable
+                    rule.At
+                    $"it seems to have {mark.Description}, but not where this rule reads that; it may be quoted, nested, spread over several lines, or in a column that a tab has moved. Log it like the other events, or leave it out with the WHERE of [log]"
+            | None -> ()
+
+    /// `written` is the whole line. `objects` are its JSON from the inside out, and `isText` says that all are envelopes.
+    let meaningOf
+        (file: string, usual: string option, written: string)
+        (objects: JsonElement list, coloured: string, isText: bool)
+        : Subject * Meaning =
+        let prefix = Marks.withoutColours coloured
+        let outermost = lazy (surroundings file prefix)
+
+        let unnamed: Subject =
+            {
+                Layers = Seq.append objects (Seq.delay (fun () -> Seq.singleton outermost.Value))
+                Me = lazy None
+            }
+
+        let line =
+            { unnamed with
+                Me = lazy (tryNodeOf usual unnamed)
+            }
+
+        let isSelected = selects |> Option.forall (fun holds -> holds line)
+
+        let meaning =
+            if not isSelected then
+                Meaning.Own []
+            elif rules.Length > 0 then
+                byRules usual objects line
+            else
+                refuseInEnvelopes [] (if isText then objects else objects.Tail)
+
+                if isText then
+                    Meaning.Own []
+                else
+                    asEvent usual line objects.Head
+
+        match meaning with
+        | Meaning.Plain _ -> line, meaning
+        | Meaning.Own _ ->
+            let whole = line, Marks.withoutColours written, prefix
+
+            // The WHERE of [log] fails on an event in another encoding too.
+            if isSelected || (Marks.misplaced logMarks whole).IsSome then
+                refuseNearMiss whole
+
+            line,
+            (if isSelected && isText then
+                 asText coloured meaning
+             else
+                 meaning)
+
+    let translated (file: string) (usual: string option) (written: string) (content: Content) : string =
+        let read = meaningOf (file, usual, written)
+
+        let plain (line: Subject, meaning: Meaning) : string =
+            match meaning with
+            | Meaning.Plain json -> json
+            | Meaning.Own variables -> withoutEvent line variables
+
+        let isOwn (objects: JsonElement list, prefix: string) : bool =
+            not (isHeader objects.Head) && (snd (read (objects, prefix, false))).IsOwn
+
+        // Only a restart excuses a damaged line. Text after any other object keeps the reader from skipping it, as it may be an event.
+        let damaged (json: string, outer: JsonElement list, prefix: string) : string =
+            let isRestart (e: JsonElement) : bool =
+                let line = { Layers = e :: outer; Me = lazy None }
+
+                rules
+                |> Array.exists (fun rule ->
+                    rule.Field = "restart"
+                    && rule.Marks |> List.exists (List.forall (fun mark -> mark.Holds line)))
+
+            match lastObject json with
+            | Some(cut, e) when isRestart e -> cut + plain (read (e :: outer, prefix, false))
+            | _ -> json + skipped
 
         match content with
         | Content.Continued -> ""
-        // An object at the end of a damaged line may be an event by the rules. Text after it keeps the reader from skipping it.
-        | Content.Broken json when rules.Length > 0 && not (isStartOfJson (ReadOnlyMemory(utf8.GetBytes json))) ->
-            json.ReplaceLineEndings " " + skipped
-        | Content.Broken json -> json.ReplaceLineEndings " "
-        | Content.Text(text, _) when text.Contains '\000' -> "\000"
-        | Content.Text(text, outer) when rules.Length = 0 -> selected outer text (fun _ -> asText text)
-        | Content.Text(text, outer) -> selected outer text (byRules usual)
-        | Content.Objects(e :: _, _) when isHeader e -> renamer.Header e
-        | Content.Objects(layers, prefix) ->
-            selected layers prefix (fun line ->
-                if rules.Length = 0 then
-                    asEvent usual line layers.Head
-                else
-                    byRules usual line)
+        | Content.Objects(e :: _, prefix) when isHeader e ->
+            (if prefix.Contains '\000' then "\000" else "") + renamer.Header e
+        | Content.Objects(_, text)
+        | Content.Text(text, _) when text.Contains '\000' || written.Contains '\000' -> "\000"
+        | Content.Broken(_, _, text) when text.Contains '\000' -> "\000"
+        | Content.Text(text, outer) -> plain (read (outer, text, true))
+        | Content.Objects(objects, prefix) -> plain (read (objects, prefix, false))
+        | Content.Broken(json, outer, prefix) when
+            not (String.IsNullOrWhiteSpace prefix || json.Contains '\000')
+            && wholeObjects json
+               |> Option.exists (List.forall (fun e -> isOwn (e :: outer, prefix)))
+            ->
+            plain (read (outer, prefix + json, true))
+        | Content.Broken(json, outer, prefix) when
+            rules.Length > 0 && not (isStartOfJson (ReadOnlyMemory(utf8.GetBytes json)))
+            ->
+            (damaged (json, outer, prefix)).ReplaceLineEndings " "
+        | Content.Broken(json, _, _) -> json.ReplaceLineEndings " "
 
     /// Translates the parts of one log, in order.
     let translate (progress: string -> int -> unit) (parts: (Source * Stream) list) : Diagnostic list =
@@ -261,15 +490,22 @@ type Translator internal (map: Parsed, language: Language) =
             use writer = new StreamWriter(target, utf8, 65_536, leaveOpen = true)
             let mutable number = 1
 
+            // node-1.log may be a part of node.log, or the log of node-1.
+            let file =
+                match LogParts.stem [] source.Path with
+                | own when dialect.Nodes.ContainsKey own -> own
+                | _ -> LogParts.stem [ for part, _ in parts -> part.Path ] source.Path
+
             for line, bytes, isWhole in lines source do
                 progress source.Path line.Number
                 let before = usual
 
+                let written = utf8.GetString bytes.Span
+                let content = atLine line (fun () -> opener.Open written)
+
                 let plain, node =
                     atLine line (fun () ->
-                        let content = opener.Open(utf8.GetString bytes.Span)
-
-                        match translated source.Path before content, content with
+                        match translated file before written content, content with
                         // Replacing invalid bytes could make different strings equal.
                         | plain, _ when plain.Contains '\uFFFD' && not (Text.Unicode.Utf8.IsValid bytes.Span) ->
                             malformed "a string is not valid Unicode; write the log as UTF-8"
@@ -279,7 +515,15 @@ type Translator internal (map: Parsed, language: Language) =
 
                 writer.Write(String('\n', line.Number - number))
                 writer.Write plain
-                writer.Write(if isWhole then "\n" else "")
+
+                // A line with a whole object does not continue in the next part.
+                let isClosed =
+                    match content with
+                    | Content.Objects _
+                    | Content.Text(_, _ :: _) -> true
+                    | _ -> isWhole
+
+                writer.Write(if isClosed then "\n" else "")
                 number <- line.Number + 1
                 usual <- node
                 last <- Some line
@@ -291,7 +535,7 @@ type Translator internal (map: Parsed, language: Language) =
 
     let forNode (me: string) (e: JsonElement) (translate: Subject -> string list) : Result<string list, Diagnostic> =
         try
-            Ok(blaming map.Start (fun () -> translate { Layers = [ e ]; Me = Some me }))
+            Ok(blaming map.Start (fun () -> translate { Layers = [ e ]; Me = lazy (Some me) }))
         with
         | UntranslatableException(rule, message) -> Error(Diagnostic.error "MOM4116" rule message)
         | :? InvalidOperationException -> Error(Diagnostic.error "MOM4116" map.Start "a string is not valid Unicode")
@@ -302,7 +546,11 @@ type Translator internal (map: Parsed, language: Language) =
         (variables: (string * Mommie.Core.Model.Types.Type) list)
         (state: Subject)
         : Rules.Pairs =
-        let applying = own |> List.ofArray |> List.filter (fun rule -> rule.Applies state)
+        let applying =
+            own
+            |> List.ofArray
+            |> List.filter (fun rule -> rule.Concerns state && rule.Applies state)
+
         let built = applying |> List.collect (fun rule -> List.concat (rule.Build state))
 
         let free =
@@ -313,25 +561,31 @@ type Translator internal (map: Parsed, language: Language) =
             match free |> List.tryFind (fun (name, _) -> steps = [ Step.Key name ]) with
             | Some(name, t) ->
                 name, within (fun () -> name) (fun () -> PlainJson.ofValue world.Program (dialect.Decode(false, t, e)))
+            | None when steps.IsEmpty -> expected "an object" e
             | None ->
                 untranslatable
                     own[0].At
-                    $"no rule of [state] that applies reads the field '{describe steps}', so it would go unchecked"
+                    $"no rule of [state] that applies takes its value from the field '{describe steps}', so it would go unchecked"
 
-        let read = applying |> List.collect (fun rule -> rule.Reads state)
-        let reported = Seq.head state.Layers
+        let read = PlainParts.consumed plainParts.Variables applying state
+        let reported = Envelopes.unquoted (Seq.head state.Layers)
 
-        // That another variable's rule reads a field does not check it.
+        // Only a variable's own rule checks it.
         let variablesRead =
             [
-                for name, _ in free do
-                    match reported.TryGetProperty name with
-                    | true, e -> [ Step.Key name ], e
+                for name, _ in variables do
+                    let giving = applying |> List.filter (fun rule -> rule.Variable = Some name)
+
+                    match Envelopes.fieldOf name reported with
+                    | Some e when not (PlainParts.isReadBy giving state [ Step.Key name ]) -> [ Step.Key name ], e
                     | _ -> ()
             ]
 
+        let parents = own |> List.ofArray |> List.collect (fun rule -> rule.Reads state)
+
         let unread =
             unreadParts read reported
+            |> List.filter (isEmptyParent parents >> not)
             |> List.filter (fun (steps, _) -> not (List.exists (fst >> (=) (List.truncate 1 steps)) variablesRead))
 
         List.distinct built @ List.map passed (variablesRead @ unread)
@@ -360,7 +614,11 @@ type Translator internal (map: Parsed, language: Language) =
         : Result<Diagnostic list, Diagnostic> =
         attempt (fun () ->
             used.Clear()
+            lacked.Clear()
+            seen.Clear()
             logged.Clear()
+            listed.Clear()
+            partial.Clear()
 
             [
                 for parts in LogParts.grouped (fun (source: Source, _) -> source.Path) logs do
@@ -373,6 +631,21 @@ type Translator internal (map: Parsed, language: Language) =
                             $"this rule for '{rule.Field}' applies to no line of the logs"
                         |> Diagnostic.withMend
                             "Check the names and values of its fields, unless the run had no such event."
+                for KeyValue(steps, rule) in lacked do
+                    if used.Contains rule && not (seen.Contains steps) then
+                        Diagnostic.warning
+                            "MOM4117"
+                            rule.At
+                            $"this rule needs the field '{describe steps}' for some lines, but no line has it"
+                        |> Diagnostic.withMend "Check that field's name. The rule has skipped those lines."
+                for KeyValue(rule, (steps, count)) in partial do
+                    if seen.Contains steps then
+                        Diagnostic.warning
+                            "MOM4117"
+                            rule.At
+                            $"""this rule has skipped {Mommie.Checking.Budgets.counted (int64 count) "line"} with only some of its fields, first for lack of '{describe steps}'"""
+                        |> Diagnostic.withMend
+                            "If your logger omits empty values, give that field a default with GET. Otherwise select the lines with a WHERE."
             ])
 
 /// `header` says which MODEL the logs are of, and where it says so.

@@ -43,14 +43,154 @@ public sealed class LogMapTests : IDisposable
     }
 
     [Theory]
-    [InlineData("""{"node":"p1","state":{"size":0},"sent":{"to":"p2","record":"Ship"}}""", "sent")]
-    [InlineData("""{"node":"p1","sent":{"to":"p2","record":"Ship"}}""", "sent")]
-    [InlineData("""{"node":"p1","state":{"size":0,"mode":"Busy"}}""", "state.mode")]
-    public void A_part_of_a_plain_event_that_no_rule_reads_is_an_error(string line, string field)
+    [InlineData("""{"node":"p1","state":{"size":0},"sent":{"to":"p2","record":"Gap"}}""", "p1 sends Gap")]
+    [InlineData("""{"node":"p1","sent":{"to":"p2","record":"Gap"}}""", "p1 sends Gap")]
+    [InlineData("""{"node":"p1","outputs":"{\"name\":\"stored\",\"arguments\":[1]}"}""", "MOM4102")]
+    [InlineData("""{"node":"p1","state":{"size":0,"mode":"Busy"}}""", "p1.mode is Busy")]
+    [InlineData("""{"node":"p1","state":{"lastIndex":3}}""", "MOM4102")]
+    [InlineData("""{"node":"p1","transition":"Store","state":{"size":0}}""", "MOM4102")]
+    public void Rules_leave_the_plain_parts_of_a_line_to_be_checked(string line, string message)
     {
         var outcome = Replay("[state]\nlength = \"state.size\"\n", line + "\n");
+        Assert.Contains(message, outcome.Output);
+        Assert.Equal(ExitCode.Refuted, outcome.Code);
+    }
+
+    [Theory]
+    [InlineData("""{"sent":[{"to":"p2","record":"Gap"},{"to":"p2","record":"Stored"}]}""", "'sent' is already")]
+    [InlineData("""{"received":{"form":"p2","recrd":"Gap"}}""", "reads the field 'received'")]
+    [InlineData("""{"size":0,"state":{"length":1}}""", "reads the field 'state.length'")]
+    [InlineData("""{"mode":"Busy"}""", "'mode' is a variable")]
+    public void A_rule_cannot_replace_what_a_plain_log_would_check(string line, string message)
+    {
+        const string Map = """
+            [log]
+            node = "p1"
+            [sent]
+            WHERE = "sent != NIL"
+            to = "sent[0].to"
+            record = "Gap()"
+            [state]
+            length = "size"
+            """;
+        var outcome = Replay(Map, line + "\n");
+        Assert.Contains(message, outcome.Output);
         Assert.Equal(ExitCode.Input, outcome.Code);
-        Assert.Contains($"reads the field '{field}'", outcome.Output + outcome.Error);
+    }
+
+    [Theory]
+    [InlineData("IF role == \"leader\" THEN last ELSE copied", "\"role\":\"leader\",\"last\":3", "3")]
+    [InlineData("IF role == \"leader\" THEN last ELSE LEN(copied)", "\"role\":\"leader\",\"last\":3", "3")]
+    [InlineData("IF tail == NIL THEN 0 ELSE tail.index", "\"tail\":null", "0")]
+    [InlineData("IF tail == NIL THEN 0 ELSE tail.index", "\"tail\":{\"index\":2}", "2")]
+    [InlineData("IF leader == ME THEN last ELSE copied", "\"leader\":\"p1\",\"last\":3", "3")]
+    public void A_variable_needs_only_the_fields_that_its_evaluation_reads(string rule, string fields, string value)
+    {
+        var map = $"[state]\nlength = '{rule}'";
+        Assert.Equal(
+            $$$"""{"node":"p1","state":{"length":{{{value}}}}}""" + "\n",
+            Replay(
+                map,
+                $$"""{"node":"p1",{{fields}}}""" + "\nready\n{\"node\":\"p1\",\"a\":1}\n",
+                "--translated"
+            ).Output
+        );
+        Assert.Equal([$$"""{"length":{{value}}}"""], Read(map).State(JsonElement.Parse($"{{{fields}}}"), "p1").Objects);
+    }
+
+    [Theory]
+    [InlineData("leader == ME", "MOM4102")]
+    [InlineData("ME == leader", "MOM4102")]
+    [InlineData("ME == p1", "MOM4102")]
+    [InlineData("ME IN P", "MOM4102")]
+    [InlineData("leader IN P", "MOM4102")]
+    [InlineData("leader != ME", "MOM4117")]
+    [InlineData("ok != FALSE", "depends on the field 'ok'")]
+    [InlineData("!(ok == FALSE)", "depends on the field 'ok'")]
+    [InlineData("ok == FALSE", "depends on the field 'ok'")]
+    [InlineData("code == 0", "depends on the field 'code'")]
+    [InlineData("failure == \"\"", "depends on the field 'failure'")]
+    [InlineData("tries < 3", "depends on the field 'tries'")]
+    [InlineData("(tries < 3 || last == 3)", "MOM4102")]
+    [InlineData("tries < 3 && last == 4", "MOM4117")]
+    [InlineData("GET(it, \"ok\", TRUE)", "MOM4102")]
+    [InlineData("!retry", "MOM4102")]
+    [InlineData("kind IN { \"a\", \"b\" }", "MOM4117")]
+    public void A_rule_skips_a_line_only_if_its_condition_is_false(string test, string message) =>
+        Assert.Contains(
+            message,
+            Replay(
+                $"[nodes]\none = 'p1'\n[state]\nWHERE = '{test} && msg == \"status\"'\nlength = 'last'",
+                "ready\n" + """{"node":"one","msg":"status","leader":"one","last":3}"""
+            ).Output
+        );
+
+    [Theory]
+    [InlineData("""{"status":{}}""")]
+    [InlineData("""{"status":null}""")]
+    [InlineData("""{"status":{"log":null}}""")]
+    public void A_reported_state_may_have_an_empty_parent(string state) =>
+        Assert.Null(Read("[state]\nlength = 'status.log.last'").State(JsonElement.Parse(state), "p1").Problem);
+
+    [Theory]
+    [InlineData("p1.log.2", "p1.log.1")]
+    [InlineData("p1.2027-01-04.9.log", "p1.2027-01-04.10.log")]
+    [InlineData("p1-2027-01-04-2.log", "p1-2027-01-05-1.log")]
+    [InlineData("p1.2027-01-04.log", "p1.2027-01-05.log")]
+    [InlineData("p1.log.2027-01-04.9", "p1.log.2027-01-04.10")]
+    [InlineData("p1-9.log", "p1-10.log")]
+    [InlineData("p1.2.log", "p1.1.log")]
+    public void Rotated_parts_are_one_log_also_without_their_last_line_ends(string oldest, string older)
+    {
+        foreach (var (i, name) in new[] { oldest, older, "p1.log" }.Index())
+            scratch.Write($"logs/{name}", $$"""{"data":"a","last":{{i + 1}}}""" + "\n{\"msg\":\"rotating\"}");
+        Assert.Contains("3 events, all valid", ReplayDirectory().Output);
+    }
+
+    [Fact]
+    public void Numbered_files_may_be_of_different_nodes_and_parts_may_have_no_gap()
+    {
+        const string Line = """{"data":"a","last":1}""" + "\n";
+        scratch.Write("logs/node-1.log", Line);
+        scratch.Write("logs/node-2.log", Line);
+        scratch.Write("logs/node.log", "ready\n");
+        scratch.Write("logs/notes.txt", "");
+        Assert.Matches(@"(?s)2 events, all valid.*\.log and \.json files", ReplayDirectory().Output);
+
+        scratch.Write("logs/a.2027-01-04.0.log", "ready\n");
+        scratch.Write("logs/a.2027-01-04.2.log", "ready\n");
+        var outcome = ReplayDirectory();
+        Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
+    }
+
+    [Theory]
+    [InlineData("a.log.2027-01-04.0", "a.log.2027-01-04.2")]
+    [InlineData("a.2027-01-04.0.log", "a.2027-01-05.1.log")]
+    [InlineData("a-2027-01-04-3.log", "a-2027-01-05-2.log")]
+    public void A_gap_in_the_numbers_of_a_date_is_refused(string older, string newer)
+    {
+        scratch.Write($"logs/{older}", "ready\n");
+        scratch.Write($"logs/{newer}", "ready\n");
+        var outcome = ReplayDirectory();
+        Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
+    }
+
+    [Fact]
+    public void A_refusal_in_a_rotated_log_gives_the_order_of_its_parts()
+    {
+        scratch.Write("logs/p1.2027-01-04.3.log", """{"data":"a","last":7}""");
+        scratch.Write("logs/p1.log", "ready\n");
+        Assert.Matches(
+            "(?s)MOM4102.*in the order p1.2027-01-04.3.log, p1.log;.*no older part",
+            ReplayDirectory().Output
+        );
+    }
+
+    [Fact]
+    public void The_name_of_the_file_names_the_node_although_a_line_has_a_field_of_that_name()
+    {
+        scratch.Write("logs/p1.log", """{"data":"a","last":1,"file":"raft.go:12"}""");
+        Assert.Contains("all valid", ReplayDirectory().Output);
     }
 
     [Fact]
@@ -58,7 +198,7 @@ public sealed class LogMapTests : IDisposable
     {
         var plain = Replay(ZapMap, Zap, "--translated").Output;
         Assert.Equal(
-            """{"node":"p1","sent":[{"to":["p2"],"record":"Ship","value":{"first":0,"entries":[{"index":0,"command":"é=1"}]}}],"state":{"length":1,"mode":"Busy","source":null}}""",
+            """{"node":"p1","sent":[{"to":["p2"],"record":"Ship","value":{"first":0,"entries":[{"index":0,"command":"é=1"}]}}],"state":{"length":1,"mode":"Busy","source":null},"level":"info","ts":1.5}""",
             plain.Split('\n')[2]
         );
         var again = Tool.RunWith(plain, "replay", scratch.PathOf("Copies.mommie"), "-", "--model", "two");
@@ -102,6 +242,7 @@ public sealed class LogMapTests : IDisposable
     [InlineData("to = \"peer\"", "too = \"peer\"", 29, "[sent] has no key 'too'")]
     [InlineData("WHERE = 'msg == \"step\"'", "", 32, "[received] needs the key 'WHERE'")]
     [InlineData("propose(data)", "propose()", 25, "expected propose(c)")]
+    [InlineData("propose(data)", "IF a THEN propose(a) ELSE propose(b)", 25, "repeat [called]")]
     [InlineData("length =", "lenght =", 42, "did you mean 'length'?")]
     public void An_error_in_the_map_names_its_line(string right, string wrong, int line, string message)
     {
@@ -116,6 +257,23 @@ public sealed class LogMapTests : IDisposable
             @"run.map\(42,.*warning MOM4117",
             Replay(Changed(ZapMap, "status.last", "status.lats"), Zap).Output
         );
+
+    [Theory]
+    [InlineData("copied", false)]
+    [InlineData("coiped", true)]
+    public void A_branch_whose_field_no_line_has_is_reported(string field, bool isReported)
+    {
+        const string Log = """
+            {"node":"p1","leads":true,"last":0}
+            {"node":"p2","leads":false}
+            {"node":"p2","leads":false,"copied":0}
+            """;
+        var output = Replay($"[state]\nlength = 'IF leads THEN last ELSE {field}'", Log).Output;
+        Assert.Equal(
+            isReported,
+            output.Contains($"MOM4117: this rule needs the field '{field}'", StringComparison.Ordinal)
+        );
+    }
 
     [Fact]
     public void A_field_named_like_a_constant_is_not_taken_for_it()
@@ -158,10 +316,7 @@ public sealed class LogMapTests : IDisposable
     [InlineData("[log]\nnode = 'prefix[0]'", "p2 | ready")]
     [InlineData("[log]\nnode = 'prefix[0]'", "p2 | {\"msg\":\"ready\"}")]
     [InlineData("[log]\nnode = 'prefix[0]'\nWHERE = 'msg == NIL'", "p2 | {\"msg\":\"ready\"}")]
-    [InlineData(
-        "[log]\nnode = 'prefix[0]'\n[received]\nWHERE = 'received != NIL'\nfrom = 'p2'\nrecord = 'Gap()'\n[state]\nlength = 'state.length'",
-        "p2 | ready"
-    )]
+    [InlineData("[log]\nnode = 'prefix[0]'\n[state]\nlength = 'state.length'", "p2 | ready")]
     public void A_node_that_only_other_lines_name_is_not_trusted(string map, string line)
     {
         const string Receipt = """p1 | {"received":{"from":"p2","record":"Gap"},"state":{"length":0}}""";
@@ -174,6 +329,15 @@ public sealed class LogMapTests : IDisposable
     [InlineData("length = 'status.last'", """{"status":{"last":3,"mode":"Busy"}}""", "'status.mode'")]
     [InlineData("length = 'GET(it, \"lats\", 0)'", """{"last":3}""", "'last'")]
     [InlineData("WHERE = 'msg == \"status\"'\nlength = 'last'", """{"last":3}""", "'last'")]
+    [InlineData("WHERE = 'status != NIL'\nlength = 'status.last'", """{"status":{"last":3,"a":1}}""", "'status.a'")]
+    [InlineData("length = 'IF status == NIL THEN 0 ELSE status.last'", """{"status":{"last":3,"a":1}}""", "'status.a'")]
+    [InlineData("WHERE = 'length != NIL'\nlength = 'last'", """{"last":3,"length":4}""", "'length'")]
+    [InlineData(
+        "length = 'last'\nmode = 'IF length > 0 THEN Busy ELSE Quiet'",
+        """{"last":3,"length":4}""",
+        "'length'"
+    )]
+    [InlineData("length = 'last'", "\"last=3\"", "expected an object")]
     [InlineData("length = 'last'", """{"last":3,"length":4}""", "'length'")]
     public void A_reported_field_that_no_rule_reads_is_an_error(string rules, string state, string field) =>
         Assert.Contains(field, Read($"[state]\n{rules}").State(JsonElement.Parse(state), "p1").Problem?.Message);
@@ -183,6 +347,15 @@ public sealed class LogMapTests : IDisposable
         Assert.Equal(
             ["""{"length":4,"mode":"Busy"}"""],
             Read("[state]\nlength = 'IF mode == Busy THEN 4 ELSE 0'")
+                .State(JsonElement.Parse("""{"mode":"Busy"}"""), "p1")
+                .Objects
+        );
+
+    [Fact]
+    public void A_default_needs_a_reported_field_of_its_section() =>
+        Assert.Equal(
+            ["""{"mode":"Busy"}"""],
+            Read("[state]\nlength = 'GET(it, \"last\", 0)'")
                 .State(JsonElement.Parse("""{"mode":"Busy"}"""), "p1")
                 .Objects
         );
@@ -322,6 +495,31 @@ public sealed class LogMapTests : IDisposable
         Assert.Contains(old, text);
         return text.Replace(old, replacement);
     }
+
+    private Outcome ReplayDirectory() =>
+        Tool.Run(
+            "replay",
+            scratch.Write("Copies.mommie", LoggerForms.Program),
+            scratch.PathOf("logs"),
+            "--model",
+            "two",
+            "--map",
+            scratch.Write(
+                "run.map",
+                """
+                [log]
+                node = "file"
+                [nodes]
+                node-1 = "p1"
+                node-2 = "p2"
+                [called]
+                WHERE = "data != NIL"
+                call = "propose(data)"
+                [state]
+                length = "last"
+                """
+            )
+        );
 
     private Outcome Replay(string map, string log, params string[] options) =>
         Tool.Run([
