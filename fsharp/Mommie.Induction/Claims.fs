@@ -15,10 +15,17 @@ let LoopGhostTypes = "(ghost types in loops)"
 [<Literal>]
 let NoErrorsName = "(no errors)"
 
-/// Something to prove of every reachable state.
+/// The step of a PROPERTY's duties about states in which nothing is due.
+[<Literal>]
+let RestStep = "REST"
+
+/// How the failures of a PROPERTY's duties begin.
+let waitFailure, rankFailure, restFailure = "WAIT: ", "RANK: ", "REST: "
+
+/// Something to prove of every run.
 [<RequireQualifiedAccess>]
 type Claim =
-    /// the INVARIANT, lemma or loop invariant is defined and true
+    /// the INVARIANT, lemma or loop invariant is defined and true; or every fair run satisfies the PROPERTY, and has no error
     | Invariant of name: string
     /// no step has an evaluation error or a failed ASSERT; overflow is assumed not to occur, and RETIRE is not checked
     | NoErrors

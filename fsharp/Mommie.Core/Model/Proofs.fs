@@ -27,6 +27,7 @@ let bare: ProofParts =
         SharedGhosts = []
         NodeGhosts = Set.empty
         Lemmas = []
+        Arguments = []
     }
 
 /// The shared ghosts of the installed monitors.
@@ -42,6 +43,24 @@ let shared (program: Program) : Variable list =
 /// Whether the proof adds the variable to the role's NODE.
 let adds (program: Program) (role: string) (name: string) : bool =
     program.Proof |> Option.exists _.NodeGhosts.Contains(role, name)
+
+/// Whether the variable is the set of the fired instances of the transition with its name. Unlike a ghost, a restart empties it.
+let isFirings (program: Program) (role: string) (variable: Variable) : bool =
+    not variable.Ghost
+    && adds program role variable.Name
+    && (program.FindNode role).Transitions
+       |> List.exists (fun t -> t.Name = variable.Name && t.Name <> Started && t.Name <> History)
+
+/// The outer FORALLs and premises of a PROPERTY, and the formula under them.
+let rec quantifiedIn (formula: Expr) : Qualifier list * Expr =
+    let under (outer: Qualifier list) (inner: Expr) : Qualifier list * Expr =
+        let qualifiers, rest = quantifiedIn inner
+        outer @ qualifiers, rest
+
+    match formula.Node with
+    | Quantified(quantifier, generators, body) when quantifier.IsForall -> under (List.map Generate generators) body
+    | Binary(op, premise, body) when op.IsImplies -> under [ Condition premise ] body
+    | _ -> [], formula
 
 /// The loop invariants at the start of a FOREACH's body.
 let invariantsOf (body: Statement list) : LoopInvariant list =
@@ -76,6 +95,9 @@ let hintsFor (program: Program) (goal: string) : Hints =
         for lemma in program.Proof |> Option.fold (fun _ parts -> parts.Lemmas) [] do
             if lemma.LemmaName = goal then
                 yield! lemma.Hints
+        for argument in program.Proof |> Option.toList |> List.collect _.Arguments do
+            if argument.About = goal then
+                yield! argument.Using
         for annotation, _ in annotations program do
             match annotation with
             | Maintains invariant when invariant.Label = goal -> yield! invariant.LoopHints

@@ -704,6 +704,22 @@ type Lemma =
         Hints: Hints
     }
 
+/// What a proof file says about a PROPERTY. The expressions read the names of the PROPERTY's outer FORALLs.
+[<RequireQualifiedAccess>]
+type Argument =
+    {
+        About: string
+        /// replaces the left side of LEADSTO as the condition that lasts
+        Waiting: Expr option
+        /// a SET, and the transitions that shrink it
+        Rank: (Expr * string list) option
+        AtRest: Expr list
+        Using: Hints
+    }
+
+    member this.Exprs: Expr list =
+        Option.toList this.Waiting @ List.map fst (Option.toList this.Rank) @ this.AtRest
+
 /// What a proof file declares, besides the properties, variables and annotations that it adds to the program.
 type ProofParts =
     {
@@ -712,6 +728,7 @@ type ProofParts =
         /// by role and name: the variables that the proof adds to NODEs, HISTORY included
         NodeGhosts: Set<string * string>
         Lemmas: Lemma list
+        Arguments: Argument list
     }
 
 /// A DEADLINE. Its NODE has a variable of this name and of the type `Clock.States`.
@@ -783,6 +800,8 @@ type Program =
         Models: Model list
         /// None unless a proof file was added
         Proof: ProofParts option
+        /// the PROPERTYs that the prover is asked for; nothing else reads this
+        Pursued: string list
     }
 
     member this.FindRecord(name: string) : Record =

@@ -365,6 +365,9 @@ let program (v: Visitor) (p: Program) : unit =
     p.Properties |> List.iter (_.Formula >> expr v)
     p.Properties |> List.choose _.Monitor |> List.iter (_.Initial >> expr v)
 
+    for argument in p.Proof |> Option.toList |> List.collect _.Arguments do
+        List.iter (expr v) argument.Exprs
+
 let private scenarioExprs (scenario: Scenario) : Expr list =
     [
         for step, _ in scenario.Outline do

@@ -46,6 +46,15 @@ type Addition =
     /// `LOOP site AT j : e`
     | Loop of Site * index: Name * Expr * Hint list * doc: string list * Span
 
+/// `{ WAITING e; RANK e BY T, U; AT REST e; }`
+[<RequireQualifiedAccess>]
+type Argument =
+    {
+        Waiting: Expr option
+        Rank: (Expr * Name list) option
+        AtRest: Expr list
+    }
+
 /// A declaration of a proof file.
 [<RequireQualifiedAccess>]
 type Item =
@@ -57,6 +66,8 @@ type Item =
     | Define of Name * parameters: Name list * Expr * doc: string list * Span
     /// `LEMMA n : e`, `COROLLARY n : e`; without a formula, it is the program's INVARIANT
     | Lemma of isCorollary: bool * Name * Expr option * Hint list * doc: string list * Span
+    /// `PROPERTY n { ... }`, about a PROPERTY of the program
+    | Property of Name * Argument * Hint list * doc: string list * Span
 
 /// `PROOF OF p` and its items in the order written.
 type ProofFile = { Subject: Name; Items: Item list }

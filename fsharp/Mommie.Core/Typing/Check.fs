@@ -355,6 +355,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
             Scenarios = []
             Models = models
             Proof = None
+            Pursued = []
         }
 
     let whole = Scenarios.attach ctx p atoms typed |> Expansion.declarations ctx

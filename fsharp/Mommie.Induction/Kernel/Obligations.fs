@@ -153,7 +153,7 @@ let private loopFailures (label: string) (ground: GroundStep) : Duty list =
 let private breaches (point: Obligation) (ground: GroundStep) : Duty list =
     [
         for conjunct in conjuncts point.Condition do
-            for vars, violation in cases [] (neg conjunct) -> Duty(ground, vars, violation, Some point, None)
+            for vars, violation in cases point.Variables (neg conjunct) -> Duty(ground, vars, violation, Some point, None)
     ]
 
 [<Sealed>]
@@ -256,9 +256,13 @@ type Theory(lowered: Lowered<ForProver>) =
         | Conjecture.Written name when ofSteps.ContainsKey name ->
             Some
                 [
-                    for step, point in ofSteps[name] do
-                        let ground = steps.Tail[List.findIndex ((=) step) system.Steps]
-                        ground.Closed, deferred (fun () -> breaches point ground)
+                    for step, points in List.groupBy fst ofSteps[name] do
+                        let ground =
+                            match List.tryFindIndex ((=) step) (system.Initial :: system.Steps) with
+                            | Some index -> steps[index]
+                            | None -> groundStep step
+
+                        ground.Closed, deferred (fun () -> points |> List.collect (fun (_, point) -> breaches point ground))
                 ]
         | Conjecture.Loop label when List.contains label loops ->
             Some(at _.Log.LoopChecks.Exists(fun loop -> loop.Label = label) (loopFailures label))

@@ -155,6 +155,8 @@ type Meaning =
     | Published of record: string
     /// the same, with a verifier as second parameter
     | Addressed of record: string
+    /// In the end, a node holds the statement of this issuer and these fields. No step changes that (see `Promises`).
+    | Held of role: string * record: string * slots: int
     /// a member of a stored set, or a key of a stored map
     | Contains
     /// the value of a stored map or sequence at a key
@@ -200,6 +202,7 @@ let private symbolName (meaning: Meaning) (parameters: Sort list) : string =
     | Meaning.Fired(role, transition) -> $"fired.{role}.{transition}"
     | Meaning.Published record -> $"published.{record}"
     | Meaning.Addressed record -> $"addressed.{record}"
+    | Meaning.Held(role, record, slots) -> $"held.{role}.{record}.{slots}"
     | Meaning.Contains -> "contains." + sortName parameters.Head
     | Meaning.Lookup -> "lookup." + sortName parameters.Head
     | Meaning.Length -> "length." + sortName parameters.Head

@@ -243,6 +243,8 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
     | Meaning.Published record, issuer :: fields -> atom $"PUBLISHED [{issuer.Text}, _, _] {(call record fields).Text}"
     | Meaning.Addressed record, issuer :: verifier :: fields ->
         atom $"PUBLISHED [{issuer.Text}, {verifier.Text}, _] {(call record fields).Text}"
+    | Meaning.Held(_, record, _), node :: issuer :: fields ->
+        atom $"{node.Text} holds [{issuer.Text}, _, _] {(call record fields).Text}"
     | Meaning.Contains, [ collection; item ] ->
         isIn
             item

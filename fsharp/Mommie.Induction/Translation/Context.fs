@@ -77,6 +77,8 @@ type Env =
         IsQuiet: bool
         /// whether the expression is evaluated in later states too, as in an UNTIL
         IsLater: bool
+        /// in place of what is available: whether the issuer and the fields are sure at ME, for a pattern (see `Promises`)
+        Sure: (Env -> Pattern -> Term -> Term list -> Term) option
         /// the variables of ME, and the shared ghosts, at this point of the body
         Variables: Map<string, Value>
         /// the value of a state symbol that a claim reads; in a claim about steps, after the step
@@ -103,6 +105,18 @@ let stateBy
         lambda name (List.last relation.Parameters) (fun key -> apply relation (owner @ [ key ]))
 
     match declared.Type with
+    | TSet item when Mommie.Core.Model.Proofs.isFirings program role declared ->
+        let runner = program.FindNode role
+        let transition = runner.Transitions |> List.find (fun t -> t.Name = declared.Name)
+        let fired = apply (firedSymbol program runner transition).Value
+
+        Members(
+            lambda "x" (sortOf program item) (fun x ->
+                match instanceBinders transition with
+                | [] -> conj [ x; fired [ node ] ]
+                | [ _ ] -> fired [ node; x ]
+                | _ -> fired (node :: components program x))
+        )
     | TSet item when symbol.Meaning.IsOutlasts ->
         Members(lambda "pair" (sortOf program item) (components program >> apply symbol))
     | TSet _ -> Members(keyed "x" symbol)
@@ -124,6 +138,7 @@ let topLevel (program: Program) (log: Log) : Env =
         Role = None
         IsQuiet = false
         IsLater = false
+        Sure = None
         Variables =
             Map
                 [

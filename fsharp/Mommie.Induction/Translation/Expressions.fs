@@ -39,6 +39,10 @@ let private unpacked (env: Env) (name: string) (sort: Sort) : Var list * Term =
         let var = Var(name, sort)
         [ var ], variable var
 
+/// Whether the node has received a match that is available. One that is sure, it has.
+let private received (env: Env) : Term =
+    if env.Sure.IsSome then yes else arbitrary env Sort.Bool
+
 /// The entries agree wherever their keys are equal.
 let requireFunctional
     (env: Env)
@@ -290,7 +294,7 @@ and private quantified (env: Env) (e: Expr) : Value =
         let range =
             fst (matched Patterns.localsOf Patterns.Source.Available pattern (over []))
 
-        Scalar(conj [ arbitrary env Sort.Bool; exists range.Vars range.Condition ])
+        Scalar(conj [ received env; exists range.Vars range.Condition ])
     | Published pattern ->
         let range =
             fst (matched Patterns.localsOf Patterns.Source.Published pattern (over []))
@@ -336,7 +340,7 @@ and rangeOf (env: Env) (qualifiers: Qualifier list) : Range =
             let available =
                 finite (matched Patterns.boundedLocalsOf Patterns.Source.Available pattern range)
 
-            narrow [] (arbitrary available.Inner Sort.Bool) [] available
+            narrow [] (received available.Inner) [] available
 
     List.fold
         qualify

@@ -188,6 +188,7 @@ let private said (translate: Env -> Expr -> Value) (env: Env) (source: Source) (
 
     match source, m.Pattern.Verifier, relation with
     | Source.Future, _, _ -> yes
+    | Source.Available, _, _ when env.Sure.IsSome -> env.Sure.Value env m.Pattern issuer fields
     | Source.Published, _, _ when m.Pattern.Auditor.IsNoAuditor -> sent
     | Source.Published, _, _ -> conj [ sent; approximate env m.Pattern.Span "the auditors in PUBLISHED" Sort.Bool ]
     | Source.Available, VerifierMe, Some addressed -> disj [ apply addressed (issuer :: env.Me :: fields); lie ]
@@ -401,3 +402,29 @@ let conditions
         Summary = summary
         IsFinite = isFinite
     }
+
+/// Whether a Byzantine node can issue a match.
+let admitsLies (program: Program) (pattern: Pattern) : bool =
+    match Walk.issuerExprs pattern.Issuer with
+    | { Type = TSet issuer } :: _
+    | { Type = issuer } :: _ -> mayBeByzantine program issuer
+    | [] -> mayBeByzantine program TPrincipal
+
+/// Whether a CITING pattern matches one statement, apart from its verifier and auditor slots.
+let cites (translate: Env -> Expr -> Value) (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
+    let m = declare env.Program pattern
+    let inner = under (m.Issuer :: m.Fields) env
+    let whole = Scalar(assemble env.Program (Sort.Record pattern.Record) m.Fields)
+
+    conj
+        [
+            fst (issuerSet translate inner m)
+            agreesWithMaps translate inner m
+            filters translate inner m
+            for value in pattern.Is do
+                Operators.compareEqual whole (translate inner value)
+            for var, required in List.zip m.Fields (requiredValues translate inner m) do
+                for value in Option.toList required do
+                    Operators.compareEqual (Scalar(variable var)) value
+        ]
+    |> substitute (List.zip (m.Issuer :: m.Fields) (issuer :: fields))

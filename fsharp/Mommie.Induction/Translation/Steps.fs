@@ -59,7 +59,7 @@ let private changedAt (isMe: Term) (changed: Term) (old: Term) (oldAtMe: Term) :
 
 let private variableUpdates (env: Env) (node: Node) (final: Map<string, Value>) : (Symbol * Update) list =
     [
-        for declared in node.Variables do
+        for declared in node.Variables |> List.filter (Proofs.isFirings env.Program node.Role >> not) do
             if not (obj.ReferenceEquals(final[declared.Name], env.Variables[declared.Name])) then
                 for symbol, part in partsOf env.Program node.Role declared final[declared.Name] ->
                     update symbol (fun old arguments ->
@@ -120,7 +120,7 @@ let private hasStartedVariable (program: Program) (node: Node) : bool =
     && node.Variables |> List.exists (fun v -> v.Name = Proofs.Started && not v.Ghost)
 
 /// The environment of a step at an honest node that has, or has not, run its INIT. None allows either.
-let private atNode (env: Env) (node: Node) (me: Var) (started: bool option) : Env =
+let atNode (env: Env) (node: Node) (me: Var) (started: bool option) : Env =
     let self = variable me
 
     let variables =

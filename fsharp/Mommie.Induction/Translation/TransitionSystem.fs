@@ -41,7 +41,7 @@ type Invariant =
         Span: Span
         /// true for a claim about steps, which says nothing about a state
         Formula: Term
-        /// of a claim about steps: what it asks of those that concern it
+        /// of a claim about steps, or a PROPERTY: what it asks of those that concern it
         AtSteps: (Step * Obligation) list option
         Log: Log
     }
@@ -52,6 +52,20 @@ type Axiom =
         Formula: Term
         /// None if it holds by the meaning of its symbols
         Premise: Premise option
+    }
+
+/// What the report on a PROPERTY has to say, besides its duties.
+type Eventuality =
+    {
+        Property: string
+        /// the standing assumptions of its proof
+        Assumes: string list
+        /// the transitions that it does not count on, with the reason
+        Doubts: Approximation list
+        /// holds in each state in which nothing is due, if `Meaning.Held` is what is sure there
+        AtRest: Term
+        /// the symbols of that meaning, each with a pattern that has its slots
+        Held: (Symbol * Pattern) list
     }
 
 type TransitionSystem =
@@ -65,6 +79,8 @@ type TransitionSystem =
         AssumptionsAreDefined: Term
         Steps: Step list
         Invariants: Invariant list
+        /// of the PROPERTYs among those
+        Eventualities: Eventuality list
         /// That the proof's ghosts hold values of their types. Queries assume so of every variable, but undefined ghost code
         /// stops no step, and may assign anything.
         GhostTypes: Invariant option
@@ -99,7 +115,7 @@ let termsOf (system: TransitionSystem) : Term list =
         for invariant in system.Invariants -> invariant.Formula
         for invariant in Option.toList system.GhostTypes -> invariant.Formula
         for _, obligation in system.Invariants |> List.choose _.AtSteps |> List.concat do
-            yield! [ obligation.Path; obligation.Condition ]
+            yield! [ obligation.Path; obligation.Condition ] @ List.map variable obligation.Variables
         for step in system.Initial :: system.Steps do
             yield step.Guard
             yield step.Evidence

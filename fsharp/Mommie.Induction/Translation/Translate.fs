@@ -67,8 +67,9 @@ let private readsCorrect (program: Program) : bool =
         | BuiltinCall(name, _) -> name.IsCorrect
         | _ -> false
 
-    program.Properties
-    |> List.exists (fun property -> property.IsInvariant && Walk.exists isCorrect property.Formula)
+    not program.Pursued.IsEmpty
+    || program.Properties
+       |> List.exists (fun property -> property.IsInvariant && Walk.exists isCorrect property.Formula)
     || Walk.visited (fun visitor -> List.iter (Walk.node visitor) program.Nodes)
        |> List.exists isCorrect
 
@@ -268,8 +269,10 @@ let systemOf
                         elif property.IsInvariant then
                             invariantOf (fresh ()) property
                 ]
+            Eventualities = []
             GhostTypes = ghostTypes (fresh ())
         }
+        |> Eventualities.add fresh
 
     { system with
         Axioms =

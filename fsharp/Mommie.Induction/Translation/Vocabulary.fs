@@ -251,9 +251,17 @@ let historyAfter (name: string) (arguments: Term list) : Term =
 let startedSymbol (program: Program) (role: string) : Symbol =
     typed program (Meaning.Started role) [ TRole role ] TBool
 
-/// None where refraction adds nothing to the guard.
+/// None where refraction adds nothing to the guard. An instance that could fire again without effect is not due, so the proof of a
+/// PROPERTY keeps those too.
 let firedSymbol (program: Program) (node: Node) (transition: Transition) : Symbol option =
-    if (Refraction.memory (fun _ -> false) program node transition).IsKept then
+    let memory = Refraction.memory (fun _ -> false) program node transition
+
+    if
+        memory.IsKept
+        || memory.IsIdempotent && not program.Pursued.IsEmpty
+        || node.Variables
+           |> List.exists (fun v -> v.Name = transition.Name && Proofs.isFirings program node.Role v)
+    then
         let instance = instanceBinders transition |> List.map _.Type
         Some(typed program (Meaning.Fired(node.Role, transition.Name)) (TRole node.Role :: instance) TBool)
     else

@@ -69,6 +69,22 @@ let private item (i: Item) : Doc =
             :: List.map hint hints
         )
         |> documented doc
+    | Item.Property(n, argument, hints, doc, _) ->
+        let clause (head: string) (tail: string) (e: Expr) : Doc =
+            nest (Concat [ HardLine; Group(Concat [ Text head; nest (expr e); Text(tail + ";") ]) ])
+
+        Concat
+            [
+                Text $"PROPERTY {n.Text} {{"
+                yield! List.map (clause "WAITING " "") (Option.toList argument.Waiting)
+                for e, steps in Option.toList argument.Rank do
+                    clause "RANK " (" BY " + names steps) e
+                yield! List.map (clause "AT REST " "") argument.AtRest
+                HardLine
+                Text "}"
+                yield! List.map hint hints
+            ]
+        |> documented doc
 
 let private isApart (a: Item) (b: Item) : bool =
     not (a.IsGhost && b.IsGhost || a.IsDefine && b.IsDefine || a.IsLemma && b.IsLemma)

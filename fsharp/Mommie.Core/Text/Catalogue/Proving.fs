@@ -103,4 +103,34 @@ let entries: CatalogueEntry list =
              the corollaries before it, so that they cannot prove each other."
             "LEMMA Keeps : ... USING Current, Conflicts AT Extend"
             "proof-files.md, Obligations"
+        entry
+            "MOM2706"
+            "ranking is not a SET"
+            "A ranking is a SET that loses a member with each step towards the goal. Every SET is finite, so that \
+             cannot go on for ever."
+            "RANK 1 .. p.left BY Tick;"
+            "liveness.md, Rankings"
+        entry
+            "MOM3220"
+            "PROPERTY is outside the proof rule"
+            "The prover takes LEADSTO and EVENTUALLY, under FORALLs and premises that are constant along a run. It \
+             does not take programs with RETIRE, restarts, links, deadlines or patterns over several types. `verify` \
+             checks any PROPERTY in a MODEL."
+            "PROPERTY Answered : FORALL c IN CORRECT(C) : c.asked LEADSTO c.answered"
+            "liveness.md, Limits"
+        entry
+            "MOM3221"
+            "no proof of the PROPERTY found"
+            "The prover found a state in which the PROPERTY waits and nothing is due, or a step that breaks the \
+             argument. Check the PROPERTY with `verify`. If it holds, add the premise or the lemma that excludes \
+             that state."
+            "mommie prove Program.mommie --property Answered"
+            "liveness.md, When a proof is stuck"
+        entry
+            "MOM3222"
+            "transition is not counted on"
+            "The proof of a PROPERTY does not rely on this transition. Either it may fire for ever and no ranking \
+             names it, or the prover cannot tell when it is due."
+            "PROPERTY Heard { RANK 1 .. p.left BY Tick; }"
+            "liveness.md, Rankings"
     ]

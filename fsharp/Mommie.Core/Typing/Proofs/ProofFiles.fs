@@ -388,7 +388,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
 
     let ctx =
         { own with
-            Symbols = withStarted (List.fold (declare reporter) visible proof.Items)
+            Symbols = List.fold (declare reporter) visible proof.Items |> withStarted |> Firings.declare program
             Reporter = reporter
             Proving = Proving(Nodes = program.Nodes, IsProofFile = true)
         }
@@ -419,28 +419,24 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
                 | _ -> ()
         ]
 
+    let lemmas = lemmasOf ctx program proof
+
+    let hints: string -> Hint list -> M.Hints =
+        hintsOf ctx (stepsOf program, ofLinks program @ List.map (fun (lemma: M.Lemma) -> lemma.LemmaName) lemmas)
+
     let parts: M.ProofParts =
         {
             SharedGhosts = shared
             NodeGhosts = Set [ for role, ghost in ghosts -> role, ghost.Name ]
-            Lemmas = lemmasOf ctx program proof
+            Lemmas = lemmas
+            Arguments = Arguments.ofFile ctx program hints proof
         }
 
     let isGhost (role: string) (name: string) : bool =
         parts.NodeGhosts.Contains(role, name)
         || shared |> List.exists (fun g -> g.Name = name)
 
-    let annotator =
-        Annotations.Annotator(
-            ctx,
-            additions,
-            isGhost,
-            hintsOf
-                ctx
-                (stepsOf program,
-                 ofLinks program
-                 @ List.map (fun (lemma: M.Lemma) -> lemma.LemmaName) parts.Lemmas)
-        )
+    let annotator = Annotations.Annotator(ctx, additions, isGhost, hints)
 
     own.Proving.CodeAt <- annotator.CodeAt
     own.Proving.InvariantsAt <- annotator.InvariantsAt
@@ -488,7 +484,7 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
             else
                 combined
 
-        List.fold withStartedVariable extended extended.Nodes
+        List.fold withStartedVariable extended extended.Nodes |> Firings.record
 
     let ghostReads =
         Walk.visited (fun v -> List.iter (Walk.node v) nodes)

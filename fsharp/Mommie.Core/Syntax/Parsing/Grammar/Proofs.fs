@@ -71,6 +71,18 @@ let private addition: P<Addition> =
 
     choice [ ghost |>> Addition.Ghost; code; loop ]
 
+let private argument: P<Argument> =
+    pipe3
+        (token '{' >>. opt (word "WAITING" >>. expr .>> semicolon))
+        (opt (word "RANK" >>. expr .>> word "BY" .>>. commas1 name .>> semicolon))
+        (many (keyword "AT" >>. word "REST" >>. expr .>> semicolon) .>> token '}')
+        (fun waiting rank atRest ->
+            {
+                Argument.Waiting = waiting
+                Rank = rank
+                AtRest = atRest
+            })
+
 let private item: P<Item> =
     let node =
         documented
@@ -89,11 +101,16 @@ let private item: P<Item> =
              .>> opt (token ';'))
             (fun (isCorollary, n, e, hints) doc span -> Item.Lemma(isCorollary, n, e, hints, doc, span))
 
-    choice [ ghost |>> Item.Ghost; node; define; lemma ]
+    let property =
+        documented
+            (tuple3 (keyword "PROPERTY" >>. name) argument (many hint) .>> opt (token ';'))
+            (fun (n, clauses, hints) doc span -> Item.Property(n, clauses, hints, doc, span))
+
+    choice [ ghost |>> Item.Ghost; node; define; lemma; property ]
 
 /// `PROOF OF p` and its items, up to the end of the text.
 let proof: P<ProofFile option> =
-    let skip = skipTo -1 (begins [ "GHOST"; "NODE" ])
+    let skip = skipTo -1 (begins [ "GHOST"; "NODE"; "PROPERTY" ])
 
     fun s ->
         s.UserState.IsProof <- true

@@ -1,0 +1,109 @@
+/// When an instance is due. A formula here may be too strong, but never too weak (docs/adr/0101-liveness-proofs.md).
+module internal Mommie.Induction.Dues
+
+open Mommie.Core.Model
+open Mommie.Core.Model.Types
+open Mommie.Core.Model.Tree
+open Mommie.Induction.Symbols
+open Mommie.Induction.Terms
+open Mommie.Induction.Formulas
+open Mommie.Induction.Vocabulary
+open Mommie.Induction.Values
+open Mommie.Induction.Context
+open Mommie.Induction.Finiteness
+
+/// A transition at a CORRECT node. The formulas have the step's parameters free, but as variables of their own.
+type Due =
+    {
+        Me: Var
+        Trigger: Triggers.Trigger
+        /// the node, and the values of `instanceBinders`
+        Instance: Term list
+        /// the trigger without its WHEN and ANDWHEN
+        Rest: Term
+    }
+
+    member this.Variables: Var list = this.Me :: this.Trigger.Variables
+
+    member this.Formula: Term =
+        conj (List.map (Triggers.matched this.Trigger.Named) this.Trigger.Matches @ [ this.Rest ])
+
+let private atCorrectNode (top: Env) (node: Node) (me: Var) (started: bool) : Env =
+    Steps.atNode top node me (Some started)
+    |> assuming (Promises.isCorrect top.Program (variable me))
+
+/// Some node has yet to run its INIT.
+let ofInit (top: Env) (node: Node) : Term =
+    let me = Var("me", Sort.Principal)
+    if node.Init.IsSome then exists [ me ] (conj (atCorrectNode top node me false).Path) else no
+
+/// `top` reads what is sure. Where there is no symbol for the fired instances, they are disabled or may fire again.
+let ofAction (top: Env) (action: Action) : Due =
+    let me, transition = Var("me", Sort.Principal), action.Transition
+    let trigger = Triggers.declare (atCorrectNode top action.Node me true) transition
+    let env = trigger.Named
+    let instance = variable me :: [ for binder in instanceBinders transition -> termOf env.Locals[binder.Name] ]
+
+    {
+        Me = me
+        Trigger = trigger
+        Instance = instance
+        Rest =
+            conj
+                [
+                    yield! env.Path
+                    for pick in transition.Picks do
+                        Operators.isMember env.Locals[pick.Binder.Name] (Expressions.translate env pick.Source)
+                    yield! List.map (Expressions.formula env) (Option.toList transition.Where)
+                    for pattern in Option.toList transition.Unless do
+                        neg (Expressions.formula env (Build.make TBool (Known pattern)))
+                    for fired in Option.toList (firedSymbol top.Program action.Node transition) do
+                        neg (apply fired instance)
+                ]
+    }
+
+let rec private integersIn (program: Program) (depth: int) (value: Term) : Term list =
+    match value.Sort with
+    | Sort.Int -> [ value ]
+    | Sort.Record _
+    | Sort.Tuple _ when depth > 0 -> List.collect (integersIn program (depth - 1)) (components program value)
+    | _ -> []
+
+/// A quorum is finite, so each integer in one of its maps has a greatest and a least value, unless it is empty.
+let private extremes (program: Program) (m: Patterns.Match) : Term list =
+    let issuers = domainOf (Scalar(variable m.Quorum.Value))
+    let best = Var("best", Sort.Principal)
+
+    [
+        for map in Map.values m.Maps do
+            let at: Term -> Term list = lookup (variable map) >> integersIn program 2
+
+            for index, extreme in List.indexed (at (variable best)) do
+                for isWithin in [ atMost; (fun a b -> atMost b a) ] ->
+                    conj [ issuers.At(variable best); everyMember issuers (fun i -> isWithin (at i).[index] extreme) ]
+                    |> exists [ best ]
+                    |> implies (isInhabited issuers)
+    ]
+
+/// Implies that some instance is due. A solver cannot construct a set of issuers or a map. So where enough issuers match, and there
+/// are therefore such a set and such maps, the rest of the trigger is required for all of them.
+let someInstance (due: Due) : Term =
+    let env, matches = due.Trigger.Named, due.Trigger.Matches
+    let collections (m: Patterns.Match) : Var list = Option.toList m.Quorum @ List.ofSeq (Map.values m.Maps)
+    let counted (m: Patterns.Match) : Term = Triggers.matched env { m with Quorum = None; Maps = Map.empty }
+    let bound, counts = List.collect collections matches, List.map counted matches
+
+    let isSeparate (m: Patterns.Match) : bool =
+        not (mentions (List.except (collections m) bound) (Triggers.matched env m))
+
+    if List.exists (mentions bound) counts || not (List.forall isSeparate matches) then
+        exists due.Variables due.Formula
+    elif not (mentions bound due.Rest) then
+        exists due.Variables (conj (counts @ [ due.Rest ]))
+    else
+        let quorums = matches |> List.filter _.Quorum.IsSome
+        let chosen = conj (List.map (Triggers.matched env) quorums)
+        let picks = due.Trigger.Chosen |> List.filter (fun pick -> not (mentions [ pick ] (conj (chosen :: counts))))
+        let dependent, fixedPart = List.partition (mentions (bound @ picks)) (conjuncts due.Rest)
+        let given = conj (chosen :: List.collect (extremes env.Program) quorums)
+        exists due.Variables (conj (counts @ fixedPart @ [ forall bound (implies given (exists picks (conj dependent))) ]))

@@ -1,0 +1,224 @@
+/// The duties of a PROPERTY: WAIT, RANK, REST and the absence of errors. docs/adr/0101-liveness-proofs.md has the argument.
+module internal Mommie.Induction.Eventualities
+
+open Mommie.Core.Semantics
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Induction.Claims
+open Mommie.Induction.Terms
+open Mommie.Induction.Formulas
+open Mommie.Induction.Values
+open Mommie.Induction.Context
+open Mommie.Induction.TransitionSystem
+open Mommie.Induction.Finiteness
+
+let private isOutsideRule (feature: Features.Feature) : bool =
+    feature.IsRetirement
+    || feature.IsLinks
+    || feature.IsDeadlines
+    || feature.IsSeveralTypes
+    || feature = Features.Feature.PerRun Mommie.Core.Syntax.RunBudget.Restarts
+
+/// The FORALLs and premises, and the two sides of LEADSTO; or why the rule does not apply.
+let read (program: Program) (property: Property) : Result<Qualifier list * Expr * Expr, string> =
+    let qualifiers, formula = Proofs.quantifiedIn property.Formula
+
+    let isTemporal: Expr -> bool =
+        Walk.exists (fun e -> e.Node.IsAlways || e.Node.IsEventually || e.Node.IsLeadsTo)
+
+    let isConstant () : bool =
+        not (Expressions.rangeOf (topLevel program (Log(fun () -> 0))) qualifiers).Condition.ReadsState
+
+    let sides =
+        match formula.Node with
+        | LeadsTo(p, q) -> Some(p, q)
+        | Eventually q -> Some(Build.make Types.TBool (BoolLiteral true), q)
+        | _ -> None
+
+    match Features.usedBy (Features.ofProgram program) |> Seq.tryFind isOutsideRule, sides with
+    | Some feature, _ -> Error $"the rule for PROPERTYs does not cover {Features.name feature} ({snd (Features.describe feature)})"
+    | _, Some(p, q) when not (isTemporal p || isTemporal q) ->
+        if isConstant () then
+            Ok(qualifiers, p, q)
+        else
+            Error "a FORALL or a premise outside its temporal operator reads the state, or has no exact translation"
+    | _ -> Error "it is not `p LEADSTO q` or `EVENTUALLY q` of conditions on one state, under FORALLs and premises"
+
+/// A PROPERTY for any values of its quantified names.
+type private Goal =
+    {
+        Names: Var list
+        Waits: Term
+        Reached: Term
+        /// no member leaves a ranking that is not exact
+        Rank: Lambda
+    }
+
+/// The ways in which a step from a waiting state makes progress.
+let private progress (goal: Goal) (step: Step) : Term list =
+    [ after step goal.Reached; exists [ goal.Rank.Parameter ] (conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ]) ]
+
+/// Implies that every firing of the instance makes progress, whatever else its trigger binds.
+let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
+    let expanded (formula: Term) : Term =
+        (step.Definitions, formula)
+        ||> List.foldBack (fun (name, value) -> if name.Op.IsVariable then substitute [ (name.Free.Head, value) ] else id)
+        |> substitute (List.zip (List.take due.Variables.Length step.Parameters) (List.map variable due.Variables))
+
+    let isCertain (way: Term) : bool =
+        Triggers.isExact way && (List.except (goal.Names @ List.collect _.Free due.Instance) way.Free).IsEmpty
+
+    progress goal step |> List.collect (expanded >> disjuncts) |> List.filter isCertain |> disj
+
+/// The helpful instances of a transition, or why none is counted on. `endless` may fire for ever, and a ranking `IsNamed` it.
+let private helpful (top: Env) (property: Property, goal: Goal, named: string list) (endless: Action list) (action: Action) : Result<Dues.Due, string> =
+    let transition = action.Transition
+    let due = lazy Dues.ofAction top action
+    let isNamed = List.contains transition.Name named
+
+    let disturbs (other: Action) : bool =
+        other.Step.Updates
+        |> List.exists (fun (symbol, _) ->
+            not (symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed) && List.contains symbol (symbolsOf due.Value.Formula))
+
+    match transition.Delay with
+    | Some delay when not (List.contains delay.Duration property.Fair) -> Error $"{delay.Duration} is not listed after FAIR"
+    | _ when List.contains action endless && not isNamed -> Error "it may fire for ever, and no RANK names it"
+    | _ when not (Triggers.isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
+    | _ when List.contains action endless ->
+        Ok { due.Value with Rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ] }
+    | _ ->
+        match List.tryFind disturbs endless with
+        | Some other when not isNamed -> Error $"{other.Transition.Name} may disable it again and again, and no RANK names it"
+        | _ -> Ok due.Value
+
+let private obligation (step: Step) (failure: string) (vars: Var list) (path: Term) (condition: Term) : Step * Obligation =
+    step, { Span = step.Span; Failure = failure; Variables = vars; Path = path; Condition = condition }
+
+/// RANK, at a step that may be taken for ever.
+let private ranked (goal: Goal) (dues: (Action * Dues.Due) list) (step: Step) : (Step * Obligation) list =
+    [
+        if affects step goal.Rank.Body then
+            implies (conj [ goal.Waits; after step goal.Rank.Body; neg goal.Rank.Body ]) (after step goal.Reached)
+            |> obligation step (rankFailure + "the ranking gains a member") (goal.Rank.Parameter :: goal.Names) step.Guard
+        for action, due in dues do
+            let formula = due.Formula
+
+            if affects step formula then
+                implies (conj [ goal.Waits; formula ]) (disj (progress goal step @ [ after step formula ]))
+                |> obligation step $"{rankFailure}{action.Transition.Name} stops being helpful, without progress" (goal.Names @ due.Variables) step.Guard
+    ]
+
+/// REST. Each condition of the proof file follows from the earlier ones, and all of them contradict waiting.
+let private resting (goal: Goal) (atRest: Term) (conditions: (string * Term) list) (step: Step) : (Step * Obligation) list =
+    let all = conditions @ [ ("it still waits, and nothing is due", no) ]
+
+    [
+        for index, (failure, condition) in List.indexed all ->
+            let path = conj (atRest :: List.map snd (List.take index all))
+            obligation step (restFailure + failure) goal.Names path (implies goal.Waits condition)
+    ]
+
+let private translate (fresh: unit -> Env) (system: TransitionSystem) (property: Property) (qualifiers: Qualifier list, p: Expr, q: Expr) : Invariant * Eventuality =
+    let program, env = system.Program, fresh ()
+    let top = { fresh () with IsQuiet = true }
+    let argument = program.Proof |> Option.bind (_.Arguments >> List.tryFind (fun a -> a.About = property.Name))
+    let rank = argument |> Option.bind _.Rank
+    let range = Expressions.rangeOf env qualifiers
+    let begun, reached = Expressions.formula range.Inner p, Expressions.formula range.Inner q
+    let lasting = argument |> Option.bind _.Waiting |> Option.fold (fun _ -> Expressions.formula range.Inner) begun
+    let waits = conj [ range.Condition; lasting; neg reached ]
+    let waiting = assuming waits range.Inner
+
+    let goal =
+        {
+            Names = range.Vars
+            Waits = waits
+            Reached = reached
+            Rank =
+                rank
+                |> Option.map (fst >> Expressions.translate waiting >> domainOf)
+                |> Option.filter (_.Body >> Triggers.isExact)
+                |> Option.defaultValue (lambda "x" Symbols.Sort.Bool (fun _ -> no))
+        }
+
+    let actions = actionsOf system
+    let endless, boundsLies = Finiteness.endless top actions
+    let promises = Promises.Promises(top, endless |> List.map _.Transition)
+
+    let judged =
+        [
+            for action in actions |> List.filter _.Transition.On.IsNone ->
+                action, helpful { top with Sure = Some promises.Sure } (property, goal, List.collect snd (Option.toList rank)) endless action
+        ]
+
+    let dues = judged |> List.choose (fun (action, due) -> Result.toOption due |> Option.map (fun found -> action, found))
+    let isDue = disj (List.map (Dues.ofInit top) program.Nodes @ List.map (snd >> Dues.someInstance) dues)
+    let atRest = conj (neg isDue :: promises.Facts())
+
+    let conditions =
+        [
+            for e in argument |> Option.fold (fun _ -> _.AtRest) [] ->
+                $"`{Show.expr program e}` is false", Expressions.formula { waiting with IsQuiet = true } e
+        ]
+
+    let still (name: string) : Step =
+        { system.Initial with Name = Some name; Span = property.Formula.Span; Updates = []; Log = Log(fun () -> 0) }
+
+    let anyState = still ""
+
+    let duties =
+        [
+            for point in env.Log.Obligations -> anyState, point
+            if lasting <> begun then
+                yield obligation anyState (waitFailure + "the left side holds, but not WAITING") goal.Names range.Condition (disj [ neg begun; reached; lasting ])
+            for step in system.Initial :: system.Steps do
+                for point in step.Log.Obligations -> step, point
+            for step in system.Steps |> List.filter (fun step -> affects step waits) ->
+                implies waits (after step (disj [ reached; lasting ]))
+                |> obligation step (waitFailure + "it stops waiting before it is fulfilled") goal.Names step.Guard
+            yield! endless |> List.collect (_.Step >> ranked goal dues)
+            yield! resting goal atRest conditions (still RestStep)
+        ]
+
+    {
+        Name = property.Name
+        Span = property.Formula.Span
+        Formula = yes
+        AtSteps = Some duties
+        Log = env.Log
+    },
+    {
+        Property = property.Name
+        Assumes =
+            [
+                "no statement is lost (LOSSES)"
+                if actions |> List.exists _.Transition.On.IsSome then
+                    "finitely many calls of INPUTs"
+                if boundsLies || promises.ReadsLies then
+                    "finitely many lies: no Byzantine node floods the others for ever"
+            ]
+        Doubts =
+            [
+                for action, due in judged do
+                    match due with
+                    | Error reason -> { Construct = $"{action.Step.Name.Value}: {reason}"; Span = action.Step.Span }
+                    | Ok _ -> ()
+            ]
+        AtRest = atRest
+        Held = promises.Held
+    }
+
+/// The system with those of the pursued PROPERTYs to which the rule applies.
+let add (fresh: unit -> Env) (system: TransitionSystem) : TransitionSystem =
+    let added =
+        [
+            for property in system.Program.Properties do
+                if not property.IsInvariant && List.contains property.Name system.Program.Pursued then
+                    yield! read system.Program property |> Result.toList |> List.map (translate fresh system property)
+        ]
+
+    { system with
+        Invariants = system.Invariants @ List.map fst added
+        Eventualities = List.map snd added
+    }

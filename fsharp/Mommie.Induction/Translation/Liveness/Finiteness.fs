@@ -1,0 +1,113 @@
+/// FINITE: the transitions that fire finitely often in every run with finitely many calls (docs/adr/0101-liveness-proofs.md).
+module internal Mommie.Induction.Finiteness
+
+open Mommie.Core.Model.Tree
+open Mommie.Induction.Symbols
+open Mommie.Induction.Terms
+open Mommie.Induction.Formulas
+open Mommie.Induction.Vocabulary
+open Mommie.Induction.Values
+open Mommie.Induction.Context
+open Mommie.Induction.TransitionSystem
+
+/// A transition with its step.
+[<ReferenceEquality>]
+type Action =
+    {
+        Node: Node
+        Transition: Transition
+        Step: Step
+    }
+
+let actionsOf (system: TransitionSystem) : Action list =
+    [
+        for node in system.Program.Nodes do
+            for transition in node.Transitions ->
+                {
+                    Node = node
+                    Transition = transition
+                    Step = system.Steps |> List.find (fun step -> step.Name = Some $"{node.Role}.{transition.Name}")
+                }
+    ]
+
+/// Whether the first formula implies the second by its form.
+let rec private entails (formula: Term) (goal: Term) : bool =
+    formula = no
+    || formula = goal
+    || formula.Op.IsAnd && conjuncts formula |> List.exists (fun part -> entails part goal)
+    || formula.Op.IsOr && disjuncts formula |> List.forall (fun part -> entails part goal)
+
+/// A conjunct of the guard that each firing makes false, and that none of the `unbounded` makes true. A guard reads only the variables
+/// of its own node, so steps at other nodes leave the conjunct alone.
+let private isLatched (unbounded: Action list) (action: Action) : bool =
+    let me = action.Step.Parameters.Head
+
+    let isLocal (symbol: Symbol) : bool =
+        match symbol.Meaning with
+        | Meaning.Variable(role, _)
+        | Meaning.Keys(role, _)
+        | Meaning.Count(role, _) -> role = action.Node.Role
+        | _ -> not symbol.IsState
+
+    let staysFalse (latch: Term) (other: Action) : bool =
+        let there = substitute [ (me, variable other.Step.Parameters.Head) ] latch
+        entails (after other.Step there) there
+
+    conjuncts action.Step.Guard
+    |> List.exists (fun latch ->
+        latch.Free = [ me ]
+        && List.forall isLocal (symbolsOf latch)
+        && after action.Step latch = no
+        && List.forall (staysFalse latch) unbounded)
+
+let rec private isFiniteSort (program: Program) (enclosing: Sort list) (sort: Sort) : bool =
+    match sort with
+    | Sort.Bool
+    | Sort.Principal -> true
+    | Sort.Enum _
+    | Sort.Record _
+    | Sort.Tuple _
+    | Sort.Option _ when not (List.contains sort enclosing) ->
+        constructorsOf program sort
+        |> List.collect _.Fields
+        |> List.forall (snd >> isFiniteSort program (sort :: enclosing))
+    | _ -> false
+
+/// The trigger matches finitely many honest statements in a run, and its FORs range over finitely many sets.
+let private hasFiniteSupply (top: Env) (unbounded: Action list) (action: Action) : bool =
+    let env = Steps.atNode (Triggers.blind top) action.Node (Var("me", Sort.Principal)) None
+    let named = (Triggers.declare env action.Transition).Named
+
+    let sources =
+        [ for pick in action.Transition.Picks -> (domainOf (Expressions.translate named pick.Source)).Body ]
+
+    let read =
+        [ for pattern in action.Transition.When -> publishedSymbol top.Program pattern.Record ]
+        @ List.collect symbolsOf sources
+
+    List.forall Triggers.isExact sources
+    && unbounded
+       |> List.collect _.Step.Updates
+       |> List.forall (fun (written, _) -> not (List.contains written read))
+
+/// The transitions that may fire for ever, and whether that of the others needs finitely many lies.
+let endless (top: Env) (actions: Action list) : Action list * bool =
+    let isFinite (boundsLies: bool) (unbounded: Action list) (action: Action) : bool =
+        let transition = action.Transition
+
+        transition.On.IsSome
+        || isLatched unbounded action
+        || not (recurs transition)
+           && (instanceBinders transition
+               |> List.forall (_.Type >> sortOf top.Program >> isFiniteSort top.Program [])
+               || (boundsLies || not (List.exists (Patterns.admitsLies top.Program) transition.When))
+                  && hasFiniteSupply top unbounded action)
+
+    let rec reduce (boundsLies: bool) (unbounded: Action list) : Action list =
+        match List.filter (isFinite boundsLies unbounded >> not) unbounded with
+        | rest when rest.Length < unbounded.Length -> reduce boundsLies rest
+        | _ -> unbounded
+
+    let despiteLies = reduce false actions
+    let rest = reduce true despiteLies
+    rest, rest.Length < despiteLies.Length
