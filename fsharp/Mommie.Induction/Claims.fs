@@ -19,8 +19,22 @@ let NoErrorsName = "(no errors)"
 [<Literal>]
 let RestStep = "REST"
 
-/// How the failures of a PROPERTY's duties begin.
-let waitFailure, rankFailure, restFailure = "WAIT: ", "RANK: ", "REST: "
+/// How the failure of a PROPERTY's duty begins if the PROPERTY may stop waiting.
+[<Literal>]
+let WaitFailure = "WAIT: "
+
+/// The same if a step breaks its ranking.
+[<Literal>]
+let RankFailure = "RANK: "
+
+/// The same if it may wait while nothing is due.
+[<Literal>]
+let RestFailure = "REST: "
+
+/// Whether the failure is one of these three, and not an evaluation error.
+let isAboutWaiting (failure: string) : bool =
+    [ WaitFailure; RankFailure; RestFailure ]
+    |> List.exists (fun prefix -> failure.StartsWith(prefix, System.StringComparison.Ordinal))
 
 /// Something to prove of every run.
 [<RequireQualifiedAccess>]

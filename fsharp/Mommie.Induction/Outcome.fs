@@ -171,6 +171,10 @@ type Obstacle =
     | SolverFailed of reason: string
     /// the program uses a feature that `BackEnds.prover` refuses
     | Unsupported of reason: string
+    /// the rule for PROPERTYs does not cover the formula or the program
+    | OutsideRule of reason: string
+    /// a duty of a PROPERTY is open; with the transitions that its proof does not count on, and why
+    | Stalls of doubts: Approximation list
 
 /// What became of one lemma at one step.
 [<RequireQualifiedAccess>]

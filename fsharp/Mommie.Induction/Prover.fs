@@ -66,6 +66,7 @@ let private supplyOf (source: Program) (problem: Problem) (written: Candidate li
             [
                 for _, formula in Provenance.totalMaps problem.System -> formula, 6
                 for formula in Provenance.lemmasOf problem.System -> formula, 28
+                for formula in Effects.lemmasOf problem.System -> formula, 28
             ]
             |> List.map (fun (formula, cost) -> Candidate(problem.Theory, formula, Origin.Provenance, "", cost))
 
@@ -319,6 +320,7 @@ let private attempt (source: Program) (sessions: Session list) (request: Request
         | Lemmas.Written aids -> checkWritten sessions request aids (judge aids)
         | _ -> decide source sessions request (judge unaided)
         |> withoutVacuous request evidence.Doubtful
+        |> Stalls.explained problem.System
 
 let private proveAll (solver: ISolver) (written: Program) (request: Request) : Result =
     let lowered =
@@ -357,22 +359,27 @@ let private proveAll (solver: ISolver) (written: Program) (request: Request) : R
 
 /// The invariants that the request names must exist. A program with a proof file needs `Lemmas.Written`.
 let prove (solver: ISolver) (written: Program) (request: Request) : Result =
-    let isMonitored (claim: Claim) : bool =
-        written.Properties
-        |> List.exists (fun p -> p.Monitor.IsSome && Claim.Invariant p.Name = claim)
-
-    let monitored, others = List.partition isMonitored request.Claims
-
-    let obstacle =
+    let linearizable =
         Obstacle.Unsupported
             "LINEARIZABLE is only checked in MODELs. Instead, prove a LEMMA about each call's linearization point, with `--invariant LEMMA` (docs/claims.md)"
 
+    let refused =
+        [
+            for property in written.Properties |> List.filter _.Monitor.IsSome -> Claim.Invariant property.Name, linearizable
+            yield! Stalls.outsideRule written
+        ]
+        |> List.filter (fun (claim, _) -> List.contains claim request.Claims)
+
+    let others = List.except (List.map fst refused) request.Claims
+
     let result =
-        if others.IsEmpty && not monitored.IsEmpty then
-            refuse { request with Claims = [] } obstacle
+        if others.IsEmpty && not refused.IsEmpty then
+            refuse { request with Claims = [] } linearizable
         else
             proveAll solver written { request with Claims = others }
 
     { result with
-        Verdicts = result.Verdicts @ (refuse { request with Claims = monitored } obstacle).Verdicts
+        Verdicts =
+            result.Verdicts
+            @ [ for claim, obstacle in refused -> claim, Verdicts.undecided obstacle, TimeSpan.Zero ]
     }

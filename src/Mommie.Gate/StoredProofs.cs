@@ -6,7 +6,7 @@ namespace Mommie.Gate;
 /// <summary>The committed proofs of one program's invariants: rechecked from its proof file or stored lemmas, or inferred again.</summary>
 /// <param name="disk">Reads the committed files.</param>
 /// <param name="program">The program; it has no errors.</param>
-/// <param name="invariants">The invariants that the manifest lists as proved.</param>
+/// <param name="invariants">The INVARIANTs and PROPERTYs that the manifest lists as proved.</param>
 /// <param name="folder">Where the program's proofs are kept.</param>
 /// <param name="keepsScript">Whether the solver's script is committed. Inferred lemmas always are.</param>
 /// <param name="prove">Runs the prover on the program.</param>
@@ -81,12 +81,12 @@ internal sealed class StoredProofs(
                     ? (
                         "MOM8114",
                         $"the stored lemmas no longer prove {claim.Invariant}",
-                        $"`mommie prove {program.Path} --invariant {claim.Invariant}` looks for a run that violates it, and for other lemmas. If it finds those, `mommie gate --update` stores them."
+                        $"{Command(claim)} looks for {(claim.IsProperty ? "" : "a run that violates it, and for ")}other lemmas. If it finds those, `mommie gate --update` stores them."
                     )
                     : (
                         "MOM8114",
                         $"the proof file no longer proves {claim.Invariant}",
-                        $"Fix the program or its proof; `mommie prove {program.Path} --invariant {claim.Invariant}` also looks for a run that violates it."
+                        $"Fix the program or its proof; {Command(claim)} {(claim.IsProperty ? "shows why" : "also looks for a run that violates it")}."
                     )
         );
         if (IsProved(report) && keepsScript && File.Exists(ScriptPath) && !IsScriptCurrent(lemmas))
@@ -150,21 +150,27 @@ internal sealed class StoredProofs(
     private string? Lemmas() =>
         written is null ? disk.TryRead(LemmaPath)?.Text : InvariantCertificate.LemmasOf(written);
 
-    private VerifyReport Prove(string? lemmas, bool infers) =>
-        prove(
-            written is null
-                ? new() { Invariants = invariants, StoredLemmas = lemmas }
-                : WrittenProof.Attach(
-                    disk,
-                    program,
-                    new()
-                    {
-                        Invariants = invariants,
-                        Refute = false,
-                        Infer = infers,
-                    }
-                )
-        );
+    private VerifyReport Prove(string? lemmas, bool infers)
+    {
+        var temporal = InvariantCertificate.PropertiesOf(program);
+        var options = new ProveOptions
+        {
+            Invariants = [.. invariants.Except(temporal)],
+            Properties = [.. invariants.Intersect(temporal)],
+        };
+        if (written is null)
+        {
+            options.StoredLemmas = lemmas;
+            return prove(options);
+        }
+
+        options.Refute = false;
+        options.Infer = infers;
+        return prove(WrittenProof.Attach(disk, program, options));
+    }
+
+    private string Command(ClaimReport claim) =>
+        $"`mommie prove {program.Path} --{(claim.IsProperty ? "property" : "invariant")} {claim.Invariant}`";
 
     private bool IsScriptCurrent(string lemmas) =>
         disk.TryRead(ScriptPath) is { } script
@@ -182,7 +188,7 @@ internal sealed class StoredProofs(
         {
             var isProved = claim.Verdict == ProofVerdict.Proved;
             lines.Add(
-                $"  INVARIANT {claim.Invariant}: {Words.Of(claim.Verdict)}"
+                $"  {(claim.IsProperty ? "PROPERTY" : "INVARIANT")} {claim.Invariant}: {Words.Of(claim.Verdict)}"
                     + (isProved ? $", {Words.Count(claim.Lemmas.Count, "lemma")}" : "")
             );
             if (isProved)

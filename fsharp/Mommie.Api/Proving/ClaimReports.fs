@@ -10,6 +10,7 @@ open Mommie.Induction
 type Subject =
     {
         Claim: Claims.Claim
+        IsProperty: bool
         /// the INVARIANT, or the whole file
         Place: Span
         ProgramFile: string
@@ -19,6 +20,7 @@ type Subject =
 let subject (source: SourceText) (program: Program) (claim: Claims.Claim) (time: TimeSpan) : Subject =
     {
         Claim = claim
+        IsProperty = List.contains claim.Title program.Pursued
         Place =
             [ for p in program.Properties -> p.Name, p.Span ]
             @ Mommie.Core.Model.Proofs.loops program
@@ -35,6 +37,7 @@ let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
             match subject.Claim with
             | Claims.Claim.Invariant name -> name
             | Claims.Claim.NoErrors -> null
+        IsProperty = subject.IsProperty
         Span = Convert.span subject.Place
         Verdict = verdict
         Seconds = subject.Seconds
@@ -265,6 +268,29 @@ let private notInductive (options: ProveOptions) (subject: Subject) (failure: Ou
     else
         warning subject "MOM3201" culprit
 
+let private stalls (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
+    let lemma = if isNull options.Proof then "an INVARIANT" else "a LEMMA"
+
+    let fails (prefix: string) (found: Outcome.Counterexample) : bool =
+        found.Violated.StartsWith(prefix, StringComparison.Ordinal)
+
+    let reason, fix =
+        match failure.Counterexample with
+        | Some found when fails Claims.RestFailure found ->
+            "it may still wait when nothing is due",
+            $"If `mommie verify` finds no such run, write {lemma} that excludes this state. Otherwise state the missing premise, such as CORRECT(p)."
+        | Some found when fails Claims.WaitFailure found ->
+            "its left side may not last until the right side holds",
+            $"In a proof file, name a condition that does last: PROPERTY {subject.Claim.Title} {{ WAITING ...; }}."
+        | Some found when fails Claims.RankFailure found ->
+            "a transition that may fire for ever can undo its progress", $"Correct the RANK, or write {lemma} that excludes this step."
+        | Some _ -> "an evaluation error may stop it", $"Correct the error, or write {lemma} that excludes it."
+        | None ->
+            $"it has unproved obligations{places (List.map fst failure.Open)}",
+            "Check it with `mommie verify`. If it holds, split its argument into conditions AT REST, in a proof file."
+
+    warning subject "MOM3221" reason |> Diagnostic.withMend fix
+
 let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcome.Failure) : Diagnostic =
     match failure.Obstacle with
     | Outcome.Obstacle.NotInductive when not failure.Open.IsEmpty && List.forall (fst >> hasGivenUp) failure.Open ->
@@ -296,6 +322,9 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
         warning subject "MOM3203" $"the solver failed: {reason}"
         |> Diagnostic.withMend "Try another solver with --solver."
     | Outcome.Obstacle.Unsupported reason -> warning subject Mommie.Core.Semantics.Stances.RefusalCode reason
+    | Outcome.Obstacle.OutsideRule reason ->
+        warning subject "MOM3220" reason |> Diagnostic.withMend "`mommie verify` checks it in each MODEL."
+    | Outcome.Obstacle.Stalls _ -> stalls options subject failure
 
 /// No `refuted` INVARIANT is suggested as a lemma.
 let undecided
@@ -307,9 +336,14 @@ let undecided
     { bare subject ProofVerdict.Undecided with
         Obstacle = Convert.diagnostic (obstacle options subject failure)
         Approximations =
-            failure.Approximations
-            |> List.map (fun a ->
-                Diagnostic.info "MOM3202" a.Span $"the prover replaced {a.Construct} with an arbitrary value")
+            [
+                for a in failure.Approximations ->
+                    Diagnostic.info "MOM3202" a.Span $"the prover replaced {a.Construct} with an arbitrary value"
+                match failure.Obstacle with
+                | Outcome.Obstacle.Stalls doubts ->
+                    for a in doubts -> Diagnostic.info "MOM3222" a.Span $"the proof does not count on {a.Construct}"
+                | _ -> ()
+            ]
             |> Convert.diagnostics
         Counterexample =
             failure.Counterexample

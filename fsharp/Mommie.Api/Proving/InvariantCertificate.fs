@@ -11,12 +11,14 @@ open Mommie.Induction
 [<AbstractClass; Sealed>]
 type InvariantCertificate =
 
-    static let writtenInvariants (program: Syntax.Tree.Program) : string =
+    static let writtenClaims (program: Syntax.Tree.Program) (proved: string seq) : string =
         let conditions = Typing.Check.conditions program
 
         let undocumented (declaration: Syntax.Tree.Declaration) =
             match declaration with
             | Syntax.Tree.Invariant(name, formula, _, span) -> Some(Syntax.Tree.Invariant(name, formula, [], span))
+            | Syntax.Tree.Property(name, fair, timely, formula, _, span) when Seq.contains name.Text proved ->
+                Some(Syntax.Tree.Property(name, fair, timely, formula, [], span))
             | Syntax.Tree.FunctionDeclaration f when conditions.Contains f.Name.Text ->
                 Some(Syntax.Tree.FunctionDeclaration { f with Doc = [] })
             | _ -> None
@@ -32,7 +34,7 @@ type InvariantCertificate =
         let hash =
             [
                 Mommie.Core.Typing.Typing.programHash program
-                writtenInvariants program
+                writtenClaims program proved
                 String.concat " " (Seq.sort proved)
                 lemmas
                 rest
@@ -45,9 +47,18 @@ type InvariantCertificate =
 
         $"; fingerprint {hash}"
 
-    static let section (claim: Claims.Claim, script: Claims.Script) : string =
+    static let propertiesOf (program: Syntax.Tree.Program) : string list =
+        [
+            for declaration in program.Declarations do
+                match declaration with
+                | Syntax.Tree.Property(name, _, _, _, _, _) -> name.Text
+                | _ -> ()
+        ]
+
+    static let section (program: Syntax.Tree.Program) (claim: Claims.Claim, script: Claims.Script) : string =
         let title =
             match claim with
+            | Claims.Claim.Invariant name when List.contains name (propertiesOf program) -> $"PROPERTY {name}"
             | Claims.Claim.Invariant name -> $"INVARIANT {name}"
             | Claims.Claim.NoErrors -> "no evaluation error or failed ASSERT"
 
@@ -67,6 +78,10 @@ type InvariantCertificate =
     /// The derived lemmas, for `ProveOptions.StoredLemmas`.
     static member LemmaFile = "invariants.lemmas"
 
+    /// The names of a program's temporal PROPERTYs.
+    static member PropertiesOf(source: SourceText) : IReadOnlyList<string> =
+        (Load.program source).Written |> Option.toList |> List.collect propertiesOf |> Convert.strings
+
     /// What stands for the lemmas of a proof file in `IsCurrent`: its text, whatever the layout and the comments.
     static member LemmasOf(proof: SourceText) : string =
         InvariantCertificate.DocumentedLemmasOf proof |> Convert.withoutDocComments
@@ -83,7 +98,7 @@ type InvariantCertificate =
         let rest =
             $"; {program.Name.Text}: inductive proofs for every size. Run `z3 FILE` or `cvc5 --incremental FILE`.\n"
             + "; Each query states its expected answer; a solver that disagrees reports an error.\n"
-            + (proofs |> List.map section |> String.concat "(reset)\n")
+            + (proofs |> List.map (section program) |> String.concat "(reset)\n")
 
         [
             {

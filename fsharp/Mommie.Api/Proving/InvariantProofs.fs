@@ -250,9 +250,7 @@ let private conclude
             else
                 null
         Temporal =
-            job.Typed.Properties
-            |> List.filter (fun p -> not p.IsInvariant)
-            |> Convert.list _.Name
+            propertyNames job.Typed |> List.except job.Typed.Pursued |> Convert.strings
         Solver = $"{solver.Name} {solver.Version}"
         SecondSolver = second
         HasSecondSolver = asked.IsSome

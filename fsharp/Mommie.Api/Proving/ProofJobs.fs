@@ -47,13 +47,25 @@ let private unknownStep (source: SourceText) (program: Model.Tree.Program) (opti
                 |> Diagnostic.withMend "Leave out --step."
         ]
 
+/// The names of the temporal PROPERTYs.
+let propertyNames (program: Model.Tree.Program) : string list =
+    program.Properties |> List.filter (_.IsInvariant >> not) |> List.map _.Name
+
+/// The program with the PROPERTYs that the options select.
+let pursuing (options: ProveOptions) (program: Model.Tree.Program) : Model.Tree.Program =
+    { program with
+        Pursued =
+            propertyNames program
+            |> List.filter (fun name -> Seq.contains name (Seq.append options.Properties options.Lemmas))
+    }
+
 /// One error for each name in the options that the program and its proof do not have.
 let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (options: ProveOptions) : Diagnostic list =
     let known = ProofAttempts.invariantNames program
 
     let hint (name: string) =
         match program.Properties |> List.exists (fun p -> p.Name = name), Typing.Suggest.nearest known name with
-        | true, _ -> $"{name} is a temporal PROPERTY, which `mommie verify` checks. "
+        | true, _ -> $"{name} is a temporal PROPERTY, which --property selects. "
         | false, Some nearest -> $"Did you mean {nearest}? "
         | false, None -> ""
 
@@ -66,8 +78,9 @@ let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (option
                 "MOM8016"
                 "lemma"
                 source.Path
-                (ProofAttempts.goalNames program @ [ Claims.NoErrorsName ])
+                (ProofAttempts.goalNames program @ propertyNames program @ [ Claims.NoErrorsName ])
                 options.Lemmas
+        yield! Load.unknown "MOM8016" "PROPERTY" source.Path (propertyNames program) options.Properties
         yield! unknownStep source program options
     ]
 
@@ -76,15 +89,15 @@ let isPartial (job: Job) : bool = job.Options.Lemmas.Count > 0
 
 /// Whether all claims are asked for.
 let isEverything (job: Job) : bool =
-    job.Options.Invariants.Count = 0 && not (isPartial job)
+    job.Options.Invariants.Count = 0 && job.Options.Properties.Count = 0 && not (isPartial job)
 
 /// The claims that the options select.
 let requested (job: Job) : Claims.Claim list =
-    let selected =
+    let selected: string seq =
         if isPartial job then
             job.Options.Lemmas
         else
-            job.Options.Invariants
+            Seq.append job.Options.Invariants job.Options.Properties
 
     [
         for name in ProofAttempts.goalNames job.Typed do

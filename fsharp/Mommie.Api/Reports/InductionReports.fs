@@ -73,8 +73,10 @@ type RefutingRun =
 /// The verdict on an INVARIANT, or on the absence of errors, for every size.
 type ClaimReport =
     {
-        /// The INVARIANT; null for the claim that no step has an evaluation error or a failed ASSERT.
+        /// The INVARIANT or PROPERTY; null for the claim that no step has an evaluation error or a failed ASSERT.
         Invariant: string | null
+        /// Whether it is a temporal PROPERTY.
+        IsProperty: bool
         Span: SourceSpan
         Verdict: ProofVerdict
         Seconds: float
@@ -88,7 +90,7 @@ type ClaimReport =
         ConfirmedBy: IReadOnlyList<string>
         /// Why it is undecided; null otherwise.
         Obstacle: Diagnostic | null
-        /// Constructs that the failed attempt replaced by arbitrary values.
+        /// Constructs that the failed attempt replaced by arbitrary values, and transitions that it did not count on.
         Approximations: IReadOnlyList<Diagnostic>
         Counterexample: InductionCounterexample | null
         /// All its open obligations, if lemmas were not inferred.
@@ -101,6 +103,7 @@ type ClaimReport =
 /// What the prover found out about a program.
 type InductionReport =
     {
+        /// With the PROPERTYs that were asked for.
         Invariants: IReadOnlyList<ClaimReport>
         /// Null if the claim was neither attempted nor refuted.
         NoErrors: ClaimReport | null
@@ -116,7 +119,7 @@ type InductionReport =
         Uses: string
         /// The obligations that hold, for `ProveOptions.Cache`; null if the second solver left any in doubt.
         Cache: string | null
-        /// The program's temporal PROPERTYs, which the prover does not attempt.
+        /// The program's temporal PROPERTYs that were not asked for.
         Temporal: IReadOnlyList<string>
         /// Name and version.
         Solver: string

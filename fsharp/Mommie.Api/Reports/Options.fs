@@ -12,6 +12,9 @@ type ProveOptions() =
     /// The INVARIANTs to prove, by name. Empty for all of them, and the absence of errors.
     member val Invariants: IReadOnlyList<string> = [||] with get, set
 
+    /// The temporal PROPERTYs to prove, by name. If there are any, only the INVARIANTs in `Invariants` are proved.
+    member val Properties: IReadOnlyList<string> = [||] with get, set
+
     /// Whether to derive lemmas. Otherwise only INVARIANTs serve as lemmas.
     member val Infer = true with get, set
 

@@ -81,8 +81,8 @@ let proveInvariants
             Source = source
             Written = written
             // The samples that guide inference must have the variables that the prover has.
-            Typed = Semantics.Lowering.observingAll program
-            Alone = Semantics.Lowering.observingAll alone
+            Typed = Semantics.Lowering.observingAll program |> ProofJobs.pursuing options
+            Alone = Semantics.Lowering.observingAll alone |> ProofJobs.pursuing options
             Options = options
             Progress = progress
             Cancel = cancel

@@ -43,9 +43,9 @@ type Job =
 let invariantNames (program: Model.Tree.Program) : string list =
     program.Properties |> List.filter _.IsInvariant |> List.map _.Name
 
-/// The INVARIANTs, lemmas and loop invariants.
+/// The INVARIANTs, lemmas and loop invariants, and the pursued PROPERTYs.
 let goalNames (program: Model.Tree.Program) : string list =
-    invariantNames program @ List.map fst (Model.Proofs.loops program)
+    invariantNames program @ List.map fst (Model.Proofs.loops program) @ program.Pursued
 
 let private refutedClaims (job: Job) (refuted: Violations.Found list) : Claims.Claim list =
     job.Known @ (refuted |> List.map _.Refutes)

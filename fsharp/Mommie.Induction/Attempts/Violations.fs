@@ -28,6 +28,12 @@ let private goal (claim: Claims.Claim) : Refutation.Goal =
     | Claims.Claim.Invariant name -> Refutation.Goal.Invariant name
     | Claims.Claim.NoErrors -> Refutation.Goal.NoErrors
 
+/// These searches judge states and steps. `verify` finds the runs that violate a PROPERTY.
+let private goals (program: Program) (claims: Claims.Claim list) : Refutation.Goal list =
+    claims
+    |> List.filter (fun claim -> not (List.contains claim.Title program.Pursued))
+    |> List.map goal
+
 /// The claim that a goal of the checker stands for.
 let claim (goal: Refutation.Goal) : Claims.Claim =
     match goal with
@@ -52,7 +58,7 @@ let internal quick
     : Found list * Sample.Sample list =
     let clock = Stopwatch.StartNew()
     use stop = Outcome.limited cancel limit
-    let refuted, samples = Refutation.quick stop.Token program (List.map goal claims)
+    let refuted, samples = Refutation.quick stop.Token program (goals program claims)
     refuted |> List.map (found program clock.Elapsed), samples
 
 /// A search of up to `budget`.
@@ -63,5 +69,5 @@ let internal thorough
     (claims: Claims.Claim list)
     : Found list =
     let clock = Stopwatch.StartNew()
-    let refuted = Refutation.thorough cancel budget program (List.map goal claims)
+    let refuted = Refutation.thorough cancel budget program (goals program claims)
     refuted |> List.map (found program clock.Elapsed)

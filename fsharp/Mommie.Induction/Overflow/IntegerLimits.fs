@@ -61,6 +61,7 @@ let private walkClaim (program: Program) (claim: Claim) (visitor: Walk.Visitor) 
 let premisesOf (program: Program) (claim: Claim) : Premise list =
     let place =
         match claim with
+        | Claim.Invariant name when List.contains name program.Pursued -> "the PROPERTY"
         | Claim.Invariant _ -> "the invariant"
         | Claim.NoErrors -> "any step"
 

@@ -21,6 +21,10 @@ open Mommie.Induction.Candidates
 let private failureOf (duty: Obligations.Duty) : string option =
     duty.Obligation |> Option.map _.Failure |> Option.filter ((<>) "")
 
+/// Whether the counterexample shows what the step changes.
+let private showsChanges (duty: Obligations.Duty) : bool =
+    duty.Step.Name.IsSome && failureOf duty |> Option.forall Claims.isAboutWaiting
+
 let private largestInstance: int = 12
 
 let rec private integersIn (program: Program) (term: Term) : Term list =
@@ -54,7 +58,7 @@ let private observed (duty: Duty) : Term list =
         ]
 
     let updated =
-        if (failureOf duty).IsSome || duty.Step.Name.IsNone then
+        if not (showsChanges duty) then
             []
         else
             duty.Step.Updates |> List.collect (snd >> _.Value >> closedParts)
@@ -396,7 +400,7 @@ let private describe
         conjuncts formula |> List.exists (fun part -> description.Holds(neg part))
 
     {
-        Transition = duty.Step.Name
+        Transition = duty.Step.Name |> Option.map (fun name -> if name = Claims.RestStep then "" else name)
         Span =
             duty.Obligation
             |> Option.fold (fun _ obligation -> obligation.Span) duty.Step.Span
@@ -418,7 +422,7 @@ let private describe
                 @ missingOrders session.Problem.System.Program description model
         Lies = liesOf description duty.Step
         Changes =
-            if (failureOf duty).IsSome || duty.Step.Name.IsNone then
+            if not (showsChanges duty) then
                 []
             else
                 changesOf description duty.Step

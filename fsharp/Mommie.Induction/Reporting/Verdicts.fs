@@ -35,6 +35,12 @@ let needsOf (problem: Problem) (theorem: Theorems.Theorem) : Premise list =
      |> List.filter (fun premise -> used |> List.exists (fun other -> other.Text = premise.Text)))
     @ IntegerLimits.premisesOf program claim
     @ [
+        // A step that overflows is not taken, although it may be due.
+        for eventuality in problem.System.Eventualities |> List.filter (fun e -> e.Property = claim.Title) do
+            yield! IntegerLimits.premisesOf program Claim.NoErrors
+            yield! [ for text in eventuality.Assumes -> { Text = text; Span = None } ]
+    ]
+    @ [
         let canFail =
             problem.System.Steps |> List.exists (fun step -> step.Log.Obligations.Count > 0)
 

@@ -9,7 +9,7 @@ using StreamJsonRpc;
 
 namespace Mommie.LanguageServer.Verifying;
 
-/// <summary>What stands above MODELs, INVARIANTs and deployments, and what happens when somebody clicks it.</summary>
+/// <summary>What stands above MODELs, INVARIANTs, PROPERTYs and deployments, and what happens when somebody clicks it.</summary>
 internal sealed class Lenses(
     Workspace workspace,
     Client client,
@@ -50,7 +50,7 @@ internal sealed class Lenses(
             )
             .Concat(
                 outline
-                    .Where(s => s is { Kind: NameKind.Property, Detail: "INVARIANT" or "OVERRIDE INVARIANT" })
+                    .Where(s => s is { Kind: NameKind.Property, Detail: "INVARIANT" or "OVERRIDE INVARIANT" or "PROPERTY" or "OVERRIDE PROPERTY" })
                     .Select(s => Lens(document.Lines.RangeOf(s.NameSpan), "prove", Prove, document.Uri, s.Name))
             )
             .ToList();
@@ -118,9 +118,11 @@ internal sealed class Lenses(
             var progress = await ProgressReport.BeginAsync(client, $"Proving {invariant}", cancel).ConfigureAwait(false)
         )
         {
+            var isProperty = InvariantCertificate.PropertiesOf(program.Source).Contains(invariant);
             var options = new ProveOptions
             {
-                Invariants = [invariant],
+                Invariants = isProperty ? [] : [invariant],
+                Properties = isProperty ? [invariant] : [],
                 Proof = workspace.Beside(program.Source.Path, ".proof")?.Source,
                 Uses = workspace.Beside(program.Source.Path, ".uses")?.Text ?? "",
             };

@@ -17,7 +17,7 @@ let private isOutsideRule (feature: Features.Feature) : bool =
     || feature.IsLinks
     || feature.IsDeadlines
     || feature.IsSeveralTypes
-    || feature = Features.Feature.PerRun Mommie.Core.Syntax.RunBudget.Restarts
+    || feature = Features.Feature.PerRun Mommie.Core.Syntax.Tree.RunBudget.Restarts
 
 /// The FORALLs and premises, and the two sides of LEADSTO; or why the rule does not apply.
 let read (program: Program) (property: Property) : Result<Qualifier list * Expr * Expr, string> =
@@ -62,11 +62,11 @@ let private progress (goal: Goal) (step: Step) : Term list =
 let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
     let expanded (formula: Term) : Term =
         (step.Definitions, formula)
-        ||> List.foldBack (fun (name, value) -> if name.Op.IsVariable then substitute [ (name.Free.Head, value) ] else id)
+        ||> List.foldBack (fun (name: Term, value: Term) -> if name.Op.IsVariable then substitute [ (name.Free.Head, value) ] else id)
         |> substitute (List.zip (List.take due.Variables.Length step.Parameters) (List.map variable due.Variables))
 
     let isCertain (way: Term) : bool =
-        Triggers.isExact way && (List.except (goal.Names @ List.collect _.Free due.Instance) way.Free).IsEmpty
+        Triggers.isExact way && (List.except (goal.Names @ List.collect (fun (term: Term) -> term.Free) due.Instance) way.Free).IsEmpty
 
     progress goal step |> List.collect (expanded >> disjuncts) |> List.filter isCertain |> disj
 
@@ -100,13 +100,13 @@ let private ranked (goal: Goal) (dues: (Action * Dues.Due) list) (step: Step) : 
     [
         if affects step goal.Rank.Body then
             implies (conj [ goal.Waits; after step goal.Rank.Body; neg goal.Rank.Body ]) (after step goal.Reached)
-            |> obligation step (rankFailure + "the ranking gains a member") (goal.Rank.Parameter :: goal.Names) step.Guard
+            |> obligation step (RankFailure + "the ranking gains a member") (goal.Rank.Parameter :: goal.Names) step.Guard
         for action, due in dues do
             let formula = due.Formula
 
             if affects step formula then
                 implies (conj [ goal.Waits; formula ]) (disj (progress goal step @ [ after step formula ]))
-                |> obligation step $"{rankFailure}{action.Transition.Name} stops being helpful, without progress" (goal.Names @ due.Variables) step.Guard
+                |> obligation step $"{RankFailure}{action.Transition.Name} stops being helpful, without progress" (goal.Names @ due.Variables) step.Guard
     ]
 
 /// REST. Each condition of the proof file follows from the earlier ones, and all of them contradict waiting.
@@ -116,7 +116,7 @@ let private resting (goal: Goal) (atRest: Term) (conditions: (string * Term) lis
     [
         for index, (failure, condition) in List.indexed all ->
             let path = conj (atRest :: List.map snd (List.take index all))
-            obligation step (restFailure + failure) goal.Names path (implies goal.Waits condition)
+            obligation step (RestFailure + failure) goal.Names path (implies goal.Waits condition)
     ]
 
 let private translate (fresh: unit -> Env) (system: TransitionSystem) (property: Property) (qualifiers: Qualifier list, p: Expr, q: Expr) : Invariant * Eventuality =
@@ -171,12 +171,12 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
         [
             for point in env.Log.Obligations -> anyState, point
             if lasting <> begun then
-                yield obligation anyState (waitFailure + "the left side holds, but not WAITING") goal.Names range.Condition (disj [ neg begun; reached; lasting ])
+                yield obligation anyState (WaitFailure + "the left side holds, but not WAITING") goal.Names range.Condition (disj [ neg begun; reached; lasting ])
             for step in system.Initial :: system.Steps do
                 for point in step.Log.Obligations -> step, point
             for step in system.Steps |> List.filter (fun step -> affects step waits) ->
                 implies waits (after step (disj [ reached; lasting ]))
-                |> obligation step (waitFailure + "it stops waiting before it is fulfilled") goal.Names step.Guard
+                |> obligation step (WaitFailure + "it stops waiting before it is fulfilled") goal.Names step.Guard
             yield! endless |> List.collect (_.Step >> ranked goal dues)
             yield! resting goal atRest conditions (still RestStep)
         ]
@@ -192,7 +192,9 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
         Property = property.Name
         Assumes =
             [
-                "no statement is lost (LOSSES)"
+                "no statement is lost, and no instance fires twice (LOSSES, DUPLICATES)"
+                if not program.Externs.IsEmpty then
+                    "every call of an EXTERN returns"
                 if actions |> List.exists _.Transition.On.IsSome then
                     "finitely many calls of INPUTs"
                 if boundsLies || promises.ReadsLies then

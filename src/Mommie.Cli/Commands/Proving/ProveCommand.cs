@@ -21,6 +21,12 @@ internal static class ProveCommand
             HelpName = "NAME",
             DefaultValueFactory = _ => [],
         };
+        var properties = new Option<string[]>("--property")
+        {
+            Description = "Prove this temporal PROPERTY, and only the INVARIANTs that --invariant names (repeatable)",
+            HelpName = "NAME",
+            DefaultValueFactory = _ => [],
+        };
         var noInfer = new Option<bool>("--no-infer")
         {
             Description = "Derive no lemmas: check that the INVARIANTs are inductive as written",
@@ -68,10 +74,11 @@ internal static class ProveCommand
         Arguments.AtLeast(workers, 0);
         var solver = Arguments.Solver();
 
-        var command = new Command("prove", "Prove a program's invariants for every size")
+        var command = new Command("prove", "Prove a program's invariants or liveness for every size")
         {
             program,
             invariants,
+            properties,
             noInfer,
             lemmas,
             step,
@@ -91,6 +98,8 @@ internal static class ProveCommand
                 result.AddError("--step needs --lemma.");
             if (selects && result.GetResult(invariants) is { Implicit: false })
                 result.AddError("--lemma and --invariant exclude each other.");
+            if (selects && result.GetResult(properties) is { Implicit: false })
+                result.AddError("--lemma and --property exclude each other.");
         });
         command.SetAction(parse =>
             session.Run(
@@ -106,6 +115,7 @@ internal static class ProveCommand
                         new ProveOptions
                         {
                             Invariants = parse.GetRequiredValue(invariants),
+                            Properties = parse.GetRequiredValue(properties),
                             Lemmas = parse.GetRequiredValue(lemmas),
                             Step = parse.GetValue(step) ?? "",
                             Seed = parse.GetValue(seed),

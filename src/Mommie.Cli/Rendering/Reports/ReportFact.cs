@@ -38,13 +38,14 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
                 "scope",
                 "the proofs are of the program; generated code, the runtime and cryptography are only tested"
             );
-        if (induction.NoErrors is null)
+        // The proof of a PROPERTY includes that claim.
+        if (induction.NoErrors is null && !induction.Invariants.Any(c => c.IsProperty))
             yield return new(
                 "not attempted",
                 "the absence of evaluation errors and failed ASSERTs; the proofs do not assume it"
             );
         if (induction.Temporal.Count > 0)
-            yield return new("not attempted", $"temporal properties: {string.Join(", ", induction.Temporal)}");
+            yield return new("not attempted", $"temporal properties: {string.Join(", ", induction.Temporal)}; select one with `prove --property`");
         if (!induction.HasSecondSolver && induction.Claims.Any(c => c.Verdict == ProofVerdict.Proved))
             yield return new(
                 "unconfirmed",

@@ -10,16 +10,9 @@ internal static class InductionJson
     /// <summary>Writes the members into the open object.</summary>
     internal static void Write(Utf8JsonWriter json, InductionReport report)
     {
-        List(
-            json,
-            "invariants",
-            report.Invariants,
-            claim =>
-            {
-                json.WriteString("name", claim.Invariant);
-                WriteClaim(json, claim);
-            }
-        );
+        WriteClaims(json, "invariants", [.. report.Invariants.Where(c => !c.IsProperty)]);
+        if (report.Invariants.Any(c => c.IsProperty))
+            WriteClaims(json, "properties", [.. report.Invariants.Where(c => c.IsProperty)]);
         if (report.NoErrors is { } noErrors)
         {
             json.WriteStartObject("noErrors");
@@ -38,19 +31,22 @@ internal static class InductionJson
             json.WriteEndObject();
         }
 
+        WriteClaims(json, "openLemmas", report.OpenLemmas);
+        List(json, "lemmaObligations", report.Obligations, o => WriteObligation(json, o));
+        json.WriteString("solver", report.Solver);
+    }
+
+    private static void WriteClaims(Utf8JsonWriter json, string name, IReadOnlyList<ClaimReport> claims) =>
         List(
             json,
-            "openLemmas",
-            report.OpenLemmas,
+            name,
+            claims,
             claim =>
             {
                 json.WriteString("name", claim.Invariant);
                 WriteClaim(json, claim);
             }
         );
-        List(json, "lemmaObligations", report.Obligations, o => WriteObligation(json, o));
-        json.WriteString("solver", report.Solver);
-    }
 
     private static void WriteClaim(Utf8JsonWriter json, ClaimReport claim)
     {

@@ -14,7 +14,14 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
             return;
         }
 
-        var table = new Table("INVARIANT", "verdict", "lemmas", "seconds>", "confirmed by");
+        var kinds = report.Invariants.Select(c => c.IsProperty).Distinct().ToList();
+        var heading = kinds switch
+        {
+            [true] => "PROPERTY",
+            [_, _] => "claim",
+            _ => "INVARIANT",
+        };
+        var table = new Table(heading, "verdict", "lemmas", "seconds>", "confirmed by");
         foreach (var claim in report.Claims)
         {
             var isProved = claim.Verdict == ProofVerdict.Proved;
