@@ -49,7 +49,7 @@ type Event =
     /// a step from the end of the run has an evaluation error or a failed ASSERT
     | Failed of run: Run * move: StepId * failure: Failure
 
-/// All variables are state, and `fired` is kept unless it is redundant whatever the EXTERNs are.
+/// All variables are state, and `fired` is kept wherever the prover keeps it.
 /// An intake is exponential in the statements available, so large instances and odd seeds deliver them one by one.
 let plan (program: Program) (model: Model) (seed: int64) : Plan.Plan =
     let reduced =
@@ -76,11 +76,14 @@ let plan (program: Program) (model: Model) (seed: int64) : Plan.Plan =
                 node.Transitions
                 |> List.map (fun t ->
                     { t with
-                        Memory = Refraction.memory (fun _ -> false) program node.Node t.Transition
+                        Memory =
+                            match Refraction.memory (fun _ -> false) program node.Node t.Transition with
+                            | Refraction.Memory.Idempotent when not program.Pursued.IsEmpty -> Refraction.Memory.Kept
+                            | memory -> memory
                     })
         }
 
-    if model.Externs.IsEmpty then
+    if model.Externs.IsEmpty && program.Pursued.IsEmpty then
         plan
     else
         { plan with

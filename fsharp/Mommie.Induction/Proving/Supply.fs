@@ -21,6 +21,9 @@ let searchesOf (problem: Problem) (samples: Samples) (harmful: (string * string)
             FrameSearch(problem, samples, premises, lazy (Features.featuresOf program kinds catalogue premises))
     ]
 
+/// The depth of instantiation for REST. Its argument goes back through every phase of a protocol, and each takes a few generations.
+let deepestAtRest: int = 12
+
 /// Safe to use from several threads.
 [<Sealed>]
 type Supply(theory: Obligations.Theory, initial: Candidate list, searches: FrameSearch list, samples: Samples) =
@@ -103,4 +106,9 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             yield! at 3
             AllCountingFacts
             yield! List.collect within [ 36; 40; 46 ]
+
+            for depth in 4 .. (if from = Claims.RestStep then deepestAtRest else 0) do
+                yield! at depth
+                AllCountingFacts
+                yield! List.collect within [ 15; 24; 32; 46 ]
         ]

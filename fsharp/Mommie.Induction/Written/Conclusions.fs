@@ -96,7 +96,7 @@ type Reporter
                     sessions.Head
                     task.Goal
                     case.Duty
-                    (case.Facts, Discharge.resourcesOf task.Itself task.Tiers)
+                    (case.Facts, Discharge.resourcesOf task.StepName task.Itself task.Tiers)
                     (fun _ -> []))
         | _ -> None
 

@@ -22,13 +22,15 @@ type Outcome =
         Stuck: Case option
     }
 
-let private deepest: int = 5
+let private deepestAt (step: string) : int =
+    if step = Claims.RestStep then Supply.deepestAtRest else 5
 
 /// The rounds of refinement with the induction hypothesis alone, with chosen lemmas, and with all.
 let private roundsAlone, roundsChosen, roundsWide = 25, 150, 90
 
 /// Instances by matching, each depth in turn; then for all terms of a sort, which are many. Later tiers come last.
-let resourcesOf (given: Candidate list) (tiers: Candidate list list) : Resource<Candidate> list =
+let resourcesOf (step: string) (given: Candidate list) (tiers: Candidate list list) : Resource<Candidate> list =
+    let deepest = deepestAt step
     let eager = Hypotheses(100, fun _ -> given)
     let offered = [ for tier in tiers -> Hypotheses(4, fun _ -> tier) ]
 
@@ -75,7 +77,7 @@ let private attempt
         =
         askInDetail
             session
-            { question (subjectWith facts) (resourcesOf (task.Itself @ given) offered |> List.filter usable) with
+            { question (subjectWith facts) (resourcesOf task.StepName (task.Itself @ given) offered |> List.filter usable) with
                 Rounds = rounds
                 Assumed = facts
                 Prefix = Some prefix

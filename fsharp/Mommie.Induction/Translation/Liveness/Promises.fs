@@ -14,7 +14,8 @@ open Mommie.Induction.Context
 open Mommie.Induction.Triggers
 
 let isCorrect (program: Program) (principal: Term) : Term =
-    conj [ neg (isByzantine program TPrincipal principal); neg (mayCrash principal) ]
+    let mayStop = program.Faults |> List.exists _.Kind.IsCrash
+    conj [ neg (isByzantine program TPrincipal principal); implies (truth mayStop) (neg (mayCrash principal)) ]
 
 /// Whether a set of principals depends on nothing but constants and ME.
 let private isFixed (e: Expr) : bool =
@@ -309,7 +310,10 @@ type Promises(top: Env, endless: Transition list) =
     /// For `Env.Sure`, at a CORRECT node. It is exact, or a lower bound that occurs only positively.
     member _.Sure (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
         if isPlain (program.FindNode env.Role.Value) pattern.Record then
-            promised pattern env.Me issuer fields
+            // Without what ME satisfies anyway, a quorum is often the same formula at every node.
+            conjuncts (promised pattern env.Me issuer fields)
+            |> List.except (conjuncts (inRole program env.Role.Value env.Me))
+            |> conj
         else
             held env pattern issuer fields
 
