@@ -110,5 +110,6 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             for depth in 4 .. (if from = Claims.RestStep then deepestAtRest else 0) do
                 yield! at depth
                 AllCountingFacts
+                CountingAmong(depth - 4)
                 yield! List.collect within [ 15; 24; 32; 46 ]
         ]

@@ -37,6 +37,8 @@ type Resource<'h> =
     | Guessed of Guessing * depth: int
     /// and induction over each CLOSURE
     | AllCountingFacts
+    /// the same without the principals above this generation, which can pass for any witness until lemmas have been applied to them
+    | CountingAmong of generation: int
     /// stored collections that differ have a witness
     | Extensionality
     /// so do any two that the model tells apart, which covers the arguments of relations and functions
@@ -227,8 +229,10 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
         |> Seq.truncate instancesPerUniversal
         |> List.ofSeq
 
-    let countingFacts (effort: Counting.Effort) (model: Model) : (int * Instance) list =
-        let principals = model.Structure.Rows(problem.Universe.TableOf Sort.Principal)
+    let countingAmong (isOld: Term -> bool) (effort: Counting.Effort) (model: Model) : (int * Instance) list =
+        let principals =
+            model.Structure.Rows(problem.Universe.TableOf Sort.Principal)
+            |> Array.filter (fun row -> isOld row.Terms[0])
 
         let bounded (quorum: Term, isLower: bool, size: int64) : Counting.BoundedSet =
             let probe, conditions = session.Membership quorum
@@ -262,10 +266,13 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                     }
             |]
 
-        List.ofSeq (Seq.map bounded model.Quorums)
+        [ for quorum, _, _ as found in model.Quorums do if isOld quorum then bounded found ]
         |> List.groupBy (_.Quorum >> measureOf)
         |> List.collect (fun (measure, sets) ->
             Counting.violatedFacts effort depth (measure, sets) (membersBy measure) isNew)
+
+    let countingFacts: Counting.Effort -> Model -> (int * Instance) list =
+        countingAmong (fun _ -> true)
 
     let inductions (model: Model) : (int * Instance) list =
         [
@@ -378,6 +385,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                 addAll (List.ofSeq model.Universals |> List.collect (violations model.Structure))
                 || addAll (countingFacts Counting.Effort.Common model)
             | AllCountingFacts -> addAll (countingFacts Counting.Effort.Full model) || addAll (inductions model)
+            | CountingAmong oldest -> addAll (countingAmong (fun term -> generations.Of term <= oldest) Counting.Effort.Full model)
             | Facts find -> addAll [ for instance in List.filter isNew (find model) -> 0, instance ]
             | Preferences wishes -> prefer (wishes model)
 

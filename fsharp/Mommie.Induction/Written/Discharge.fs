@@ -45,6 +45,9 @@ let resourcesOf (step: string) (given: Candidate list) (tiers: Candidate list li
                 if depth > 1 then
                     AllCountingFacts
 
+                if step = Claims.RestStep && depth >= 4 then
+                    CountingAmong(depth - 4)
+
             Extensionality
             Depth 2
             yield! sources
