@@ -44,6 +44,33 @@ let read (program: Program) (property: Property) : Result<Qualifier list * Expr 
             Error "a FORALL or a premise outside its temporal operator reads the state, or has no exact translation"
     | _ -> Error "it is not `p LEADSTO q` or `EVENTUALLY q` of conditions on one state, under FORALLs and premises"
 
+/// The condition that is expected to last, if no proof file names one. A counter that only rises may pass the value that the left side
+/// asks for. WAIT checks the guess.
+let private guessedWaiting (program: Program) (p: Expr, q: Expr) : Expr =
+    let isRead (name: string) (e: Expr) : bool =
+        match e.Node with
+        | NodeVariable(_, _, read) -> read = name
+        | _ -> false
+
+    let onlyRises (role: string) (name: string) : bool =
+        Walk.nodeStatements (program.FindNode role)
+        |> List.forall (fun statement ->
+            match statement.Node with
+            | Assign(target, { Node = Binary(op, _, { Node = IntLiteral _ }) }) when target = name -> op.IsAdd
+            | Assign(target, _) -> target <> name
+            | _ -> true)
+
+    let rec widened (e: Expr) : Expr =
+        match e.Node with
+        | Binary(op, a, b) when op.IsAnd -> { e with Node = Binary(op, widened a, widened b) }
+        | Binary(op, ({ Node = NodeVariable(_, role, name) } as counter), ({ Node = IntLiteral _ } as value)) when
+            op.IsEqual && onlyRises role name && not (Walk.exists (isRead name) q)
+            ->
+            { e with Node = Binary(Mommie.Core.Syntax.Tree.BinaryOp.GreaterEqual, counter, value) }
+        | _ -> e
+
+    widened p
+
 /// A PROPERTY for any values of its quantified names.
 type private Goal =
     {
@@ -126,7 +153,7 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
     let rank = argument |> Option.bind _.Rank
     let range = Expressions.rangeOf env qualifiers
     let begun, reached = Expressions.formula range.Inner p, Expressions.formula range.Inner q
-    let lasting = argument |> Option.bind _.Waiting |> Option.fold (fun _ -> Expressions.formula range.Inner) begun
+    let lasting = argument |> Option.bind _.Waiting |> Option.defaultValue (guessedWaiting program (p, q)) |> Expressions.formula range.Inner
     let waits = conj [ range.Condition; lasting; neg reached ]
     let waiting = assuming waits range.Inner
 
