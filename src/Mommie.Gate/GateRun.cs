@@ -26,6 +26,7 @@ internal sealed class GateRun(
     private int deployments;
     private int obligations;
     private int invariants;
+    private int properties;
     private int left;
     private bool interrupted;
 
@@ -75,6 +76,7 @@ internal sealed class GateRun(
             $"{Words.Count(programs, "program")}, {Words.Count(Models, "model")}, {Words.Count(deployments, "deployment")}, "
             + $"{Words.Count(obligations, "obligation")}, {Words.Count(GeneratedFiles, "generated file")}"
             + (invariants == 0 ? "" : $", {Words.Count(invariants, "invariant proof")}")
+            + (properties == 0 ? "" : $", {Words.Count(properties, "liveness proof")}")
             + (left == 0 ? "" : $"; {Words.Count(left, "long MODEL")} not searched (use --long)");
         if (Changes.Count > 0)
             summary += $"; {Words.Count(Changes.Count, "verdict")} changed";
@@ -145,7 +147,9 @@ internal sealed class GateRun(
             options => Prove(source, options)
         );
         stored.UnionWith(proofs.Paths);
-        invariants += entry.Proved.Count;
+        var temporal = entry.Proved.Intersect(InvariantCertificate.PropertiesOf(source)).Count();
+        invariants += entry.Proved.Count - temporal;
+        properties += temporal;
         if (outputs.Files.Any(file => file.Name == InvariantCertificate.ScriptFile))
         {
             Find(

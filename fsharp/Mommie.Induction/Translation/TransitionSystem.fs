@@ -54,7 +54,7 @@ type Axiom =
         Premise: Premise option
     }
 
-/// What the report on a PROPERTY has to say, besides its duties.
+/// What the duties of a PROPERTY are made of, for its report and for comparison with the checker.
 type Eventuality =
     {
         Property: string
@@ -62,6 +62,8 @@ type Eventuality =
         Assumes: string list
         /// the transitions that it does not count on, with the reason
         Doubts: Approximation list
+        /// the others, each with its node and instance, and a formula that implies that this is due
+        Helpful: (Step * Term list * Term) list
         /// holds in each state in which nothing is due, if `Meaning.Held` is what is sure there
         AtRest: Term
         /// the symbols of that meaning, each with a pattern that has its slots

@@ -50,11 +50,13 @@ let private endingOf (verdict: Verdict) : Ending =
             ->
             Ending.OutOfWork
         | Obstacle.NotInductive
+        | Obstacle.Stalls _
         | Obstacle.Waiting _ -> Ending.Open
         | Obstacle.Untranslated
         | Obstacle.OutOfTime
         | Obstacle.Interrupted -> Ending.OutOfTime
         | Obstacle.NoInstanceFound
+        | Obstacle.OutsideRule _
         | Obstacle.Unsupported _ -> Ending.Refused
 
 /// CPU time for one attempt. Most take 30 ms, but a few written obligations need most of a minute to spend their budget of work.

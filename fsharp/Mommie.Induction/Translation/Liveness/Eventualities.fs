@@ -234,6 +234,7 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
                     | Error reason -> { Construct = $"{action.Step.Name.Value}: {reason}"; Span = action.Step.Span }
                     | Ok _ -> ()
             ]
+        Helpful = [ for action, due in dues -> action.Step, due.Instance, due.Formula ]
         AtRest = atRest
         Held = promises.Held
     }

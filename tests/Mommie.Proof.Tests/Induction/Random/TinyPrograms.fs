@@ -185,7 +185,6 @@ let private plain: Theme =
         Claims = List.replicate 10 "<claim>"
         Model = ""
         Proof = None
-        Pursued = []
     }
 
 let private voting: Theme =
