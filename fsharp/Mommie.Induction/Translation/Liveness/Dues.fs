@@ -28,19 +28,20 @@ type Due =
     member this.Formula: Term =
         conj (List.map (Triggers.matched this.Trigger.Named) this.Trigger.Matches @ [ this.Rest ])
 
-let private atCorrectNode (top: Env) (node: Node) (me: Var) (started: bool) : Env =
-    Steps.atNode top node me (Some started)
+let private atCorrectNode (top: Env) (node: Node) (me: Var) (started: bool option) : Env =
+    Steps.atNode top node me started
     |> assuming (Promises.isCorrect top.Program (variable me))
 
 /// Some node has yet to run its INIT.
 let ofInit (top: Env) (node: Node) : Term =
     let me = Var("me", Sort.Principal)
-    if node.Init.IsSome then exists [ me ] (conj (atCorrectNode top node me false).Path) else no
+    let isAt (started: bool option) : Term = conj (atCorrectNode top node me started).Path
+    if node.Init.IsSome then exists [ me ] (conj [ isAt None; neg (isAt (Some true)) ]) else no
 
 /// `top` reads what is sure. Where there is no symbol for the fired instances, they are disabled or may fire again.
 let ofAction (top: Env) (action: Action) : Due =
     let me, transition = Var("me", Sort.Principal), action.Transition
-    let trigger = Triggers.declare (atCorrectNode top action.Node me true) transition
+    let trigger = Triggers.declare (atCorrectNode top action.Node me (Some true)) transition
     let env = trigger.Named
     let instance = variable me :: [ for binder in instanceBinders transition -> termOf env.Locals[binder.Name] ]
 
