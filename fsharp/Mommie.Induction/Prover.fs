@@ -365,7 +365,8 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
 
     let refused =
         [
-            for property in written.Properties |> List.filter _.Monitor.IsSome -> Claim.Invariant property.Name, linearizable
+            for property in written.Properties |> List.filter _.Monitor.IsSome ->
+                Claim.Invariant property.Name, linearizable
             yield! Stalls.outsideRule written
         ]
         |> List.filter (fun (claim, _) -> List.contains claim request.Claims)
@@ -381,5 +382,7 @@ let prove (solver: ISolver) (written: Program) (request: Request) : Result =
     { result with
         Verdicts =
             result.Verdicts
-            @ [ for claim, obstacle in refused -> claim, Verdicts.undecided obstacle, TimeSpan.Zero ]
+            @ [
+                for claim, obstacle in refused -> claim, Verdicts.undecided obstacle, TimeSpan.Zero
+            ]
     }

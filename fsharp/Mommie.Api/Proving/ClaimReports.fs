@@ -283,7 +283,8 @@ let private stalls (options: ProveOptions) (subject: Subject) (failure: Outcome.
             "its left side may not last until the right side holds",
             $"In a proof file, name a condition that does last: PROPERTY {subject.Claim.Title} {{ WAITING ...; }}."
         | Some found when fails Claims.RankFailure found ->
-            "a transition that may fire for ever can undo its progress", $"Correct the RANK, or write {lemma} that excludes this step."
+            "a transition that may fire for ever can undo its progress",
+            $"Correct the RANK, or write {lemma} that excludes this step."
         | Some _ -> "an evaluation error may stop it", $"Correct the error, or write {lemma} that excludes it."
         | None ->
             $"it has unproved obligations{places (List.map fst failure.Open)}",
@@ -323,7 +324,8 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
         |> Diagnostic.withMend "Try another solver with --solver."
     | Outcome.Obstacle.Unsupported reason -> warning subject Mommie.Core.Semantics.Stances.RefusalCode reason
     | Outcome.Obstacle.OutsideRule reason ->
-        warning subject "MOM3220" reason |> Diagnostic.withMend "`mommie verify` checks it in each MODEL."
+        warning subject "MOM3220" reason
+        |> Diagnostic.withMend "`mommie verify` checks it in each MODEL."
     | Outcome.Obstacle.Stalls _ -> stalls options subject failure
 
 /// No `refuted` INVARIANT is suggested as a lemma.

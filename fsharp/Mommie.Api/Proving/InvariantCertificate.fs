@@ -80,7 +80,10 @@ type InvariantCertificate =
 
     /// The names of a program's temporal PROPERTYs.
     static member PropertiesOf(source: SourceText) : IReadOnlyList<string> =
-        (Load.program source).Written |> Option.toList |> List.collect propertiesOf |> Convert.strings
+        (Load.program source).Written
+        |> Option.toList
+        |> List.collect propertiesOf
+        |> Convert.strings
 
     /// What stands for the lemmas of a proof file in `IsCurrent`: its text, whatever the layout and the comments.
     static member LemmasOf(proof: SourceText) : string =

@@ -249,8 +249,7 @@ let private conclude
                 result.Cache
             else
                 null
-        Temporal =
-            propertyNames job.Typed |> List.except job.Typed.Pursued |> Convert.strings
+        Temporal = propertyNames job.Typed |> List.except job.Typed.Pursued |> Convert.strings
         Solver = $"{solver.Name} {solver.Version}"
         SecondSolver = second
         HasSecondSolver = asked.IsSome

@@ -78,7 +78,9 @@ let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (option
                 "MOM8016"
                 "lemma"
                 source.Path
-                (ProofAttempts.goalNames program @ propertyNames program @ [ Claims.NoErrorsName ])
+                (ProofAttempts.goalNames program
+                 @ propertyNames program
+                 @ [ Claims.NoErrorsName ])
                 options.Lemmas
         yield! Load.unknown "MOM8016" "PROPERTY" source.Path (propertyNames program) options.Properties
         yield! unknownStep source program options
@@ -89,7 +91,9 @@ let isPartial (job: Job) : bool = job.Options.Lemmas.Count > 0
 
 /// Whether all claims are asked for.
 let isEverything (job: Job) : bool =
-    job.Options.Invariants.Count = 0 && job.Options.Properties.Count = 0 && not (isPartial job)
+    job.Options.Invariants.Count = 0
+    && job.Options.Properties.Count = 0
+    && not (isPartial job)
 
 /// The claims that the options select.
 let requested (job: Job) : Claims.Claim list =

@@ -718,7 +718,9 @@ type Argument =
     }
 
     member this.Exprs: Expr list =
-        Option.toList this.Waiting @ List.map fst (Option.toList this.Rank) @ this.AtRest
+        Option.toList this.Waiting
+        @ List.map fst (Option.toList this.Rank)
+        @ this.AtRest
 
 /// What a proof file declares, besides the properties, variables and annotations that it adds to the program.
 type ProofParts =

@@ -51,7 +51,8 @@ let private labels (proof: ProofFile) : Tree.Name list =
         | Item.Node(_, additions, _, _) -> List.collect ofAddition additions
         | Item.Lemma(_, name, _, hints, _, _) -> name :: List.collect ofHint hints
         | Item.Property(name, argument, hints, _, _) ->
-            name :: List.collect snd (Option.toList argument.Rank) @ List.collect ofHint hints
+            name :: List.collect snd (Option.toList argument.Rank)
+            @ List.collect ofHint hints
 
     proof.Subject :: List.collect ofItem proof.Items
 

@@ -45,7 +45,9 @@ let invariantNames (program: Model.Tree.Program) : string list =
 
 /// The INVARIANTs, lemmas and loop invariants, and the pursued PROPERTYs.
 let goalNames (program: Model.Tree.Program) : string list =
-    invariantNames program @ List.map fst (Model.Proofs.loops program) @ program.Pursued
+    invariantNames program
+    @ List.map fst (Model.Proofs.loops program)
+    @ program.Pursued
 
 let private refutedClaims (job: Job) (refuted: Violations.Found list) : Claims.Claim list =
     job.Known @ (refuted |> List.map _.Refutes)

@@ -18,7 +18,8 @@ let private additions (symbol: Symbol, update: Update) : (Var list * Term) list 
     [
         if List.contains tuple (disjuncts update.Value) && not symbol.Meaning.IsFired then
             for added in List.except [ tuple ] (disjuncts update.Value) do
-                let effect = Templates.generalise isEarlier (forall update.Parameters (implies added tuple))
+                let effect =
+                    Templates.generalise isEarlier (forall update.Parameters (implies added tuple))
 
                 if Templates.isExpressible effect.Body then
                     effect.Holes, effect.Body
@@ -35,6 +36,8 @@ let lemmasOf (system: TransitionSystem) : Term list =
                 let isThis = disj (List.except [ fired.Body ] (disjuncts now))
 
                 for earlier, effect in List.collect additions step.Updates ->
-                    forall fired.Holes (implies fired.Body (exists (step.Parameters @ earlier) (conj [ isThis; effect ])))
+                    forall
+                        fired.Holes
+                        (implies fired.Body (exists (step.Parameters @ earlier) (conj [ isThis; effect ])))
     ]
     |> List.filter ((<>) yes)

@@ -153,7 +153,8 @@ let private loopFailures (label: string) (ground: GroundStep) : Duty list =
 let private breaches (point: Obligation) (ground: GroundStep) : Duty list =
     [
         for conjunct in conjuncts point.Condition do
-            for vars, violation in cases point.Variables (neg conjunct) -> Duty(ground, vars, violation, Some point, None)
+            for vars, violation in cases point.Variables (neg conjunct) ->
+                Duty(ground, vars, violation, Some point, None)
     ]
 
 [<Sealed>]
@@ -262,7 +263,8 @@ type Theory(lowered: Lowered<ForProver>) =
                             | Some index -> steps[index]
                             | None -> groundStep step
 
-                        ground.Closed, deferred (fun () -> points |> List.collect (fun (_, point) -> breaches point ground))
+                        ground.Closed,
+                        deferred (fun () -> points |> List.collect (fun (_, point) -> breaches point ground))
                 ]
         | Conjecture.Loop label when List.contains label loops ->
             Some(at _.Log.LoopChecks.Exists(fun loop -> loop.Label = label) (loopFailures label))

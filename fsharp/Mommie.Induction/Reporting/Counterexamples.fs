@@ -400,7 +400,9 @@ let private describe
         conjuncts formula |> List.exists (fun part -> description.Holds(neg part))
 
     {
-        Transition = duty.Step.Name |> Option.map (fun name -> if name = Claims.RestStep then "" else name)
+        Transition =
+            duty.Step.Name
+            |> Option.map (fun name -> if name = Claims.RestStep then "" else name)
         Span =
             duty.Obligation
             |> Option.fold (fun _ obligation -> obligation.Span) duty.Step.Span

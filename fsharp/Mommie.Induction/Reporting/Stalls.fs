@@ -9,7 +9,9 @@ open Mommie.Induction.TransitionSystem
 /// The pursued PROPERTYs that the rule does not apply to, with the reason.
 let outsideRule (program: Program) : (Claim * Obstacle) list =
     [
-        for property in program.Properties |> List.filter (fun p -> List.contains p.Name program.Pursued) do
+        for property in
+            program.Properties
+            |> List.filter (fun p -> List.contains p.Name program.Pursued) do
             match Eventualities.read program property with
             | Error reason -> Claim.Invariant property.Name, Obstacle.OutsideRule reason
             | Ok _ -> ()
@@ -20,9 +22,15 @@ let explained (system: TransitionSystem) (result: Result) : Result =
     let explain (claim: Claim) (verdict: Verdict) : Verdict =
         match verdict, system.Eventualities |> List.tryFind (fun found -> found.Property = claim.Title) with
         | Verdict.Undecided failure, Some found when failure.Obstacle.IsNotInductive ->
-            Verdict.Undecided { failure with Obstacle = Obstacle.Stalls found.Doubts }
+            Verdict.Undecided
+                { failure with
+                    Obstacle = Obstacle.Stalls found.Doubts
+                }
         | _ -> verdict
 
     { result with
-        Verdicts = [ for claim, verdict, time in result.Verdicts -> claim, explain claim verdict, time ]
+        Verdicts =
+            [
+                for claim, verdict, time in result.Verdicts -> claim, explain claim verdict, time
+            ]
     }

@@ -266,7 +266,11 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                     }
             |]
 
-        [ for quorum, _, _ as found in model.Quorums do if isOld quorum then bounded found ]
+        [
+            for quorum, _, _ as found in model.Quorums do
+                if isOld quorum then
+                    bounded found
+        ]
         |> List.groupBy (_.Quorum >> measureOf)
         |> List.collect (fun (measure, sets) ->
             Counting.violatedFacts effort depth (measure, sets) (membersBy measure) isNew)
@@ -385,7 +389,8 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
                 addAll (List.ofSeq model.Universals |> List.collect (violations model.Structure))
                 || addAll (countingFacts Counting.Effort.Common model)
             | AllCountingFacts -> addAll (countingFacts Counting.Effort.Full model) || addAll (inductions model)
-            | CountingAmong oldest -> addAll (countingAmong (fun term -> generations.Of term <= oldest) Counting.Effort.Full model)
+            | CountingAmong oldest ->
+                addAll (countingAmong (fun term -> generations.Of term <= oldest) Counting.Effort.Full model)
             | Facts find -> addAll [ for instance in List.filter isNew (find model) -> 0, instance ]
             | Preferences wishes -> prefer (wishes model)
 

@@ -118,7 +118,14 @@ let stateBy
                 | binders ->
                     let vars = [ for binder in binders -> Var(binder.Name, sortOf program binder.Type) ]
                     let parts = List.map variable vars
-                    exists vars (conj [ fired (node :: parts); equal x (construct (tupleOf (List.map (fun (v: Var) -> v.Sort) vars)) parts) ]))
+
+                    exists
+                        vars
+                        (conj
+                            [
+                                fired (node :: parts)
+                                equal x (construct (tupleOf (List.map (fun (v: Var) -> v.Sort) vars)) parts)
+                            ]))
         )
     | TSet item when symbol.Meaning.IsOutlasts ->
         Members(lambda "pair" (sortOf program item) (components program >> apply symbol))

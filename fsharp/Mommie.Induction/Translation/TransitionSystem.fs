@@ -117,7 +117,9 @@ let termsOf (system: TransitionSystem) : Term list =
         for invariant in system.Invariants -> invariant.Formula
         for invariant in Option.toList system.GhostTypes -> invariant.Formula
         for _, obligation in system.Invariants |> List.choose _.AtSteps |> List.concat do
-            yield! [ obligation.Path; obligation.Condition ] @ List.map variable obligation.Variables
+            yield!
+                [ obligation.Path; obligation.Condition ]
+                @ List.map variable obligation.Variables
         for step in system.Initial :: system.Steps do
             yield step.Guard
             yield step.Evidence

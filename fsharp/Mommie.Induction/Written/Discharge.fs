@@ -80,7 +80,9 @@ let private attempt
         =
         askInDetail
             session
-            { question (subjectWith facts) (resourcesOf task.StepName (task.Itself @ given) offered |> List.filter usable) with
+            { question
+                  (subjectWith facts)
+                  (resourcesOf task.StepName (task.Itself @ given) offered |> List.filter usable) with
                 Rounds = rounds
                 Assumed = facts
                 Prefix = Some prefix

@@ -50,7 +50,13 @@ internal sealed class Lenses(
             )
             .Concat(
                 outline
-                    .Where(s => s is { Kind: NameKind.Property, Detail: "INVARIANT" or "OVERRIDE INVARIANT" or "PROPERTY" or "OVERRIDE PROPERTY" })
+                    .Where(s =>
+                        s
+                            is {
+                                Kind: NameKind.Property,
+                                Detail: "INVARIANT" or "OVERRIDE INVARIANT" or "PROPERTY" or "OVERRIDE PROPERTY"
+                            }
+                    )
                     .Select(s => Lens(document.Lines.RangeOf(s.NameSpan), "prove", Prove, document.Uri, s.Name))
             )
             .ToList();

@@ -97,7 +97,8 @@ let prover: Respondent =
         | Feature.Start
         | Feature.GlobalBound
         | Feature.BoundOnStatements -> Supported "a proof covers all runs, and so those that a MODEL selects"
-        | Feature.Temporal -> Refused "a proof of an invariant says nothing about a PROPERTY, which has a rule of its own"
+        | Feature.Temporal ->
+            Refused "a proof of an invariant says nothing about a PROPERTY, which has a rule of its own"
         | Feature.StepClaims -> Supported "each step has an obligation, which may assume the invariants"
         | Feature.Monitors -> Supported "the claim is undecided, and changes no run"
         | Feature.PerRun RunBudget.UsedLies -> Supported "a proof covers all runs, and so those that a MODEL selects"

@@ -19,7 +19,12 @@ let private scopeOf (ctx: Context) (property: M.Property) : Scope =
             fst (Names.bind ctx name "a quantified name" bound.Type scope)
         | _ -> scope)
 
-let private rankOf (ctx: Context) (program: M.Program) (scope: Scope) (set: S.Expr, steps: S.Name list) : M.Expr * string list =
+let private rankOf
+    (ctx: Context)
+    (program: M.Program)
+    (scope: Scope)
+    (set: S.Expr, steps: S.Name list)
+    : M.Expr * string list =
     let typed = Expressions.infer ctx scope None set
     let known = program.Nodes |> List.collect _.Transitions |> List.map _.Name
 
@@ -33,13 +38,20 @@ let private rankOf (ctx: Context) (program: M.Program) (scope: Scope) (set: S.Ex
     typed, steps |> List.map _.Text
 
 /// `hints` checks the USING clauses of the goal with a given name.
-let ofFile (ctx: Context) (program: M.Program) (hints: string -> Hint list -> M.Hints) (proof: ProofFile) : M.Argument list =
+let ofFile
+    (ctx: Context)
+    (program: M.Program)
+    (hints: string -> Hint list -> M.Hints)
+    (proof: ProofFile)
+    : M.Argument list =
     let temporal = program.Properties |> List.filter (_.IsInvariant >> not)
     let seen = System.Collections.Generic.HashSet<string>()
 
     let typed (property: M.Property) (written: Argument) (using: Hint list) : M.Argument =
         let scope = scopeOf ctx property
-        let condition: S.Expr -> M.Expr = Expect.expectAs ctx (Expressions.infer ctx) scope TBool ""
+
+        let condition: S.Expr -> M.Expr =
+            Expect.expectAs ctx (Expressions.infer ctx) scope TBool ""
 
         {
             About = property.Name

@@ -9,7 +9,12 @@ open Mommie.Core.Typing.Symbols
 
 let private refracting (node: Node) : Transition list =
     node.Transitions
-    |> List.filter (fun t -> t.Named && t.On.IsNone && not (recurs t) && t.Name <> Proofs.Started && t.Name <> Proofs.History)
+    |> List.filter (fun t ->
+        t.Named
+        && t.On.IsNone
+        && not (recurs t)
+        && t.Name <> Proofs.Started
+        && t.Name <> Proofs.History)
 
 /// An instance is written like the emission of an OUTPUT.
 let private instanceOf (transition: Transition) : Expr =
@@ -45,7 +50,8 @@ let private isRead (program: Program) (node: Node) (name: string) : bool =
     not (node.Variables @ Proofs.shared program |> List.exists (fun v -> v.Name = name))
     && not (Outputs.isRecord node name)
     && (Walk.visited (fun v -> Walk.program v program) |> List.exists isOfNode
-        || Walk.visited (fun v -> Walk.node v node) |> List.exists (_.Node >> (=) (ExprNode.Variable name)))
+        || Walk.visited (fun v -> Walk.node v node)
+           |> List.exists (_.Node >> (=) (ExprNode.Variable name)))
 
 let private withVariable (node: Node) (transition: Transition) : Node =
     let name, instance = transition.Name, instanceOf transition
@@ -53,7 +59,9 @@ let private withVariable (node: Node) (transition: Transition) : Node =
     let statement (form: StatementNode) : Statement = { Node = form; Span = Span.none }
 
     let grown =
-        set (Binary(Mommie.Core.Syntax.Tree.BinaryOp.Union, set (ExprNode.Variable name), set (SetLiteral [ instance ])))
+        set (
+            Binary(Mommie.Core.Syntax.Tree.BinaryOp.Union, set (ExprNode.Variable name), set (SetLiteral [ instance ]))
+        )
 
     let variable: Variable =
         {
@@ -72,7 +80,11 @@ let private withVariable (node: Node) (transition: Transition) : Node =
         Variables = node.Variables @ [ variable ]
         Transitions =
             [
-                for t in node.Transitions -> if t.Name = name then { t with Body = note :: t.Body } else t
+                for t in node.Transitions ->
+                    if t.Name = name then
+                        { t with Body = note :: t.Body }
+                    else
+                        t
             ]
     }
 
@@ -90,5 +102,10 @@ let record (program: Program) : Program =
 
     { program with
         Nodes = [ for node in program.Nodes -> List.fold withVariable node (read node) ]
-        Proof = program.Proof |> Option.map (fun parts -> { parts with NodeGhosts = parts.NodeGhosts + added })
+        Proof =
+            program.Proof
+            |> Option.map (fun parts ->
+                { parts with
+                    NodeGhosts = parts.NodeGhosts + added
+                })
     }

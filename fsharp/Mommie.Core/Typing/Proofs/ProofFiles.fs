@@ -388,7 +388,10 @@ let private combine (reporter: Reporter) (written: S.Program) (program: M.Progra
 
     let ctx =
         { own with
-            Symbols = List.fold (declare reporter) visible proof.Items |> withStarted |> Firings.declare program
+            Symbols =
+                List.fold (declare reporter) visible proof.Items
+                |> withStarted
+                |> Firings.declare program
             Reporter = reporter
             Proving = Proving(Nodes = program.Nodes, IsProofFile = true)
         }

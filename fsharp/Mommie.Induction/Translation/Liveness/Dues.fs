@@ -26,7 +26,10 @@ type Due =
     member this.Variables: Var list = this.Me :: this.Trigger.Variables
 
     member this.Formula: Term =
-        conj (List.map (Triggers.matched this.Trigger.Named) this.Trigger.Matches @ [ this.Rest ])
+        conj (
+            List.map (Triggers.matched this.Trigger.Named) this.Trigger.Matches
+            @ [ this.Rest ]
+        )
 
 let private atCorrectNode (top: Env) (node: Node) (me: Var) (started: bool option) : Env =
     Steps.atNode top node me started
@@ -35,15 +38,27 @@ let private atCorrectNode (top: Env) (node: Node) (me: Var) (started: bool optio
 /// Some node has yet to run its INIT.
 let ofInit (top: Env) (node: Node) : Term =
     let me = Var("me", Sort.Principal)
-    let isAt (started: bool option) : Term = conj (atCorrectNode top node me started).Path
-    if node.Init.IsSome then exists [ me ] (conj [ isAt None; neg (isAt (Some true)) ]) else no
+
+    let isAt (started: bool option) : Term =
+        conj (atCorrectNode top node me started).Path
+
+    if node.Init.IsSome then
+        exists [ me ] (conj [ isAt None; neg (isAt (Some true)) ])
+    else
+        no
 
 /// `top` reads what is sure. Where there is no symbol for the fired instances, they are disabled or may fire again.
 let ofAction (top: Env) (action: Action) : Due =
     let me, transition = Var("me", Sort.Principal), action.Transition
-    let trigger = Triggers.declare (atCorrectNode top action.Node me (Some true)) transition
+
+    let trigger =
+        Triggers.declare (atCorrectNode top action.Node me (Some true)) transition
+
     let env = trigger.Named
-    let instance = variable me :: [ for binder in instanceBinders transition -> termOf env.Locals[binder.Name] ]
+
+    let instance =
+        variable me
+        :: [ for binder in instanceBinders transition -> termOf env.Locals[binder.Name] ]
 
     {
         Me = me
@@ -81,7 +96,11 @@ let private extremes (program: Program) (m: Patterns.Match) : Term list =
 
             for index, extreme in List.indexed (at (variable best)) do
                 for isWithin in [ atMost; (fun a b -> atMost b a) ] ->
-                    conj [ issuers.At(variable best); everyMember issuers (fun i -> isWithin (at i).[index] extreme) ]
+                    conj
+                        [
+                            issuers.At(variable best)
+                            everyMember issuers (fun i -> isWithin (at i).[index] extreme)
+                        ]
                     |> exists [ best ]
                     |> implies (isInhabited issuers)
     ]
@@ -90,8 +109,18 @@ let private extremes (program: Program) (m: Patterns.Match) : Term list =
 /// are therefore such a set and such maps, the rest of the trigger is required for all of them.
 let someInstance (due: Due) : Term =
     let env, matches = due.Trigger.Named, due.Trigger.Matches
-    let collections (m: Patterns.Match) : Var list = Option.toList m.Quorum @ List.ofSeq (Map.values m.Maps)
-    let counted (m: Patterns.Match) : Term = Triggers.matched env { m with Quorum = None; Maps = Map.empty }
+
+    let collections (m: Patterns.Match) : Var list =
+        Option.toList m.Quorum @ List.ofSeq (Map.values m.Maps)
+
+    let counted (m: Patterns.Match) : Term =
+        Triggers.matched
+            env
+            { m with
+                Quorum = None
+                Maps = Map.empty
+            }
+
     let bound, counts = List.collect collections matches, List.map counted matches
 
     let isSeparate (m: Patterns.Match) : bool =
@@ -104,7 +133,20 @@ let someInstance (due: Due) : Term =
     else
         let quorums = matches |> List.filter _.Quorum.IsSome
         let chosen = conj (List.map (Triggers.matched env) quorums)
-        let picks = due.Trigger.Chosen |> List.filter (fun pick -> not (mentions [ pick ] (conj (chosen :: counts))))
-        let dependent, fixedPart = List.partition (mentions (bound @ picks)) (conjuncts due.Rest)
+
+        let picks =
+            due.Trigger.Chosen
+            |> List.filter (fun pick -> not (mentions [ pick ] (conj (chosen :: counts))))
+
+        let dependent, fixedPart =
+            List.partition (mentions (bound @ picks)) (conjuncts due.Rest)
+
         let given = conj (chosen :: List.collect (extremes env.Program) quorums)
-        exists due.Variables (conj (counts @ fixedPart @ [ forall bound (implies given (exists picks (conj dependent))) ]))
+
+        exists
+            due.Variables
+            (conj (
+                counts
+                @ fixedPart
+                @ [ forall bound (implies given (exists picks (conj dependent))) ]
+            ))

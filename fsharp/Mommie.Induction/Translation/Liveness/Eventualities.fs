@@ -36,7 +36,8 @@ let read (program: Program) (property: Property) : Result<Qualifier list * Expr 
         | _ -> None
 
     match Features.usedBy (Features.ofProgram program) |> Seq.tryFind isOutsideRule, sides with
-    | Some feature, _ -> Error $"the rule for PROPERTYs does not cover {Features.name feature} ({snd (Features.describe feature)})"
+    | Some feature, _ ->
+        Error $"the rule for PROPERTYs does not cover {Features.name feature} ({snd (Features.describe feature)})"
     | _, Some(p, q) when not (isTemporal p || isTemporal q) ->
         if isConstant () then
             Ok(qualifiers, p, q)
@@ -56,17 +57,25 @@ let private guessedWaiting (program: Program) (p: Expr, q: Expr) : Expr =
         Walk.nodeStatements (program.FindNode role)
         |> List.forall (fun statement ->
             match statement.Node with
-            | Assign(target, { Node = Binary(op, _, { Node = IntLiteral _ }) }) when target = name -> op.IsAdd
+            | Assign(target,
+                     {
+                         Node = Binary(op, _, { Node = IntLiteral _ })
+                     }) when target = name -> op.IsAdd
             | Assign(target, _) -> target <> name
             | _ -> true)
 
     let rec widened (e: Expr) : Expr =
         match e.Node with
-        | Binary(op, a, b) when op.IsAnd -> { e with Node = Binary(op, widened a, widened b) }
+        | Binary(op, a, b) when op.IsAnd ->
+            { e with
+                Node = Binary(op, widened a, widened b)
+            }
         | Binary(op, ({ Node = NodeVariable(_, role, name) } as counter), ({ Node = IntLiteral _ } as value)) when
             op.IsEqual && onlyRises role name && not (Walk.exists (isRead name) q)
             ->
-            { e with Node = Binary(Mommie.Core.Syntax.Tree.BinaryOp.GreaterEqual, counter, value) }
+            { e with
+                Node = Binary(Mommie.Core.Syntax.Tree.BinaryOp.GreaterEqual, counter, value)
+            }
         | _ -> e
 
     widened p
@@ -83,22 +92,38 @@ type private Goal =
 
 /// The ways in which a step from a waiting state makes progress.
 let private progress (goal: Goal) (step: Step) : Term list =
-    [ after step goal.Reached; exists [ goal.Rank.Parameter ] (conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ]) ]
+    [
+        after step goal.Reached
+        exists [ goal.Rank.Parameter ] (conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ])
+    ]
 
 /// Implies that every firing of the instance makes progress, whatever else its trigger binds.
 let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
     let expanded (formula: Term) : Term =
         (step.Definitions, formula)
-        ||> List.foldBack (fun (name: Term, value: Term) -> if name.Op.IsVariable then substitute [ (name.Free.Head, value) ] else id)
+        ||> List.foldBack (fun (name: Term, value: Term) ->
+            if name.Op.IsVariable then
+                substitute [ (name.Free.Head, value) ]
+            else
+                id)
         |> substitute (List.zip (List.take due.Variables.Length step.Parameters) (List.map variable due.Variables))
 
     let isCertain (way: Term) : bool =
-        Triggers.isExact way && (List.except (goal.Names @ List.collect (fun (term: Term) -> term.Free) due.Instance) way.Free).IsEmpty
+        Triggers.isExact way
+        && (List.except (goal.Names @ List.collect (fun (term: Term) -> term.Free) due.Instance) way.Free).IsEmpty
 
-    progress goal step |> List.collect (expanded >> disjuncts) |> List.filter isCertain |> disj
+    progress goal step
+    |> List.collect (expanded >> disjuncts)
+    |> List.filter isCertain
+    |> disj
 
 /// The helpful instances of a transition, or why none is counted on. `endless` may fire for ever, and a ranking `IsNamed` it.
-let private helpful (top: Env) (property: Property, goal: Goal, named: string list) (endless: Action list) (action: Action) : Result<Dues.Due, string> =
+let private helpful
+    (top: Env)
+    (property: Property, goal: Goal, named: string list)
+    (endless: Action list)
+    (action: Action)
+    : Result<Dues.Due, string> =
     let transition = action.Transition
     let due = lazy Dues.ofAction top action
     let isNamed = List.contains transition.Name named
@@ -106,38 +131,70 @@ let private helpful (top: Env) (property: Property, goal: Goal, named: string li
     let disturbs (other: Action) : bool =
         other.Step.Updates
         |> List.exists (fun (symbol, _) ->
-            not (symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed) && List.contains symbol (symbolsOf due.Value.Formula))
+            not (symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed)
+            && List.contains symbol (symbolsOf due.Value.Formula))
 
     match transition.Delay with
-    | Some delay when not (List.contains delay.Duration property.Fair) -> Error $"{delay.Duration} is not listed after FAIR"
+    | Some delay when not (List.contains delay.Duration property.Fair) ->
+        Error $"{delay.Duration} is not listed after FAIR"
     | _ when List.contains action endless && not isNamed -> Error "it may fire for ever, and no RANK names it"
     | _ when not (Triggers.isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
     | _ when List.contains action endless ->
-        Ok { due.Value with Rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ] }
+        Ok
+            { due.Value with
+                Rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ]
+            }
     | _ ->
         match List.tryFind disturbs endless with
-        | Some other when not isNamed -> Error $"{other.Transition.Name} may disable it again and again, and no RANK names it"
+        | Some other when not isNamed ->
+            Error $"{other.Transition.Name} may disable it again and again, and no RANK names it"
         | _ -> Ok due.Value
 
-let private obligation (step: Step) (failure: string) (vars: Var list) (path: Term) (condition: Term) : Step * Obligation =
-    step, { Span = step.Span; Failure = failure; Variables = vars; Path = path; Condition = condition }
+let private obligation
+    (step: Step)
+    (failure: string)
+    (vars: Var list)
+    (path: Term)
+    (condition: Term)
+    : Step * Obligation =
+    step,
+    {
+        Span = step.Span
+        Failure = failure
+        Variables = vars
+        Path = path
+        Condition = condition
+    }
 
 /// RANK, at a step that may be taken for ever.
 let private ranked (goal: Goal) (dues: (Action * Dues.Due) list) (step: Step) : (Step * Obligation) list =
     [
         if affects step goal.Rank.Body then
             implies (conj [ goal.Waits; after step goal.Rank.Body; neg goal.Rank.Body ]) (after step goal.Reached)
-            |> obligation step (RankFailure + "the ranking gains a member") (goal.Rank.Parameter :: goal.Names) step.Guard
+            |> obligation
+                step
+                (RankFailure + "the ranking gains a member")
+                (goal.Rank.Parameter :: goal.Names)
+                step.Guard
         for action, due in dues do
             let formula = due.Formula
 
             if affects step formula then
                 implies (conj [ goal.Waits; formula ]) (disj (progress goal step @ [ after step formula ]))
-                |> obligation step $"{RankFailure}{action.Transition.Name} stops being helpful, without progress" (goal.Names @ due.Variables) step.Guard
+                |> obligation
+                    step
+                    $"{RankFailure}{action.Transition.Name} stops being helpful, without progress"
+                    (goal.Names @ due.Variables)
+                    step.Guard
     ]
 
 /// REST. Each condition of the proof file follows from the earlier ones, and all of them contradict waiting.
-let private resting (goal: Goal) (atRest: Term) (conditions: (string * Term) list) (step: Step) : (Step * Obligation) list =
+let private resting
+    (goal: Goal)
+    (atRest: Term)
+    (conditions: (string * Term) list)
+    (step: Step)
+    : (Step * Obligation) list =
     let all = conditions @ [ ("it still waits, and nothing is due", no) ]
 
     [
@@ -146,14 +203,31 @@ let private resting (goal: Goal) (atRest: Term) (conditions: (string * Term) lis
             obligation step (RestFailure + failure) goal.Names path (implies goal.Waits condition)
     ]
 
-let private translate (fresh: unit -> Env) (system: TransitionSystem) (property: Property) (qualifiers: Qualifier list, p: Expr, q: Expr) : Invariant * Eventuality =
+let private translate
+    (fresh: unit -> Env)
+    (system: TransitionSystem)
+    (property: Property)
+    (qualifiers: Qualifier list, p: Expr, q: Expr)
+    : Invariant * Eventuality =
     let program, env = system.Program, fresh ()
     let top = { fresh () with IsQuiet = true }
-    let argument = program.Proof |> Option.bind (_.Arguments >> List.tryFind (fun a -> a.About = property.Name))
+
+    let argument =
+        program.Proof
+        |> Option.bind (_.Arguments >> List.tryFind (fun a -> a.About = property.Name))
+
     let rank = argument |> Option.bind _.Rank
     let range = Expressions.rangeOf env qualifiers
-    let begun, reached = Expressions.formula range.Inner p, Expressions.formula range.Inner q
-    let lasting = argument |> Option.bind _.Waiting |> Option.defaultValue (guessedWaiting program (p, q)) |> Expressions.formula range.Inner
+
+    let begun, reached =
+        Expressions.formula range.Inner p, Expressions.formula range.Inner q
+
+    let lasting =
+        argument
+        |> Option.bind _.Waiting
+        |> Option.defaultValue (guessedWaiting program (p, q))
+        |> Expressions.formula range.Inner
+
     let waits = conj [ range.Condition; lasting; neg reached ]
     let waiting = assuming waits range.Inner
 
@@ -176,11 +250,24 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
     let judged =
         [
             for action in actions |> List.filter _.Transition.On.IsNone ->
-                action, helpful { top with Sure = Some promises.Sure } (property, goal, List.collect snd (Option.toList rank)) endless action
+                action,
+                helpful
+                    { top with Sure = Some promises.Sure }
+                    (property, goal, List.collect snd (Option.toList rank))
+                    endless
+                    action
         ]
 
-    let dues = judged |> List.choose (fun (action, due) -> Result.toOption due |> Option.map (fun found -> action, found))
-    let isDue = disj (List.map (Dues.ofInit top) program.Nodes @ List.map (snd >> Dues.someInstance) dues)
+    let dues =
+        judged
+        |> List.choose (fun (action, due) -> Result.toOption due |> Option.map (fun found -> action, found))
+
+    let isDue =
+        disj (
+            List.map (Dues.ofInit top) program.Nodes
+            @ List.map (snd >> Dues.someInstance) dues
+        )
+
     let atRest = conj (neg isDue :: promises.Facts())
 
     let conditions =
@@ -190,7 +277,12 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
         ]
 
     let still (name: string) : Step =
-        { system.Initial with Name = Some name; Span = property.Formula.Span; Updates = []; Log = Log(fun () -> 0) }
+        { system.Initial with
+            Name = Some name
+            Span = property.Formula.Span
+            Updates = []
+            Log = Log(fun () -> 0)
+        }
 
     let anyState = still ""
 
@@ -198,7 +290,13 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
         [
             for point in env.Log.Obligations -> anyState, point
             if lasting <> begun then
-                yield obligation anyState (WaitFailure + "the left side holds, but not WAITING") goal.Names range.Condition (disj [ neg begun; reached; lasting ])
+                yield
+                    obligation
+                        anyState
+                        (WaitFailure + "the left side holds, but not WAITING")
+                        goal.Names
+                        range.Condition
+                        (disj [ neg begun; reached; lasting ])
             for step in system.Initial :: system.Steps do
                 for point in step.Log.Obligations -> step, point
             for step in system.Steps |> List.filter (fun step -> affects step waits) ->
@@ -231,7 +329,11 @@ let private translate (fresh: unit -> Env) (system: TransitionSystem) (property:
             [
                 for action, due in judged do
                     match due with
-                    | Error reason -> { Construct = $"{action.Step.Name.Value}: {reason}"; Span = action.Step.Span }
+                    | Error reason ->
+                        {
+                            Construct = $"{action.Step.Name.Value}: {reason}"
+                            Span = action.Step.Span
+                        }
                     | Ok _ -> ()
             ]
         Helpful = [ for action, due in dues -> action.Step, due.Instance, due.Formula ]
@@ -245,7 +347,10 @@ let add (fresh: unit -> Env) (system: TransitionSystem) : TransitionSystem =
         [
             for property in system.Program.Properties do
                 if not property.IsInvariant && List.contains property.Name system.Program.Pursued then
-                    yield! read system.Program property |> Result.toList |> List.map (translate fresh system property)
+                    yield!
+                        read system.Program property
+                        |> Result.toList
+                        |> List.map (translate fresh system property)
         ]
 
     { system with

@@ -26,7 +26,9 @@ let actionsOf (system: TransitionSystem) : Action list =
                 {
                     Node = node
                     Transition = transition
-                    Step = system.Steps |> List.find (fun step -> step.Name = Some $"{node.Role}.{transition.Name}")
+                    Step =
+                        system.Steps
+                        |> List.find (fun step -> step.Name = Some $"{node.Role}.{transition.Name}")
                 }
     ]
 
@@ -34,8 +36,10 @@ let actionsOf (system: TransitionSystem) : Action list =
 let rec private entails (formula: Term) (goal: Term) : bool =
     formula = no
     || formula = goal
-    || formula.Op.IsAnd && conjuncts formula |> List.exists (fun part -> entails part goal)
-    || formula.Op.IsOr && disjuncts formula |> List.forall (fun part -> entails part goal)
+    || formula.Op.IsAnd
+       && conjuncts formula |> List.exists (fun part -> entails part goal)
+    || formula.Op.IsOr
+       && disjuncts formula |> List.forall (fun part -> entails part goal)
 
 /// A conjunct of the guard that each firing makes false, and that none of the `unbounded` makes true. A guard reads only the variables
 /// of its own node, so steps at other nodes leave the conjunct alone.
@@ -75,14 +79,20 @@ let rec private isFiniteSort (program: Program) (enclosing: Sort list) (sort: So
 
 /// The trigger matches finitely many honest statements in a run, and its FORs range over finitely many sets.
 let private hasFiniteSupply (top: Env) (unbounded: Action list) (action: Action) : bool =
-    let env = Steps.atNode (Triggers.blind top) action.Node (Var("me", Sort.Principal)) None
+    let env =
+        Steps.atNode (Triggers.blind top) action.Node (Var("me", Sort.Principal)) None
+
     let named = (Triggers.declare env action.Transition).Named
 
     let sources =
-        [ for pick in action.Transition.Picks -> (domainOf (Expressions.translate named pick.Source)).Body ]
+        [
+            for pick in action.Transition.Picks -> (domainOf (Expressions.translate named pick.Source)).Body
+        ]
 
     let read =
-        [ for pattern in action.Transition.When -> publishedSymbol top.Program pattern.Record ]
+        [
+            for pattern in action.Transition.When -> publishedSymbol top.Program pattern.Record
+        ]
         @ List.collect symbolsOf sources
 
     List.forall Triggers.isExact sources
@@ -100,7 +110,8 @@ let endless (top: Env) (actions: Action list) : Action list * bool =
         || not (recurs transition)
            && (instanceBinders transition
                |> List.forall (_.Type >> sortOf top.Program >> isFiniteSort top.Program [])
-               || (boundsLies || not (List.exists (Patterns.admitsLies top.Program) transition.When))
+               || (boundsLies
+                   || not (List.exists (Patterns.admitsLies top.Program) transition.When))
                   && hasFiniteSupply top unbounded action)
 
     let rec reduce (boundsLies: bool) (unbounded: Action list) : Action list =

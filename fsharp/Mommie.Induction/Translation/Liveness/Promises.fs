@@ -15,18 +15,34 @@ open Mommie.Induction.Triggers
 
 let isCorrect (program: Program) (principal: Term) : Term =
     let mayStop = program.Faults |> List.exists _.Kind.IsCrash
-    conj [ neg (isByzantine program TPrincipal principal); implies (truth mayStop) (neg (mayCrash principal)) ]
+
+    conj
+        [
+            neg (isByzantine program TPrincipal principal)
+            implies (truth mayStop) (neg (mayCrash principal))
+        ]
 
 /// Whether a set of principals depends on nothing but constants and ME.
 let private isFixed (e: Expr) : bool =
     Walk.all e
     |> Seq.forall (fun { Node = part } ->
-        part.IsRoleSet || part.IsConstant || part.IsBinary || part.IsSetLiteral || part.IsMe || part.IsNoOneSet)
+        part.IsRoleSet
+        || part.IsConstant
+        || part.IsBinary
+        || part.IsSetLiteral
+        || part.IsMe
+        || part.IsNoOneSet)
 
 /// The members of a fixed set at a node. Of any other set, none is certain.
 let private fixedAt (top: Env) (node: Term) (set: Expr) : Lambda =
     let sort = Sort.Set Sort.Principal
-    domainOf (if isFixed set then coerce sort (Expressions.translate { top with Me = node } set) else emptyOf sort)
+
+    domainOf (
+        if isFixed set then
+            coerce sort (Expressions.translate { top with Me = node } set)
+        else
+            emptyOf sort
+    )
 
 /// The auditors of a statement, as one node states them, include those that a pattern at another requires.
 let private audits (top: Env) (issuer: Term, given: AuditorSlot) (node: Term, required: AuditorSlot) : Term =
@@ -52,11 +68,15 @@ let rec private isMonotone (isPositive: bool) (term: Term) : bool =
     | _ -> isIndependent term
 
 /// A consequence that is exact.
-let private weakened (formula: Term) : Term = conj (List.filter isExact (conjuncts formula))
+let private weakened (formula: Term) : Term =
+    conj (List.filter isExact (conjuncts formula))
 
 /// A node at some earlier time, with a new variable for each of its variables.
 let private earlier (top: Env) (node: Node) (me: Term) : Var list * Env =
-    let vars = [ for declared in node.Variables -> Var(declared.Name, sortOf top.Program declared.Type) ]
+    let vars =
+        [
+            for declared in node.Variables -> Var(declared.Name, sortOf top.Program declared.Type)
+        ]
 
     vars,
     { blind top with
@@ -73,7 +93,12 @@ let private captured
     (also: Env -> Term)
     : Term =
     let vars, past = earlier top node issuer
-    let statement: Statement = { Node = PublishStatement publish; Span = publish.Span }
+
+    let statement: Statement =
+        {
+            Node = PublishStatement publish
+            Span = publish.Span
+        }
 
     let names =
         [
@@ -84,8 +109,12 @@ let private captured
         ]
         |> List.distinctBy _.Name
 
-    let env = binding [ for var in names -> var.Name, Scalar(variable var) ] { past with Locals = locals }
-    let given = components top.Program (Expressions.termAt env (Sort.Record publish.RecordType) publish.Record)
+    let env =
+        binding [ for var in names -> var.Name, Scalar(variable var) ] { past with Locals = locals }
+
+    let given =
+        components top.Program (Expressions.termAt env (Sort.Record publish.RecordType) publish.Record)
+
     let isSame = weakened (conj (List.map2 equal given fields))
     exists (vars @ names) (conj [ runsNode top.Program node.Role issuer; isSame; also env ])
 
@@ -93,7 +122,9 @@ let private captured
 let private sitesOf (program: Program) (record: string) : (Node * Transition option * Publish) list =
     [
         for node in program.Nodes do
-            for transition, body in (None, defaultArg node.Init []) :: [ for t in node.Transitions -> Some t, t.Body ] do
+            for transition, body in
+                (None, defaultArg node.Init [])
+                :: [ for t in node.Transitions -> Some t, t.Body ] do
                 for publish in publishesIn body do
                     if publish.RecordType = record then
                         node, transition, publish
@@ -103,7 +134,9 @@ let private sitesOf (program: Program) (record: string) : (Node * Transition opt
 let private copiesInto (node: Node) (name: string) : (Transition * Pattern) list option =
     let copies =
         [
-            for transition, body in (None, defaultArg node.Init []) :: [ for t in node.Transitions -> Some t, t.Body ] do
+            for transition, body in
+                (None, defaultArg node.Init [])
+                :: [ for t in node.Transitions -> Some t, t.Body ] do
                 for statement in Walk.statements body do
                     match statement.Node, transition with
                     | Assign(target, { Node = Local source }), Some t when target = name ->
@@ -114,7 +147,10 @@ let private copiesInto (node: Node) (name: string) : (Transition * Pattern) list
                     | _ -> ()
         ]
 
-    if List.contains None copies then None else Some(List.choose id copies)
+    if List.contains None copies then
+        None
+    else
+        Some(List.choose id copies)
 
 /// Whether a citation reads a name that it binds, other than its record in its WHERE.
 let private readsOwnNames (citation: Pattern) : bool =
@@ -126,10 +162,19 @@ let private readsOwnNames (citation: Pattern) : bool =
 
 /// The issuer is Byzantine, or has published the fields.
 let private isAvailable (program: Program) (record: string) (issuer: Term) (fields: Term list) : Term =
-    disj [ apply (publishedSymbol program record) (issuer :: fields); isByzantine program TPrincipal issuer ]
+    disj
+        [
+            apply (publishedSymbol program record) (issuer :: fields)
+            isByzantine program TPrincipal issuer
+        ]
 
 /// One of the relations `Meaning.Held`.
-type private Holding = { Symbol: Symbol; Role: string; Slots: Pattern }
+type private Holding =
+    {
+        Symbol: Symbol
+        Role: string
+        Slots: Pattern
+    }
 
 /// `top` is quiet. The `endless` transitions are those that may fire for ever.
 [<Sealed>]
@@ -151,22 +196,42 @@ type Promises(top: Env, endless: Transition list) =
     let isPlain (node: Node) (record: string) : bool =
         let all = ResizeArray<Pattern>()
         Walk.node { Walk.nothing with Pattern = all.Add } node
-        let count: Pattern seq -> int = Seq.filter (fun pattern -> pattern.Record = record) >> Seq.length
-        count all = count (List.collect _.When node.Transitions) && not (List.contains record cited)
+
+        let count: Pattern seq -> int =
+            Seq.filter (fun pattern -> pattern.Record = record) >> Seq.length
+
+        count all = count (List.collect _.When node.Transitions)
+        && not (List.contains record cited)
 
     let heldSymbol (role: string) (pattern: Pattern) : Symbol =
         let slotsOf (p: Pattern) = p.Record, p.Verifier, p.Auditor
 
-        match holdings |> Seq.tryFind (fun h -> h.Role = role && slotsOf h.Slots = slotsOf pattern) with
+        match
+            holdings
+            |> Seq.tryFind (fun h -> h.Role = role && slotsOf h.Slots = slotsOf pattern)
+        with
         | Some known -> known.Symbol
         | None ->
-            let parameters = Sort.Principal :: (publishedSymbol program pattern.Record).Parameters
-            let symbol = Symbol(Meaning.Held(role, pattern.Record, holdings.Count), parameters, Sort.Bool, [])
-            holdings.Add { Symbol = symbol; Role = role; Slots = pattern }
+            let parameters =
+                Sort.Principal :: (publishedSymbol program pattern.Record).Parameters
+
+            let symbol =
+                Symbol(Meaning.Held(role, pattern.Record, holdings.Count), parameters, Sort.Bool, [])
+
+            holdings.Add
+                {
+                    Symbol = symbol
+                    Role = role
+                    Slots = pattern
+                }
+
             symbol
 
     let held (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
-        if List.contains pattern.Record unsettled || not (List.forall isFixed (Walk.auditorExprs pattern.Auditor)) then
+        if
+            List.contains pattern.Record unsettled
+            || not (List.forall isFixed (Walk.auditorExprs pattern.Auditor))
+        then
             arbitrary env Sort.Bool
         else
             readsLies <- readsLies || Patterns.admitsLies program pattern
@@ -179,8 +244,13 @@ type Promises(top: Env, endless: Transition list) =
                 for node, _, publish in sitesOf program record do
                     for until in Option.toList publish.Until ->
                         captured top (node, publish, Map.empty) (issuer, fields) (fun env ->
-                            let isMatched = Expressions.formula { env with Sure = Some held } (Build.make TBool (Known until))
-                            if isExact isMatched && isMonotone true isMatched then isMatched else yes)
+                            let isMatched =
+                                Expressions.formula { env with Sure = Some held } (Build.make TBool (Known until))
+
+                            if isExact isMatched && isMonotone true isMatched then
+                                isMatched
+                            else
+                                yes)
             ]
 
     /// The issuer has published the fields with the node among the verifiers.
@@ -206,7 +276,10 @@ type Promises(top: Env, endless: Transition list) =
                 for _, _, publish in sitesOf program pattern.Record do
                     audits top (issuer, AllAuditors publish.Auditors) (node, pattern.Auditor)
                 // The node is CORRECT, so this differs only under an UNTIL.
-                if sitesOf program pattern.Record |> List.exists (fun (_, _, publish) -> publish.Until.IsSome) then
+                if
+                    sitesOf program pattern.Record
+                    |> List.exists (fun (_, _, publish) -> publish.Until.IsSome)
+                then
                     disj [ equal issuer node; lasts pattern.Record issuer fields ]
                 else
                     isCorrect program issuer
@@ -214,7 +287,11 @@ type Promises(top: Env, endless: Transition list) =
 
     /// The citer has used a match of a trigger's pattern, and so holds it with the auditors that this pattern requires. The receiver
     /// holds each of those statements that the citation passes on to it. `citing` is the environment of the PUBLISH.
-    let passedOn (holding: Holding, receiver: Term) (citing: Env, citation: Pattern) (trigger: Trigger, m: Patterns.Match) : Term =
+    let passedOn
+        (holding: Holding, receiver: Term)
+        (citing: Env, citation: Pattern)
+        (trigger: Trigger, m: Patterns.Match)
+        : Term =
         let used, citer = m.Pattern, citing.Me
 
         let arrives (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
@@ -223,7 +300,11 @@ type Promises(top: Env, endless: Transition list) =
                     [
                         truth (citation.Verifier.IsAnyVerifier || used.Verifier.IsVerifierMe)
                         audits top (citer, used.Auditor) (citer, citation.Auditor)
-                        audits top (citer, used.Auditor) (receiver, AllAuditors(Build.make (TSet TPrincipal) (SetLiteral [ Build.make TPrincipal Me ])))
+                        audits
+                            top
+                            (citer, used.Auditor)
+                            (receiver,
+                             AllAuditors(Build.make (TSet TPrincipal) (SetLiteral [ Build.make TPrincipal Me ])))
                         audits top (citer, used.Auditor) (receiver, holding.Slots.Auditor)
                         distinct [ receiver; citer ]
                         distinct [ receiver; issuer ]
@@ -231,19 +312,35 @@ type Promises(top: Env, endless: Transition list) =
                     ]
 
             if obj.ReferenceEquals(pattern, used) then
-                conj [ isAvailable program used.Record issuer fields; implies isCited (apply holding.Symbol (receiver :: issuer :: fields)) ]
+                conj
+                    [
+                        isAvailable program used.Record issuer fields
+                        implies isCited (apply holding.Symbol (receiver :: issuer :: fields))
+                    ]
             else
                 arbitrary env Sort.Bool
 
         if used.Record = citation.Record then
-            weakened (matched { trigger.Named with Sure = Some arrives } m)
+            weakened (
+                matched
+                    { trigger.Named with
+                        Sure = Some arrives
+                    }
+                    m
+            )
         else
             yes
 
     /// A variable that the citation reads has its initial value, or is a record that some trigger has used.
-    let remembered (holding: Holding, receiver: Term) (node: Node) (citing: Env, citation: Pattern) (declared: Variable) : Term =
+    let remembered
+        (holding: Holding, receiver: Term)
+        (node: Node)
+        (citing: Env, citation: Pattern)
+        (declared: Variable)
+        : Term =
         let isRead =
-            Walk.patternExprs citation |> List.exists (Walk.exists (_.Node >> (=) (ExprNode.Variable declared.Name)))
+            Walk.patternExprs citation
+            |> List.exists (Walk.exists (_.Node >> (=) (ExprNode.Variable declared.Name)))
 
         let isValue (value: Value) : Term =
             weakened (Operators.compareEqual citing.Variables[declared.Name] value)
@@ -251,18 +348,31 @@ type Promises(top: Env, endless: Transition list) =
         let copiedBy (transition: Transition, pattern: Pattern) : Term =
             let vars, past = earlier top node citing.Me
             let trigger = declare past transition
-            let m = trigger.Matches |> List.find (fun m -> obj.ReferenceEquals(m.Pattern, pattern))
 
-            conj [ isValue trigger.Named.Locals[pattern.Binder.Value.Name]; passedOn (holding, receiver) (citing, citation) (trigger, m) ]
+            let m =
+                trigger.Matches |> List.find (fun m -> obj.ReferenceEquals(m.Pattern, pattern))
+
+            conj
+                [
+                    isValue trigger.Named.Locals[pattern.Binder.Value.Name]
+                    passedOn (holding, receiver) (citing, citation) (trigger, m)
+                ]
             |> exists (vars @ trigger.Variables)
 
         match copiesInto node declared.Name with
         | Some copies when isRead ->
-            disj (isValue (Expressions.translate { citing with Variables = Map.empty } declared.Initial) :: List.map copiedBy copies)
+            disj (
+                isValue (Expressions.translate { citing with Variables = Map.empty } declared.Initial)
+                :: List.map copiedBy copies
+            )
         | _ -> yes
 
     /// What the receiver holds if this PUBLISH was the last that cited anything for the carrier.
-    let citedAt (holding: Holding, receiver: Term) (citer: Term, fields: Term list) (node: Node, transition: Transition option, publish: Publish) : Term =
+    let citedAt
+        (holding: Holding, receiver: Term)
+        (citer: Term, fields: Term list)
+        (node: Node, transition: Transition option, publish: Publish)
+        : Term =
         let vars, past = earlier top node citer
         let triggers = List.map (declare past) (Option.toList transition)
         let locals = triggers |> List.fold (fun _ trigger -> trigger.Named.Locals) Map.empty
@@ -277,23 +387,40 @@ type Promises(top: Env, endless: Transition list) =
                 ]
             | _ -> []
 
-        captured top (node, publish, locals) (citer, fields) (fun env -> conj (List.collect (evidence env) publish.Citing))
+        captured top (node, publish, locals) (citer, fields) (fun env ->
+            conj (List.collect (evidence env) publish.Citing))
         |> exists (vars @ List.collect (fun (trigger: Trigger) -> trigger.Variables) triggers)
 
     let forEachStatement (holding: Holding) (record: string) (fact: Term -> Term -> Term list -> Term) : Term =
         let node, issuer = Var("n", Sort.Principal), Var("i", Sort.Principal)
-        let fields = [ for field in program.FieldsOf record -> Var(field.Name, sortOf program field.Type) ]
-        let isRunning = conj [ runsNode program holding.Role (variable node); isCorrect program (variable node) ]
-        forall (node :: issuer :: fields) (implies isRunning (fact (variable node) (variable issuer) (List.map variable fields)))
+
+        let fields =
+            [
+                for field in program.FieldsOf record -> Var(field.Name, sortOf program field.Type)
+            ]
+
+        let isRunning =
+            conj
+                [
+                    runsNode program holding.Role (variable node)
+                    isCorrect program (variable node)
+                ]
+
+        forall
+            (node :: issuer :: fields)
+            (implies isRunning (fact (variable node) (variable issuer) (List.map variable fields)))
 
     let factsAbout (holding: Holding) : Term list =
         let record = holding.Slots.Record
-        let holds (node: Term) (issuer: Term) (fields: Term list) : Term = apply holding.Symbol (node :: issuer :: fields)
+
+        let holds (node: Term) (issuer: Term) (fields: Term list) : Term =
+            apply holding.Symbol (node :: issuer :: fields)
 
         let isCarrier (carrier: string) : bool =
             not (List.contains carrier unsettled || isCarrier program carrier)
             && sitesOf program carrier
-               |> List.exists (fun (_, _, publish) -> Walk.citedPatterns publish |> List.exists (fun p -> p.Record = record))
+               |> List.exists (fun (_, _, publish) ->
+                   Walk.citedPatterns publish |> List.exists (fun p -> p.Record = record))
 
         [
             forEachStatement holding record (fun n i x -> implies (promised holding.Slots n i x) (holds n i x))

@@ -26,9 +26,12 @@ type Trigger =
 
 let declare (env: Env) (transition: Transition) : Trigger =
     let binders =
-        List.collect snd (Option.toList transition.On) @ [ for pick in transition.Picks -> pick.Binder ]
+        List.collect snd (Option.toList transition.On)
+        @ [ for pick in transition.Picks -> pick.Binder ]
 
-    let chosen = [ for binder in binders -> Var(binder.Name, sortOf env.Program binder.Type) ]
+    let chosen =
+        [ for binder in binders -> Var(binder.Name, sortOf env.Program binder.Type) ]
+
     let matches = List.map (Patterns.declare env.Program) transition.When
 
     let locals =
@@ -43,7 +46,9 @@ let declare (env: Env) (transition: Transition) : Trigger =
 
 /// The pattern has this match.
 let matched (env: Env) (m: Patterns.Match) : Term =
-    let found = Patterns.conditions Expressions.translate env Patterns.Source.Available false m
+    let found =
+        Patterns.conditions Expressions.translate env Patterns.Source.Available false m
+
     conj [ found.Statements; found.Equalities ]
 
 /// Whether the state and the free variables determine the term, whatever the application does.

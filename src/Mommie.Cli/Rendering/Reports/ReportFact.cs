@@ -45,7 +45,10 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
                 "the absence of evaluation errors and failed ASSERTs; the proofs do not assume it"
             );
         if (induction.Temporal.Count > 0)
-            yield return new("not attempted", $"temporal properties: {string.Join(", ", induction.Temporal)}; select one with `prove --property`");
+            yield return new(
+                "not attempted",
+                $"temporal properties: {string.Join(", ", induction.Temporal)}; select one with `prove --property`"
+            );
         if (!induction.HasSecondSolver && induction.Claims.Any(c => c.Verdict == ProofVerdict.Proved))
             yield return new(
                 "unconfirmed",

@@ -33,7 +33,11 @@ let private heldVariable (symbol: Symbol, pattern: Pattern) : Variable =
     setVariable symbol.Name (TTuple [ TPrincipal; TRecord pattern.Record ])
 
 let private domainVariables: Variable list =
-    [ setVariable "integers" TInt; setVariable "quorums" (TSet TPrincipal); setVariable "maps" (TMap(TPrincipal, TInt)) ]
+    [
+        setVariable "integers" TInt
+        setVariable "quorums" (TSet TPrincipal)
+        setVariable "maps" (TMap(TPrincipal, TInt))
+    ]
 
 /// The generated programs have only the integers 0 and 1.
 let private domains (principals: Value list) : (string * Value) list =
@@ -41,10 +45,19 @@ let private domains (principals: Value list) : (string * Value) list =
 
     let maps =
         ([ [] ], principals)
-        ||> List.fold (fun found p -> found @ [ for entries in found do for i in integers -> (p, i) :: entries ])
+        ||> List.fold (fun found p ->
+            found
+            @ [
+                for entries in found do
+                    for i in integers -> (p, i) :: entries
+            ])
         |> List.map Value.map
 
-    [ "integers", Value.set integers; "quorums", Value.set (List.map domain maps); "maps", Value.set maps ]
+    [
+        "integers", Value.set integers
+        "quorums", Value.set (List.map domain maps)
+        "maps", Value.set maps
+    ]
 
 /// The machine of one PROPERTY in one MODEL of a program with one role, beside the prover's formulas.
 [<Sealed>]
@@ -55,7 +68,12 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
 
     let program =
         { system.Program with
-            Nodes = [ { node with Variables = node.Variables @ List.map heldVariable eventuality.Held @ domainVariables } ]
+            Nodes =
+                [
+                    { node with
+                        Variables = node.Variables @ List.map heldVariable eventuality.Held @ domainVariables
+                    }
+                ]
         }
 
     let rec stated (formula: Term) : Term =
@@ -65,12 +83,17 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
             | Op.Apply symbol, me :: issuer :: fields when symbol.Meaning.IsHeld ->
                 let held = eventuality.Held |> List.find (fst >> (=) symbol)
                 let sort = Sort.Record (snd held).Record
-                let record = construct (Vocabulary.constructorsOf program sort).Head (List.map stated fields)
+
+                let record =
+                    construct (Vocabulary.constructorsOf program sort).Head (List.map stated fields)
+
                 let pair = construct (tupleOf [ Sort.Principal; sort ]) [ issuer; record ]
                 Some(apply (Vocabulary.variableSymbol program node.Role (heldVariable held)) [ me; pair ])
             | _ -> None)
 
-    let compiler () : Evaluation.Compiler = Evaluation.Compiler(program, universe, false)
+    let compiler () : Evaluation.Compiler =
+        Evaluation.Compiler(program, universe, false)
+
     let atRest = Evaluation.Probe(compiler (), [], [| stated eventuality.AtRest |])
 
     let queries =
@@ -78,7 +101,10 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
             for step, instance, formula in eventuality.Helpful ->
                 let vars = instance |> List.collect _.Free |> List.distinct
                 let isDue = exists (List.except vars formula.Free) (stated formula)
-                step.Name.Value, Evaluation.Query(compiler (), vars, isDue), Evaluation.Probe(compiler (), vars, [| isDue |])
+
+                step.Name.Value,
+                Evaluation.Query(compiler (), vars, isDue),
+                Evaluation.Probe(compiler (), vars, [| isDue |])
         ]
 
     let auditorsAt (me: Value) (slot: AuditorSlot) : Value =
@@ -109,7 +135,8 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
             Variables =
                 Map
                     [
-                        for index, v in List.indexed instance.Plan.Node.Variables -> v.Name, state[instance.Base + index]
+                        for index, v in List.indexed instance.Plan.Node.Variables ->
+                            v.Name, state[instance.Base + index]
                         for symbol, pattern in eventuality.Held -> symbol.Name, sure state instance pattern
                         yield! domains (List.ofArray world.Principals)
                     ]
@@ -132,12 +159,22 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
                         MayCrash = state[Place.mayCrash]
                         Pure = fun _ _ -> None
                     }
-                Nodes = [ for i in world.Instances do if not (isByzantine state i.Principal) then nodeState state i ]
+                Nodes =
+                    [
+                        for i in world.Instances do
+                            if not (isByzantine state i.Principal) then
+                                nodeState state i
+                    ]
                 Shared = Map.empty
                 Published =
                     [
                         for place in world.PublishedAt.Values do
-                            for s in state[place].Items -> { Issuer = Pool.issuer s; Verifiers = Pool.verifiers s; Record = Pool.record s }
+                            for s in state[place].Items ->
+                                {
+                                    Issuer = Pool.issuer s
+                                    Verifiers = Pool.verifiers s
+                                    Record = Pool.record s
+                                }
                     ]
             }
 
@@ -149,7 +186,14 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
     /// The successors, of which the program has no failing one.
     member _.Next(state: State) : State list =
         let found = List<State>()
-        machine.Successors(state, fun _ next failure -> if failure.IsNone then found.Add(Array.copy next))
+
+        machine.Successors(
+            state,
+            fun _ next failure ->
+                if failure.IsNone then
+                    found.Add(Array.copy next)
+        )
+
         List.ofSeq found
 
     /// What the prover gets wrong in the state.
@@ -164,14 +208,27 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
                     probe.At(structure, found.Values)
                     probe.Value 0 = ValueSome 1L
 
-                let due = query.Solutions(structure, 1_000) |> List.filter isCertain |> List.map _.Values |> List.distinct
-                let transition = node.Transitions |> List.findIndex (fun t -> t.Name = StepNames.short name)
+                let due =
+                    query.Solutions(structure, 1_000)
+                    |> List.filter isCertain
+                    |> List.map _.Values
+                    |> List.distinct
+
+                let transition =
+                    node.Transitions |> List.findIndex (fun t -> t.Name = StepNames.short name)
+
                 this.Due <- this.Due + due.Length
 
                 for index, instance in Array.indexed world.Instances do
-                    let code = universe.Intern(sortName Sort.Principal, [| int64 instance.Principal.Hash |])
+                    let code =
+                        universe.Intern(sortName Sort.Principal, [| int64 instance.Principal.Hash |])
+
                     let here = owed |> Seq.filter (fun duty -> duty.Instance = index) |> List.ofSeq
-                    let firings = here |> List.filter (fun duty -> duty.Kind = Trace.StepKind.Transition && duty.Transition = transition)
+
+                    let firings =
+                        here
+                        |> List.filter (fun duty ->
+                            duty.Kind = Trace.StepKind.Transition && duty.Transition = transition)
 
                     if
                         (due |> List.filter (fun values -> values[0] = code)).Length > firings.Length
@@ -208,7 +265,9 @@ let compare (random: Random) (program: Program) (name: string) : Findings =
         |> Seq.unfold (fun state ->
             match comparison.Next state with
             | [] -> None
-            | next -> Some(List.randomChoiceWith random next) |> Option.map (fun chosen -> chosen, chosen))
+            | next ->
+                Some(List.randomChoiceWith random next)
+                |> Option.map (fun chosen -> chosen, chosen))
         |> Seq.append [ first ]
         |> Seq.truncate 60
         |> Seq.collect comparison.Objections
@@ -217,12 +276,24 @@ let compare (random: Random) (program: Program) (name: string) : Findings =
     let runs =
         [
             for model in program.Models do
-                let plan = ResolvedModel.planOf (ResolvedModel.Check.Property property) Plan.stateReductions program model
+                let plan =
+                    ResolvedModel.planOf (ResolvedModel.Check.Property property) Plan.stateReductions program model
 
                 for started in Result.toList (Start.start plan) do
                     let comparison, firsts = Comparison(started, system), List<State>()
-                    Start.initial started (List.concat (Result.toList (Start.placements started))) (Array.copy >> firsts.Add)
-                    let objections = [ for first in firsts do for _ in 1..3 do yield! walk comparison first ]
+
+                    Start.initial
+                        started
+                        (List.concat (Result.toList (Start.placements started)))
+                        (Array.copy >> firsts.Add)
+
+                    let objections =
+                        [
+                            for first in firsts do
+                                for _ in 1..3 do
+                                    yield! walk comparison first
+                        ]
+
                     comparison, [ for objection in objections -> $"MODEL {model.Name}: {objection}" ]
         ]
 

@@ -16,10 +16,14 @@ let pursuing (name: string) (program: Program) : Program = { program with Pursue
 
 /// The verdict of each MODEL. An evaluation error is a violation.
 let searched (program: Program) (name: string) : (string * Result.Verdict) list =
-    let options = { Result.defaults with MaxStates = Some 20_000L }
+    let options =
+        { Result.defaults with
+            MaxStates = Some 20_000L
+        }
 
     [
-        for model in program.Models -> model.Name, (Checker.check options program { model with Check = [ name ] }).Verdict
+        for model in program.Models ->
+            model.Name, (Checker.check options program { model with Check = [ name ] }).Verdict
     ]
 
 /// With lemmas from its proof file if it has one, and inferred ones otherwise.
@@ -33,5 +37,7 @@ let attempted (budget: TimeSpan) (program: Program) (name: string) : Verdict =
             Lemmas.Inferred(fun () -> snd (Refutation.quickScaled 5 CancellationToken.None pursued []))
 
     match Attempts.unexplained budget lemmas pursued (Refutation.Goal.Invariant name) with
-    | Verdict.Undecided { Obstacle = Obstacle.SolverFailed reason } -> failtest $"{name}: {reason}"
+    | Verdict.Undecided {
+                            Obstacle = Obstacle.SolverFailed reason
+                        } -> failtest $"{name}: {reason}"
     | verdict -> verdict

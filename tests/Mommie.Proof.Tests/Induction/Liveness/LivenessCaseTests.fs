@@ -37,7 +37,15 @@ let private case (name: string) : Test =
             let verdicts = List.map snd (Judges.searched alone property)
 
             if not (List.contains name infinite) then
-                Expect.equal verdicts [ if isRight then Result.Verdict.Holds else Result.Verdict.Violated ] $"{property} in the MODEL"
+                Expect.equal
+                    verdicts
+                    [
+                        if isRight then
+                            Result.Verdict.Holds
+                        else
+                            Result.Verdict.Violated
+                    ]
+                    $"{property} in the MODEL"
 
             Expect.equal (Judges.attempted ample program property).IsProved isRight $"{property} is proved"
     }
@@ -49,7 +57,9 @@ let private needsOf (text: string) : string =
 
 let private reasonOf (text: string) : string =
     match Judges.attempted ample (Support.program text) "Wrong" with
-    | Verdict.Undecided { Obstacle = Obstacle.OutsideRule reason } -> reason
+    | Verdict.Undecided {
+                            Obstacle = Obstacle.OutsideRule reason
+                        } -> reason
     | other -> failtest $"%A{other}"
 
 let private listener (faults: string) (trigger: string) (body: string) (property: string) : string =
@@ -77,7 +87,9 @@ let tests: Test =
                 case (nonNull (Path.GetFileNameWithoutExtension file))
 
             test "a proof needs that nothing is lost, and only those other assumptions that apply" {
-                let plain = needsOf (listener "" "WHEN [_, ME, NOONE] Note m" "last <- m.n;" finishes)
+                let plain =
+                    needsOf (listener "" "WHEN [_, ME, NOONE] Note m" "last <- m.n;" finishes)
+
                 Expect.stringContains plain "LOSSES" "losses"
 
                 for absent in [ "calls"; "lies"; "overflow" ] do
@@ -87,12 +99,15 @@ let tests: Test =
                 Expect.stringContains called "finitely many calls" "calls"
                 Expect.stringContains called "overflow in any step" "overflow"
 
-                let lying = listener "FAULTS { P BYZANTINE; }" "WHEN [_, ME, NOONE] Note m" "last <- m.n;" finishes
+                let lying =
+                    listener "FAULTS { P BYZANTINE; }" "WHEN [_, ME, NOONE] Note m" "last <- m.n;" finishes
+
                 Expect.stringContains (needsOf lying) "finitely many lies" "lies"
             }
 
             test "another formula or feature is undecided, with its reason" {
-                let stating (formula: string) : string = listener "" "ON poke()" "" ("Wrong : " + formula)
+                let stating (formula: string) : string =
+                    listener "" "ON poke()" "" ("Wrong : " + formula)
 
                 for text, reason in
                     [

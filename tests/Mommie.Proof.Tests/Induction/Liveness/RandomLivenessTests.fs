@@ -9,7 +9,12 @@ open Mommie.Testing
 open Mommie.Seeding
 
 /// What became of one PROPERTY. It holds if no MODEL leaves it undecided or violates it.
-type private Score = { IsRefuted: bool; Holds: bool; IsProved: bool }
+type private Score =
+    {
+        IsRefuted: bool
+        Holds: bool
+        IsProved: bool
+    }
 
 let private budget: TimeSpan = TimeSpan.FromSeconds 2.0
 
@@ -21,9 +26,18 @@ let private scores (text: string) (proof: string option) : Score list =
         for name in Judges.propertiesOf alone do
             let verdicts = List.map snd (Judges.searched alone name)
             let isRefuted = List.contains Result.Verdict.Violated verdicts
-            let isProved = programs |> List.exists (fun program -> (Judges.attempted budget program name).IsProved)
+
+            let isProved =
+                programs
+                |> List.exists (fun program -> (Judges.attempted budget program name).IsProved)
+
             Expect.isFalse (isRefuted && isProved) ($"{name} is proved, but violated:\n{text}" + defaultArg proof "")
-            { IsRefuted = isRefuted; Holds = List.forall ((=) Result.Verdict.Holds) verdicts; IsProved = isProved }
+
+            {
+                IsRefuted = isRefuted
+                Holds = List.forall ((=) Result.Verdict.Holds) verdicts
+                IsProved = isProved
+            }
     ]
 
 [<Tests>]
@@ -39,7 +53,10 @@ let tests: Test =
                         Expect.isEmpty found.Objections (String.concat "\n" (found.Objections @ [ text ]))
                         found)
 
-                let due, resting = List.sumBy (fun (f: DueOracle.Findings) -> f.Due) findings, List.sumBy (fun (f: DueOracle.Findings) -> f.Resting) findings
+                let due, resting =
+                    List.sumBy (fun (f: DueOracle.Findings) -> f.Due) findings,
+                    List.sumBy (fun (f: DueOracle.Findings) -> f.Resting) findings
+
                 printfn $"{findings.Length} programs: {due} due instances, {resting} states at rest"
 
                 if Seeds.AreFixed then
@@ -47,11 +64,18 @@ let tests: Test =
                     Expect.isGreaterThan resting 100 "states at rest"
             }
 
-            oracleTest Campaigns.Invariants Tier.integration "no refuted PROPERTY is proved, and half of those that hold are" {
-                let all = Draw.map 6 1 (fun seed -> RelayPrograms.generate seed ||> scores) |> List.concat
+            oracleTest
+                Campaigns.Invariants
+                Tier.integration
+                "no refuted PROPERTY is proved, and half of those that hold are" {
+                let all =
+                    Draw.map 6 1 (fun seed -> RelayPrograms.generate seed ||> scores) |> List.concat
+
                 let count (test: Score -> bool) : int = (List.filter test all).Length
                 let holding, proved = count _.Holds, count (fun s -> s.Holds && s.IsProved)
-                printfn $"{all.Length} PROPERTYs: {count _.IsRefuted} refuted, {holding} hold in the MODELs, {proved} of those proved"
+
+                printfn
+                    $"{all.Length} PROPERTYs: {count _.IsRefuted} refuted, {holding} hold in the MODELs, {proved} of those proved"
 
                 if Seeds.AreFixed then
                     Expect.isGreaterThan (count _.IsRefuted) 4 "refuted"

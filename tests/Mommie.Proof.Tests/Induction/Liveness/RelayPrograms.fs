@@ -5,14 +5,20 @@ open System
 open Mommie.Testing.Choices
 open Mommie.Proof.Tests.Induction.Choices
 
-let private sometimes (random: Random) (percent: int) (text: string) : string = if chance random percent then text else ""
+let private sometimes (random: Random) (percent: int) (text: string) : string =
+    if chance random percent then text else ""
 
 /// `usual` with this probability, and otherwise one of the others.
 let private mostly (random: Random) (percent: int) (usual: string) (others: string list) : string =
     if chance random percent then usual else pick random others
 
 /// Some programs cite, so that all their statements need auditors. Some have transitions that fire for ever.
-type private Style = { Stages: int; Cites: bool; Beats: bool }
+type private Style =
+    {
+        Stages: int
+        Cites: bool
+        Beats: bool
+    }
 
 let private slots (random: Random) (style: Style) : string =
     if style.Cites then
@@ -25,8 +31,11 @@ let private anyPattern (random: Random) (style: Style) : string =
 
 /// The patterns of a stage, the conjuncts of its WHERE, and the integers that its body may use.
 let private reading (random: Random) (style: Style) (record: string) : string * string list * string list =
-    let rest, size = slots random style, pick random [ "1"; "f + 1"; "COUNT(R) - f"; "COUNT(R)" ]
-    let field = sometimes random 15 (pick random [ " {{ v == n; }}"; " {{ v == 0; }}"; " {{ WHERE ISSUER != ME; }}" ])
+    let rest, size =
+        slots random style, pick random [ "1"; "f + 1"; "COUNT(R) - f"; "COUNT(R)" ]
+
+    let field =
+        sometimes random 15 (pick random [ " {{ v == n; }}"; " {{ v == 0; }}"; " {{ WHERE ISSUER != ME; }}" ])
 
     match random.Next 12 with
     | 0
@@ -40,16 +49,22 @@ let private reading (random: Random) (style: Style) (record: string) : string * 
     | 8 -> $"WHEN [R >= {size}, {rest}] {record} x{field}", [], [ "x.v" ]
     | 9 ->
         $"WHEN [q R >= {size}, {rest}] {record} {{{{ v == *vs; }}}} FOR Int m IN {{ vs[i] | i IN q }}",
-        [ pick random [ "(FORALL i IN q : vs[i] <= m)"; "(FORALL i IN q : vs[i] == m)"; "U IN q" ] ],
+        [
+            pick random [ "(FORALL i IN q : vs[i] <= m)"; "(FORALL i IN q : vs[i] == m)"; "U IN q" ]
+        ],
         [ "m" ]
     | 10 -> "", [ "KNOWN [" + pick random [ "_"; "U"; $"R >= {size}" ] + $", {rest}] {record}" ], []
     | _ -> $"WHEN [_, {rest}] {record} x ANDWHEN {anyPattern random style}", [], [ "x.v" ]
 
 let private publishing (random: Random) (style: Style) (stage: int) (values: string list) : string =
-    let verifiers = mostly random (if style.Cites then 40 else 75) "R" [ "V"; "W"; "{ V, W }"; "R MINUS { ME }"; "R MINUS { W }" ]
+    let verifiers =
+        mostly random (if style.Cites then 40 else 75) "R" [ "V"; "W"; "{ V, W }"; "R MINUS { ME }"; "R MINUS { W }" ]
 
     let auditors =
-        if style.Cites then mostly random 80 "R" [ "ANYONE"; "{ W }"; "NOONE" ] else mostly random 70 "NOONE" [ "R"; "R MINUS { ME }" ]
+        if style.Cites then
+            mostly random 80 "R" [ "ANYONE"; "{ W }"; "NOONE" ]
+        else
+            mostly random 70 "NOONE" [ "R"; "R MINUS { ME }" ]
 
     let until =
         pick
@@ -71,17 +86,28 @@ let private publishing (random: Random) (style: Style) (stage: int) (values: str
     + ";"
 
 let private transition (random: Random) (style: Style) (stage: int) : string =
-    let source = if chance random (if style.Cites then 45 else 90) then stage - 1 else random.Next stage
+    let source =
+        if chance random (if style.Cites then 45 else 90) then
+            stage - 1
+        else
+            random.Next stage
 
     let trigger, conditions, values =
-        if stage = 0 then sometimes random 30 "ON start()", [], [] else reading random style $"X{source}"
+        if stage = 0 then
+            sometimes random 30 "ON start()", [], []
+        else
+            reading random style $"X{source}"
 
     let conjuncts =
         [
-            if chance random 55 then $"!done{stage}"
-            if chance random (if stage = 0 then 50 else 12) then $"""ME == {if stage = 0 then "U" else "V"}"""
-            if chance random 8 then $"!KNOWN {anyPattern random style}"
-            if chance random 8 then pick random [ "n == 0"; "n == 1"; $"!done{random.Next(style.Stages + 1)}" ]
+            if chance random 55 then
+                $"!done{stage}"
+            if chance random (if stage = 0 then 50 else 12) then
+                $"""ME == {if stage = 0 then "U" else "V"}"""
+            if chance random 8 then
+                $"!KNOWN {anyPattern random style}"
+            if chance random 8 then
+                pick random [ "n == 0"; "n == 1"; $"!done{random.Next(style.Stages + 1)}" ]
             yield! conditions
         ]
 
@@ -101,13 +127,26 @@ let private transition (random: Random) (style: Style) (stage: int) : string =
             $"done{stage} <- TRUE;"
             sometimes random 8 $"done{random.Next(style.Stages + 1)} <- FALSE;"
             sometimes random 12 $"""n <- {pick random ("1 - n" :: "1" :: values)};"""
-            sometimes random (if style.Cites && source = 0 && values = [ "x.v" ] then 50 else 0) "last <- x;"
+            sometimes
+                random
+                (if style.Cites && source = 0 && values = [ "x.v" ] then
+                     50
+                 else
+                     0)
+                "last <- x;"
             if stage < style.Stages || chance random 30 then
                 publishing random style stage values
         ]
 
-    let guard = if conjuncts.IsEmpty then "" else "WHERE " + String.concat " && " conjuncts
-    $"  TRANSITION T{stage} {trigger} {guard} {delay}\n  @@{{ " + String.concat " " body + " @@}\n"
+    let guard =
+        if conjuncts.IsEmpty then
+            ""
+        else
+            "WHERE " + String.concat " && " conjuncts
+
+    $"  TRANSITION T{stage} {trigger} {guard} {delay}\n  @@{{ "
+    + String.concat " " body
+    + " @@}\n"
 
 let private property (random: Random) (style: Style) (index: int) : string =
     let goal = $"p.done{1 + random.Next style.Stages}"
@@ -129,15 +168,21 @@ let private property (random: Random) (style: Style) (index: int) : string =
         $"""{mostly random 80 "CORRECT" [ "HONEST" ]}({set})"""
 
     let premise = mostly random 50 "TRUE" [ "CORRECT(U)"; "CORRECT(U) && CORRECT(V)" ]
-    let origins, targets = pick random [ "R"; "{ U }"; "{ V }" ], pick random [ "R"; "R"; "{ V }"; "{ W }" ]
-    $"""PROPERTY P{index} {sometimes random 85 "FAIR tick"} : {premise} => FORALL o IN {among origins}, p IN {among targets} : {formula}""" + "\n"
+
+    let origins, targets =
+        pick random [ "R"; "{ U }"; "{ V }" ], pick random [ "R"; "R"; "{ V }"; "{ W }" ]
+
+    $"""PROPERTY P{index} {sometimes random 85 "FAIR tick"} : {premise} => FORALL o IN {among origins}, p IN {among targets} : {formula}"""
+    + "\n"
 
 /// A ranking for each PROPERTY, which may well be wrong, and what the firings leave behind.
 let private proof (random: Random) (style: Style) (properties: int) : string =
     let stages = [ 0 .. style.Stages ]
 
     let unpublished =
-        [ for k in stages -> $"{{ ({k}, r) | r IN HONEST(R), !(PUBLISHED [r, _, _] X{k}) }}" ]
+        [
+            for k in stages -> $"{{ ({k}, r) | r IN HONEST(R), !(PUBLISHED [r, _, _] X{k}) }}"
+        ]
 
     let undone = [ for k in stages -> $"{{ ({k}, r) | r IN HONEST(R), !r.done{k} }}" ]
 
@@ -147,7 +192,10 @@ let private proof (random: Random) (style: Style) (properties: int) : string =
             $"LEMMA Sent{k} : FORALL r IN HONEST(R) : r.done{k} => PUBLISHED [r, _, _] X{k}\n"
         for index in 0 .. properties - 1 do
             let rank = String.concat " UNION " (pick random [ unpublished; undone; undone ])
-            let named = several random (2 + random.Next style.Stages) [ for k in stages -> $"T{k}" ]
+
+            let named =
+                several random (2 + random.Next style.Stages) [ for k in stages -> $"T{k}" ]
+
             $"""PROPERTY P{index} {{ RANK {rank} BY {String.concat ", " named}; }}""" + "\n"
     ]
     |> String.concat ""
@@ -155,9 +203,18 @@ let private proof (random: Random) (style: Style) (properties: int) : string =
 /// A program with four PROPERTYs, and a proof file if it may never rest.
 let generate (seed: int) : string * string option =
     let random = Random seed
-    let style = { Stages = 1 + random.Next 3; Cites = chance random 35; Beats = chance random 25 }
+
+    let style =
+        {
+            Stages = 1 + random.Next 3
+            Cites = chance random 35
+            Beats = chance random 25
+        }
+
     let stages = [ 0 .. style.Stages ]
-    let faults = pick random [ ""; "FAULTS { R CRASH AT MOST f; }"; "FAULTS { R BYZANTINE AT MOST f; }" ]
+
+    let faults =
+        pick random [ ""; "FAULTS { R CRASH AT MOST f; }"; "FAULTS { R BYZANTINE AT MOST f; }" ]
 
     [
         $"PROGRAM Relay\nROLE Peer R;\nCONST Int f; CONST Peer U; CONST Peer V; CONST Peer W;\nASSUME f >= 0 && COUNT(R) > 2 * f;\n{faults}\n"
