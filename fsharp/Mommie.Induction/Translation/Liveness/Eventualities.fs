@@ -45,41 +45,6 @@ let read (program: Program) (property: Property) : Result<Qualifier list * Expr 
             Error "a FORALL or a premise outside its temporal operator reads the state, or has no exact translation"
     | _ -> Error "it is not `p LEADSTO q` or `EVENTUALLY q` of conditions on one state, under FORALLs and premises"
 
-/// The condition that is expected to last, if no proof file names one. A counter that only rises may pass the value that the left side
-/// asks for. WAIT checks the guess.
-let private guessedWaiting (program: Program) (p: Expr, q: Expr) : Expr =
-    let isRead (name: string) (e: Expr) : bool =
-        match e.Node with
-        | NodeVariable(_, _, read) -> read = name
-        | _ -> false
-
-    let onlyRises (role: string) (name: string) : bool =
-        Walk.nodeStatements (program.FindNode role)
-        |> List.forall (fun statement ->
-            match statement.Node with
-            | Assign(target,
-                     {
-                         Node = Binary(op, _, { Node = IntLiteral _ })
-                     }) when target = name -> op.IsAdd
-            | Assign(target, _) -> target <> name
-            | _ -> true)
-
-    let rec widened (e: Expr) : Expr =
-        match e.Node with
-        | Binary(op, a, b) when op.IsAnd ->
-            { e with
-                Node = Binary(op, widened a, widened b)
-            }
-        | Binary(op, ({ Node = NodeVariable(_, role, name) } as counter), ({ Node = IntLiteral _ } as value)) when
-            op.IsEqual && onlyRises role name && not (Walk.exists (isRead name) q)
-            ->
-            { e with
-                Node = Binary(Mommie.Core.Syntax.Tree.BinaryOp.GreaterEqual, counter, value)
-            }
-        | _ -> e
-
-    widened p
-
 /// A PROPERTY for any values of its quantified names.
 type private Goal =
     {
@@ -117,38 +82,18 @@ let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
     |> List.filter isCertain
     |> disj
 
-/// The helpful instances of a transition, or why none is counted on. `endless` may fire for ever, and a ranking `IsNamed` it.
-let private helpful
-    (top: Env)
-    (property: Property, goal: Goal, named: string list)
-    (endless: Action list)
-    (action: Action)
-    : Result<Dues.Due, string> =
-    let transition = action.Transition
+/// The helpful instances of a transition without ON, or why none is counted on.
+let private helpful (top: Env) (property: Property, goal: Goal) (endless: Action list) (action: Action) : Result<Dues.Due, string> =
     let due = lazy Dues.ofAction top action
-    let isNamed = List.contains transition.Name named
 
-    let disturbs (other: Action) : bool =
-        other.Step.Updates
-        |> List.exists (fun (symbol, _) ->
-            not (symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed)
-            && List.contains symbol (symbolsOf due.Value.Formula))
-
-    match transition.Delay with
-    | Some delay when not (List.contains delay.Duration property.Fair) ->
-        Error $"{delay.Duration} is not listed after FAIR"
-    | _ when List.contains action endless && not isNamed -> Error "it may fire for ever, and no RANK names it"
+    match action.Transition.Delay, Plans.objection top.Program property.Name endless action with
+    | Some delay, _ when not (List.contains delay.Duration property.Fair) -> Error $"{delay.Duration} is not listed after FAIR"
+    | _, Some reason -> Error reason
     | _ when not (Triggers.isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
     | _ when List.contains action endless ->
-        Ok
-            { due.Value with
-                Rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ]
-            }
-    | _ ->
-        match List.tryFind disturbs endless with
-        | Some other when not isNamed ->
-            Error $"{other.Transition.Name} may disable it again and again, and no RANK names it"
-        | _ -> Ok due.Value
+        let rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ]
+        Ok { due.Value with Rest = rest }
+    | _ -> Ok due.Value
 
 let private obligation
     (step: Step)
@@ -212,22 +157,13 @@ let private translate
     let program, env = system.Program, fresh ()
     let top = { fresh () with IsQuiet = true }
 
-    let argument =
-        program.Proof
-        |> Option.bind (_.Arguments >> List.tryFind (fun a -> a.About = property.Name))
-
-    let rank = argument |> Option.bind _.Rank
+    let argument = Plans.argumentFor program property.Name (p, q)
     let range = Expressions.rangeOf env qualifiers
 
     let begun, reached =
         Expressions.formula range.Inner p, Expressions.formula range.Inner q
 
-    let lasting =
-        argument
-        |> Option.bind _.Waiting
-        |> Option.defaultValue (guessedWaiting program (p, q))
-        |> Expressions.formula range.Inner
-
+    let lasting = Expressions.formula range.Inner (defaultArg argument.Waiting p)
     let waits = conj [ range.Condition; lasting; neg reached ]
     let waiting = assuming waits range.Inner
 
@@ -237,7 +173,7 @@ let private translate
             Waits = waits
             Reached = reached
             Rank =
-                rank
+                argument.Rank
                 |> Option.map (fst >> Expressions.translate waiting >> domainOf)
                 |> Option.filter (_.Body >> Triggers.isExact)
                 |> Option.defaultValue (lambda "x" Symbols.Sort.Bool (fun _ -> no))
@@ -248,15 +184,9 @@ let private translate
     let promises = Promises.Promises(top, endless |> List.map _.Transition)
 
     let judged =
-        [
-            for action in actions |> List.filter _.Transition.On.IsNone ->
-                action,
-                helpful
-                    { top with Sure = Some promises.Sure }
-                    (property, goal, List.collect snd (Option.toList rank))
-                    endless
-                    action
-        ]
+        actions
+        |> List.filter _.Transition.On.IsNone
+        |> List.map (fun action -> action, helpful { top with Sure = Some promises.Sure } (property, goal) endless action)
 
     let dues =
         judged
@@ -268,11 +198,11 @@ let private translate
             @ List.map (snd >> Dues.someInstance) dues
         )
 
-    let atRest = conj (neg isDue :: promises.Facts())
+    let atRest = conj (neg isDue :: Holdings.facts top promises 0)
 
     let conditions =
         [
-            for e in argument |> Option.fold (fun _ -> _.AtRest) [] ->
+            for e in argument.AtRest ->
                 $"`{Show.expr program e}` is false", Expressions.formula { waiting with IsQuiet = true } e
         ]
 
@@ -338,7 +268,7 @@ let private translate
             ]
         Helpful = [ for action, due in dues -> action.Step, due.Instance, due.Formula ]
         AtRest = atRest
-        Held = promises.Held
+        Held = [ for h in promises.Holdings -> h.Symbol, h.Slots ]
     }
 
 /// The system with those of the pursued PROPERTYs to which the rule applies.

@@ -45,7 +45,7 @@ let private fixedAt (top: Env) (node: Term) (set: Expr) : Lambda =
     )
 
 /// The auditors of a statement, as one node states them, include those that a pattern at another requires.
-let private audits (top: Env) (issuer: Term, given: AuditorSlot) (node: Term, required: AuditorSlot) : Term =
+let audits (top: Env) (issuer: Term, given: AuditorSlot) (node: Term, required: AuditorSlot) : Term =
     match given, required with
     | _, NoAuditor
     | (UniversallyAuditable | AllAuditors { Node = AnyoneSet }), _ -> yes
@@ -68,11 +68,11 @@ let rec private isMonotone (isPositive: bool) (term: Term) : bool =
     | _ -> isIndependent term
 
 /// A consequence that is exact.
-let private weakened (formula: Term) : Term =
+let weakened (formula: Term) : Term =
     conj (List.filter isExact (conjuncts formula))
 
 /// A node at some earlier time, with a new variable for each of its variables.
-let private earlier (top: Env) (node: Node) (me: Term) : Var list * Env =
+let earlier (top: Env) (node: Node) (me: Term) : Var list * Env =
     let vars =
         [
             for declared in node.Variables -> Var(declared.Name, sortOf top.Program declared.Type)
@@ -86,7 +86,7 @@ let private earlier (top: Env) (node: Node) (me: Term) : Var list * Env =
     }
 
 /// For some values of the variables, and of the names that `locals` lacks, the PUBLISH gives these fields and `also` holds.
-let private captured
+let captured
     (top: Env)
     (node: Node, publish: Publish, locals: Map<string, Value>)
     (issuer: Term, fields: Term list)
@@ -119,49 +119,17 @@ let private captured
     exists (vars @ names) (conj [ runsNode top.Program node.Role issuer; isSame; also env ])
 
 /// Each PUBLISH of a record, with its NODE and the transition that runs it. INIT is none.
-let private sitesOf (program: Program) (record: string) : (Node * Transition option * Publish) list =
+let sitesOf (program: Program) (record: string) : (Node * Transition option * Publish) list =
     [
         for node in program.Nodes do
-            for transition, body in
-                (None, defaultArg node.Init [])
-                :: [ for t in node.Transitions -> Some t, t.Body ] do
+            for transition, body in bodiesOf node do
                 for publish in publishesIn body do
                     if publish.RecordType = record then
                         node, transition, publish
     ]
 
-/// The transitions that assign a variable, each with the pattern whose record it assigns. None if something else is assigned.
-let private copiesInto (node: Node) (name: string) : (Transition * Pattern) list option =
-    let copies =
-        [
-            for transition, body in
-                (None, defaultArg node.Init [])
-                :: [ for t in node.Transitions -> Some t, t.Body ] do
-                for statement in Walk.statements body do
-                    match statement.Node, transition with
-                    | Assign(target, { Node = Local source }), Some t when target = name ->
-                        t.When
-                        |> List.tryFind (_.Binder >> Option.exists (fun binder -> binder.Name = source))
-                        |> Option.map (fun pattern -> t, pattern)
-                    | (Assign(target, _) | AssignAt(target, _, _)), _ when target = name -> None
-                    | _ -> ()
-        ]
-
-    if List.contains None copies then
-        None
-    else
-        Some(List.choose id copies)
-
-/// Whether a citation reads a name that it binds, other than its record in its WHERE.
-let private readsOwnNames (citation: Pattern) : bool =
-    let reads (exprs: Expr list) (binder: Binder) : bool =
-        exprs |> List.exists (Walk.exists (_.Node >> (=) (Local binder.Name)))
-
-    List.exists (reads (Walk.patternExprs { citation with Where = [] })) (patternBinders citation)
-    || List.exists (reads citation.Where) (patternBinders { citation with Binder = None })
-
 /// The issuer is Byzantine, or has published the fields.
-let private isAvailable (program: Program) (record: string) (issuer: Term) (fields: Term list) : Term =
+let isAvailable (program: Program) (record: string) (issuer: Term) (fields: Term list) : Term =
     disj
         [
             apply (publishedSymbol program record) (issuer :: fields)
@@ -169,7 +137,7 @@ let private isAvailable (program: Program) (record: string) (issuer: Term) (fiel
         ]
 
 /// One of the relations `Meaning.Held`.
-type private Holding =
+type Holding =
     {
         Symbol: Symbol
         Role: string
@@ -265,9 +233,6 @@ type Promises(top: Env, endless: Transition list) =
                         (fixedAt top issuer publish.Verifiers).At node
                 ]
 
-    let lasts (record: string) (issuer: Term) (fields: Term list) : Term =
-        conj [ isCorrect program issuer; neg (mayHaveEnded record issuer fields) ]
-
     /// Implies that the statement is sure at a CORRECT node, in a form that the pattern's slots admit.
     let promised (pattern: Pattern) (node: Term) (issuer: Term) (fields: Term list) : Term =
         conj
@@ -280,159 +245,10 @@ type Promises(top: Env, endless: Transition list) =
                     sitesOf program pattern.Record
                     |> List.exists (fun (_, _, publish) -> publish.Until.IsSome)
                 then
-                    disj [ equal issuer node; lasts pattern.Record issuer fields ]
+                    disj [ equal issuer node; conj [ isCorrect program issuer; neg (mayHaveEnded pattern.Record issuer fields) ] ]
                 else
                     isCorrect program issuer
             ]
-
-    /// The citer has used a match of a trigger's pattern, and so holds it with the auditors that this pattern requires. The receiver
-    /// holds each of those statements that the citation passes on to it. `citing` is the environment of the PUBLISH.
-    let passedOn
-        (holding: Holding, receiver: Term)
-        (citing: Env, citation: Pattern)
-        (trigger: Trigger, m: Patterns.Match)
-        : Term =
-        let used, citer = m.Pattern, citing.Me
-
-        let arrives (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
-            let isCited =
-                conj
-                    [
-                        truth (citation.Verifier.IsAnyVerifier || used.Verifier.IsVerifierMe)
-                        audits top (citer, used.Auditor) (citer, citation.Auditor)
-                        audits
-                            top
-                            (citer, used.Auditor)
-                            (receiver,
-                             AllAuditors(Build.make (TSet TPrincipal) (SetLiteral [ Build.make TPrincipal Me ])))
-                        audits top (citer, used.Auditor) (receiver, holding.Slots.Auditor)
-                        distinct [ receiver; citer ]
-                        distinct [ receiver; issuer ]
-                        Patterns.cites Expressions.translate citing citation issuer fields
-                    ]
-
-            if obj.ReferenceEquals(pattern, used) then
-                conj
-                    [
-                        isAvailable program used.Record issuer fields
-                        implies isCited (apply holding.Symbol (receiver :: issuer :: fields))
-                    ]
-            else
-                arbitrary env Sort.Bool
-
-        if used.Record = citation.Record then
-            weakened (
-                matched
-                    { trigger.Named with
-                        Sure = Some arrives
-                    }
-                    m
-            )
-        else
-            yes
-
-    /// A variable that the citation reads has its initial value, or is a record that some trigger has used.
-    let remembered
-        (holding: Holding, receiver: Term)
-        (node: Node)
-        (citing: Env, citation: Pattern)
-        (declared: Variable)
-        : Term =
-        let isRead =
-            Walk.patternExprs citation
-            |> List.exists (Walk.exists (_.Node >> (=) (ExprNode.Variable declared.Name)))
-
-        let isValue (value: Value) : Term =
-            weakened (Operators.compareEqual citing.Variables[declared.Name] value)
-
-        let copiedBy (transition: Transition, pattern: Pattern) : Term =
-            let vars, past = earlier top node citing.Me
-            let trigger = declare past transition
-
-            let m =
-                trigger.Matches |> List.find (fun m -> obj.ReferenceEquals(m.Pattern, pattern))
-
-            conj
-                [
-                    isValue trigger.Named.Locals[pattern.Binder.Value.Name]
-                    passedOn (holding, receiver) (citing, citation) (trigger, m)
-                ]
-            |> exists (vars @ trigger.Variables)
-
-        match copiesInto node declared.Name with
-        | Some copies when isRead ->
-            disj (
-                isValue (Expressions.translate { citing with Variables = Map.empty } declared.Initial)
-                :: List.map copiedBy copies
-            )
-        | _ -> yes
-
-    /// What the receiver holds if this PUBLISH was the last that cited anything for the carrier.
-    let citedAt
-        (holding: Holding, receiver: Term)
-        (citer: Term, fields: Term list)
-        (node: Node, transition: Transition option, publish: Publish)
-        : Term =
-        let vars, past = earlier top node citer
-        let triggers = List.map (declare past) (Option.toList transition)
-        let locals = triggers |> List.fold (fun _ trigger -> trigger.Named.Locals) Map.empty
-
-        let evidence (env: Env) (citation: Citation) : Term list =
-            match citation with
-            | CitePattern pattern when pattern.Record = holding.Slots.Record && not (readsOwnNames pattern) ->
-                [
-                    for trigger in triggers do
-                        for m in trigger.Matches -> passedOn (holding, receiver) (env, pattern) (trigger, m)
-                    yield! List.map (remembered (holding, receiver) node (env, pattern)) node.Variables
-                ]
-            | _ -> []
-
-        captured top (node, publish, locals) (citer, fields) (fun env ->
-            conj (List.collect (evidence env) publish.Citing))
-        |> exists (vars @ List.collect (fun (trigger: Trigger) -> trigger.Variables) triggers)
-
-    let forEachStatement (holding: Holding) (record: string) (fact: Term -> Term -> Term list -> Term) : Term =
-        let node, issuer = Var("n", Sort.Principal), Var("i", Sort.Principal)
-
-        let fields =
-            [
-                for field in program.FieldsOf record -> Var(field.Name, sortOf program field.Type)
-            ]
-
-        let isRunning =
-            conj
-                [
-                    runsNode program holding.Role (variable node)
-                    isCorrect program (variable node)
-                ]
-
-        forall
-            (node :: issuer :: fields)
-            (implies isRunning (fact (variable node) (variable issuer) (List.map variable fields)))
-
-    let factsAbout (holding: Holding) : Term list =
-        let record = holding.Slots.Record
-
-        let holds (node: Term) (issuer: Term) (fields: Term list) : Term =
-            apply holding.Symbol (node :: issuer :: fields)
-
-        let isCarrier (carrier: string) : bool =
-            not (List.contains carrier unsettled || isCarrier program carrier)
-            && sitesOf program carrier
-               |> List.exists (fun (_, _, publish) ->
-                   Walk.citedPatterns publish |> List.exists (fun p -> p.Record = record))
-
-        [
-            forEachStatement holding record (fun n i x -> implies (promised holding.Slots n i x) (holds n i x))
-            forEachStatement holding record (fun n i x -> implies (holds n i x) (isAvailable program record i x))
-            // A citation does not make its receiver a verifier.
-            if holding.Slots.Verifier.IsAnyVerifier then
-                for carrier in program.Records |> List.map _.Name |> List.filter isCarrier do
-                    forEachStatement holding carrier (fun n i x ->
-                        implies
-                            (conj [ reaches carrier n i x; lasts carrier i x ])
-                            (disj (List.map (citedAt (holding, n) (i, x)) (sitesOf program carrier))))
-        ]
 
     /// For `Env.Sure`, at a CORRECT node. It is exact, or a lower bound that occurs only positively.
     member _.Sure (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
@@ -444,18 +260,15 @@ type Promises(top: Env, endless: Transition list) =
         else
             held env pattern issuer fields
 
-    /// What is known of the relations that `Sure` has used. The facts about one may mention others.
-    member _.Facts() : Term list =
-        let rec from (index: int) : Term list =
-            if index < holdings.Count then
-                let facts = factsAbout holdings[index]
-                facts @ from (index + 1)
-            else
-                []
+    /// The relations so far. `Promised` and `IsKept` may add to them.
+    member _.Holdings: Holding list = List.ofSeq holdings
 
-        from 0
+    member _.Promised: Pattern -> Term -> Term -> Term list -> Term = promised
 
-    member _.Held: (Symbol * Pattern) list = [ for h in holdings -> h.Symbol, h.Slots ]
+    /// Implies that the issuer promises the statement to the node for ever, and stops publishing the type.
+    member _.IsKept (record: string) (node: Term) (issuer: Term) (fields: Term list) : Term =
+        let isSettled = truth (not (List.contains record unsettled))
+        conj [ isSettled; reaches record node issuer fields; isCorrect program issuer; neg (mayHaveEnded record issuer fields) ]
 
     /// Whether some relation may hold lies. Endless lies would keep it from settling.
     member _.ReadsLies: bool = readsLies

@@ -63,6 +63,10 @@ let blind (env: Env) : Env =
         Sure = Some(fun inner _ _ _ -> arbitrary inner Sort.Bool)
     }
 
+/// Each body with its transition. INIT has none.
+let bodiesOf (node: Node) : (Transition option * Statement list) list =
+    (None, defaultArg node.Init []) :: [ for t in node.Transitions -> Some t, t.Body ]
+
 /// The PUBLISHes of a body.
 let publishesIn (body: Statement list) : Publish list =
     [

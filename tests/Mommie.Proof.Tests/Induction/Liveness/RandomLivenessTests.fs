@@ -4,6 +4,7 @@ module Mommie.Proof.Tests.Induction.RandomLivenessTests
 open System
 open Expecto
 open Mommie.Checking
+open Mommie.Induction.Outcome
 open Mommie.Proof.Tests
 open Mommie.Testing
 open Mommie.Seeding
@@ -39,6 +40,18 @@ let private scores (text: string) (proof: string option) : Score list =
                 IsProved = isProved
             }
     ]
+
+/// Every program has a fair run, so a proof of this PROPERTY shows that something is taken to be due for ever. None if the rule does not
+/// cover the seed's program.
+let private provesFalsehood (seed: int) : bool option =
+    let never = "\nPROPERTY Never FAIR tick, tock : EVENTUALLY FALSE\n"
+
+    Random.Programs.typed (Random.Programs.generate seed + never)
+    |> Result.toOption
+    |> Option.bind (fun program ->
+        match Judges.attempted (TimeSpan.FromSeconds 0.3) program "Never" with
+        | Verdict.Undecided { Obstacle = Obstacle.OutsideRule _ } -> None
+        | verdict -> Some verdict.IsProved)
 
 [<Tests>]
 let tests: Test =
