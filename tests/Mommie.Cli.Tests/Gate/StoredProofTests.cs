@@ -54,6 +54,26 @@ public sealed class StoredProofTests : IDisposable
     }
 
     [Fact]
+    public void A_listed_property_is_rechecked_and_its_script_depends_on_its_formula()
+    {
+        const string Noted = "PROPERTY Noted : FORALL w IN W, m IN M : w.done LEADSTO w IN m.finished";
+        File.AppendAllText(Program, $"\n{Noted}\n");
+        List("Truthful", "Noted");
+        Green(Gate("--update"));
+        var outcome = Gate();
+        Green(outcome);
+        Assert.Contains("  PROPERTY Noted: proved, ", outcome.Output);
+        Assert.Contains("1 invariant proof, 1 liveness proof", outcome.Output);
+        Assert.Contains("; ==== PROPERTY Noted", File.ReadAllText(Script));
+
+        var text = File.ReadAllText(Program);
+        File.WriteAllText(Program, text.Replace("LEADSTO w IN m.finished", "LEADSTO m.finished != {}"));
+        Red(Gate(), "MOM8105");
+        File.WriteAllText(Program, text.Replace("w.done LEADSTO", "TRUE LEADSTO"));
+        Red(Gate(), "MOM8114: the stored lemmas no longer prove Noted");
+    }
+
+    [Fact]
     public void A_listed_invariant_is_rechecked_from_its_lemmas_and_never_inferred()
     {
         Assert.DoesNotContain("proved", File.ReadAllText(Manifest));

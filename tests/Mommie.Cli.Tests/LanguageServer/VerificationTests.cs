@@ -62,6 +62,18 @@ public sealed class VerificationTests
     }
 
     [Fact]
+    public async Task The_lens_of_a_property_proves_it()
+    {
+        await using var editor = await Editor.StartAsync();
+        const string uri = "file:///nowhere/Reports.mommie";
+        await editor.OpenAsync(uri, Programs.Reports("PROPERTY Noted : FORALL w IN W, m IN M : w.done LEADSTO w IN m.finished"));
+        var lens = Assert.Single((await editor.AskAboutAsync("textDocument/codeLens", uri))!.AsArray());
+        var said = (string?)await editor.AskAsync("workspace/executeCommand", lens!["command"]!.DeepClone());
+        Assert.StartsWith("Noted is proved for every size", said);
+        Assert.Contains("finitely many calls", said);
+    }
+
+    [Fact]
     public async Task A_check_marks_what_is_violated_with_the_run_that_leads_there()
     {
         await using var editor = await Editor.StartAsync();

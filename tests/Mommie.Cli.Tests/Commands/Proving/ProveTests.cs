@@ -194,6 +194,28 @@ public sealed class ProveTests : IDisposable
     }
 
     [Fact]
+    public void A_property_is_attempted_only_on_request()
+    {
+        var program = Save(
+            Programs.Truthful,
+            "PROPERTY Noted : FORALL w IN W, m IN M : w.done LEADSTO w IN m.finished",
+            "PROPERTY Hasty : FORALL w IN W : EVENTUALLY w.done"
+        );
+        var plain = Tool.Run("prove", program);
+        Assert.Equal(ExitCode.Ok, plain.Code);
+        Assert.Contains("temporal properties: Noted, Hasty; select one with `prove --property`", plain.Output);
+
+        var both = Tool.Run("prove", program, "--property", "Noted", "--property", "Hasty", "--format", "json");
+        Assert.Equal(ExitCode.Undecided, both.Code);
+        var report = JsonNode.Parse(both.Output)!;
+        Assert.Empty(report["invariants"]!.AsArray());
+        var claims = report["properties"]!.AsArray();
+        Assert.Equal(["proved", "undecided"], claims.Select(claim => (string?)claim!["verdict"]));
+        Assert.Equal("MOM3221", (string?)claims[1]!["code"]);
+        Assert.Equal(ExitCode.Ok, Tool.Run("prove", program, "--property", "Noted").Code);
+    }
+
+    [Fact]
     public void An_interruption_leaves_claims_undecided_and_writes_no_proof()
     {
         var world = new Terminal { Interrupted = new CancellationToken(canceled: true) };
@@ -206,6 +228,8 @@ public sealed class ProveTests : IDisposable
     [Theory]
     [InlineData("prove --invariant Trutful", "MOM8016: there is no INVARIANT 'Trutful'. Did you mean Truthful?")]
     [InlineData("prove --invariant Noted", "Noted is a temporal PROPERTY")]
+    [InlineData("prove --property Truthful", "MOM8016: there is no PROPERTY 'Truthful'")]
+    [InlineData("prove --property Noted --lemma Truthful", "--lemma and --property exclude each other")]
     [InlineData("prove --solver no-such-solver", "MOM3130")]
     [InlineData("prove --time-limit soon", "--time-limit expects a time")]
     [InlineData("verify --time-limit 1s", "--time-limit requires --prove")]
