@@ -135,6 +135,7 @@ public sealed partial class PageTests
         || page
             is "docs/proving.md"
                 or "docs/proof-files.md"
+                or "docs/liveness.md"
                 or "docs/commands.md"
                 or "docs/operating.md"
                 or "docs/deployment.md"

@@ -55,11 +55,17 @@ type private Goal =
         Rank: Lambda
     }
 
-/// The ways in which a step from a waiting state makes progress.
+/// The ways in which a step from a waiting state makes progress. That the end of a range leaves is a case which no solver would try.
 let private progress (goal: Goal) (step: Step) : Term list =
+    let item = goal.Rank.Parameter
+    let leaves = conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ]
+    let ends = conjuncts goal.Rank.Body |> List.filter _.Op.IsLessOrEqual |> Seq.collect _.Arguments
+
     [
         after step goal.Reached
-        exists [ goal.Rank.Parameter ] (conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ])
+        exists [ item ] leaves
+        for bound in Seq.filter (fun term -> item.Sort.IsInt && not (mentions [ item ] term)) ends do
+            substitute [ (item, bound) ] leaves
     ]
 
 /// Implies that every firing of the instance makes progress, whatever else its trigger binds.
