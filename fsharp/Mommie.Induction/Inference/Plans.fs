@@ -7,7 +7,8 @@ open Mommie.Induction.Terms
 open Mommie.Induction.Finiteness
 
 let private written (program: Program) (property: string) : Argument option =
-    program.Proof |> Option.bind (_.Arguments >> List.tryFind (fun argument -> argument.About = property))
+    program.Proof
+    |> Option.bind (_.Arguments >> List.tryFind (fun argument -> argument.About = property))
 
 /// The condition that is expected to last. A counter that only rises may pass the value that the left side asks for.
 let private guessedWaiting (program: Program) (p: Expr, q: Expr) : Expr =
@@ -47,20 +48,32 @@ let private guessedWaiting (program: Program) (p: Expr, q: Expr) : Expr =
 let argumentFor (program: Program) (property: string) (sides: Expr * Expr) : Argument =
     let given: Argument =
         written program property
-        |> Option.defaultValue { About = property; Waiting = None; Rank = None; AtRest = []; Using = [] }
+        |> Option.defaultValue
+            {
+                About = property
+                Waiting = None
+                Rank = None
+                AtRest = []
+                Using = []
+            }
 
-    { given with Waiting = given.Waiting |> Option.orElse (Some(guessedWaiting program sides)) }
+    { given with
+        Waiting = given.Waiting |> Option.orElse (Some(guessedWaiting program sides))
+    }
 
 /// Why the proof had better not count on a transition that no ranking names: its duties under RANK would probably stay open.
 let objection (program: Program) (property: string) (endless: Action list) (action: Action) : string option =
-    let named = written program property |> Option.bind _.Rank |> Option.fold (fun _ -> snd) []
+    let named =
+        written program property |> Option.bind _.Rank |> Option.fold (fun _ -> snd) []
+
     let read = lazy symbolsOf action.Step.Guard
 
     // More statements disable nothing that the prover counts on.
     let disturbs (other: Action) : bool =
         other.Step.Updates
         |> List.exists (fun (symbol, _) ->
-            not (symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed) && List.contains symbol read.Value)
+            not (symbol.Meaning.IsPublished || symbol.Meaning.IsAddressed)
+            && List.contains symbol read.Value)
 
     if List.contains action.Transition.Name named then
         None

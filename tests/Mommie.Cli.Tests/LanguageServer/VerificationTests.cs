@@ -66,7 +66,10 @@ public sealed class VerificationTests
     {
         await using var editor = await Editor.StartAsync();
         const string uri = "file:///nowhere/Reports.mommie";
-        await editor.OpenAsync(uri, Programs.Reports("PROPERTY Noted : FORALL w IN W, m IN M : w.done LEADSTO w IN m.finished"));
+        await editor.OpenAsync(
+            uri,
+            Programs.Reports("PROPERTY Noted : FORALL w IN W, m IN M : w.done LEADSTO w IN m.finished")
+        );
         var lens = Assert.Single((await editor.AskAboutAsync("textDocument/codeLens", uri))!.AsArray());
         var said = (string?)await editor.AskAsync("workspace/executeCommand", lens!["command"]!.DeepClone());
         Assert.StartsWith("Noted is proved for every size", said);

@@ -59,7 +59,11 @@ type private Goal =
 let private progress (goal: Goal) (step: Step) : Term list =
     let item = goal.Rank.Parameter
     let leaves = conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ]
-    let ends = conjuncts goal.Rank.Body |> List.filter _.Op.IsLessOrEqual |> Seq.collect _.Arguments
+
+    let ends =
+        conjuncts goal.Rank.Body
+        |> List.filter _.Op.IsLessOrEqual
+        |> Seq.collect _.Arguments
 
     [
         after step goal.Reached
@@ -89,11 +93,17 @@ let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
     |> disj
 
 /// The helpful instances of a transition without ON, or why none is counted on.
-let private helpful (top: Env) (property: Property, goal: Goal) (endless: Action list) (action: Action) : Result<Dues.Due, string> =
+let private helpful
+    (top: Env)
+    (property: Property, goal: Goal)
+    (endless: Action list)
+    (action: Action)
+    : Result<Dues.Due, string> =
     let due = lazy Dues.ofAction top action
 
     match action.Transition.Delay, Plans.objection top.Program property.Name endless action with
-    | Some delay, _ when not (List.contains delay.Duration property.Fair) -> Error $"{delay.Duration} is not listed after FAIR"
+    | Some delay, _ when not (List.contains delay.Duration property.Fair) ->
+        Error $"{delay.Duration} is not listed after FAIR"
     | _, Some reason -> Error reason
     | _ when not (Triggers.isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
     | _ when List.contains action endless ->
@@ -192,7 +202,8 @@ let private translate
     let judged =
         actions
         |> List.filter _.Transition.On.IsNone
-        |> List.map (fun action -> action, helpful { top with Sure = Some promises.Sure } (property, goal) endless action)
+        |> List.map (fun action ->
+            action, helpful { top with Sure = Some promises.Sure } (property, goal) endless action)
 
     let dues =
         judged

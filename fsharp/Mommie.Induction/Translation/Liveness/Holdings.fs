@@ -43,9 +43,16 @@ let private readsOwnNames (citation: Pattern) : bool =
 
 /// The citer has used a match of a trigger's pattern, and so holds it with the auditors that this pattern requires. The receiver holds
 /// each of those statements that the citation passes on to it. `citing` is the environment of the PUBLISH.
-let private passedOn (holding: Holding, receiver: Term) (citing: Env, citation: Pattern) (named: Env) (m: Patterns.Match) : Term =
+let private passedOn
+    (holding: Holding, receiver: Term)
+    (citing: Env, citation: Pattern)
+    (named: Env)
+    (m: Patterns.Match)
+    : Term =
     let used, citer = m.Pattern, citing.Me
-    let itself = AllAuditors(Build.make (TSet TPrincipal) (SetLiteral [ Build.make TPrincipal Me ]))
+
+    let itself =
+        AllAuditors(Build.make (TSet TPrincipal) (SetLiteral [ Build.make TPrincipal Me ]))
 
     let arrives (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
         let isCited =
@@ -56,19 +63,36 @@ let private passedOn (holding: Holding, receiver: Term) (citing: Env, citation: 
 
         if obj.ReferenceEquals(pattern, used) then
             let isHeld = apply holding.Symbol (receiver :: issuer :: fields)
-            conj [ isAvailable env.Program used.Record issuer fields; implies (conj isCited) isHeld ]
+
+            conj
+                [
+                    isAvailable env.Program used.Record issuer fields
+                    implies (conj isCited) isHeld
+                ]
         else
             arbitrary env Sort.Bool
 
-    if used.Record = citation.Record && (citation.Verifier.IsAnyVerifier || used.Verifier.IsVerifierMe) then
+    if
+        used.Record = citation.Record
+        && (citation.Verifier.IsAnyVerifier || used.Verifier.IsVerifierMe)
+    then
         weakened (matched { named with Sure = Some arrives } m)
     else
         yes
 
 /// A variable that the citation reads has its initial value, or is a record that an earlier firing has used.
-let private remembered (top: Env) (target: Holding * Term) (node: Node) (citing: Env, citation: Pattern) (declared: Variable) : Term =
-    let isRead: Expr -> bool = Walk.exists (_.Node >> (=) (ExprNode.Variable declared.Name))
-    let isValue: Value -> Term = Operators.compareEqual citing.Variables[declared.Name] >> weakened
+let private remembered
+    (top: Env)
+    (target: Holding * Term)
+    (node: Node)
+    (citing: Env, citation: Pattern)
+    (declared: Variable)
+    : Term =
+    let isRead: Expr -> bool =
+        Walk.exists (_.Node >> (=) (ExprNode.Variable declared.Name))
+
+    let isValue: Value -> Term =
+        Operators.compareEqual citing.Variables[declared.Name] >> weakened
 
     let copiedBy (transition: Transition, pattern: Pattern) : Term =
         let vars, past = earlier top node citing.Me
@@ -79,14 +103,30 @@ let private remembered (top: Env) (target: Holding * Term) (node: Node) (citing:
 
     match copiesInto node declared.Name with
     | Some copies when List.exists isRead (Walk.patternExprs citation) ->
-        let initial = Expressions.translate { citing with Variables = Map.empty } declared.Initial
+        let initial =
+            Expressions.translate { citing with Variables = Map.empty } declared.Initial
+
         disj (isValue initial :: List.map copiedBy copies)
     | _ -> yes
 
 /// What the receiver holds if this PUBLISH was the last that cited anything for the carrier.
-let private citedAt (top: Env) (target: Holding * Term) (citer: Term, fields: Term list) (node: Node, transition: Transition option, publish: Publish) : Term =
+let private citedAt
+    (top: Env)
+    (target: Holding * Term)
+    (citer: Term, fields: Term list)
+    (node: Node, transition: Transition option, publish: Publish)
+    : Term =
     let vars, past = earlier top node citer
-    let trigger = Option.fold (fun _ -> declare past) { Chosen = []; Matches = []; Named = past } transition
+
+    let trigger =
+        Option.fold
+            (fun _ -> declare past)
+            {
+                Chosen = []
+                Matches = []
+                Named = past
+            }
+            transition
 
     let evidence (env: Env) (citation: Citation) : Term list =
         match citation with
@@ -107,7 +147,10 @@ let private factsAbout (top: Env) (promises: Promises) (holding: Holding) : Term
     let always (record: string) (fact: Term -> Term -> Term list -> Term) : Term =
         let n, i = Var("n", Sort.Principal), Var("i", Sort.Principal)
         let x = [ for f in program.FieldsOf record -> Var(f.Name, sortOf program f.Type) ]
-        let isRunning = conj [ runsNode program holding.Role (variable n); isCorrect program (variable n) ]
+
+        let isRunning =
+            conj [ runsNode program holding.Role (variable n); isCorrect program (variable n) ]
+
         forall (n :: i :: x) (implies isRunning (fact (variable n) (variable i) (List.map variable x)))
 
     [
@@ -115,12 +158,19 @@ let private factsAbout (top: Env) (promises: Promises) (holding: Holding) : Term
         always cited (fun n i x -> implies (holds n i x) (isAvailable program cited i x))
         for carrier in program.Records |> List.filter (_.Origin.IsCarrier >> not) do
             let sites = sitesOf program carrier.Name
-            let citations = sites |> List.collect (fun (_, _, publish) -> Walk.citedPatterns publish)
+
+            let citations =
+                sites |> List.collect (fun (_, _, publish) -> Walk.citedPatterns publish)
 
             // A citation does not make its receiver a verifier.
-            if holding.Slots.Verifier.IsAnyVerifier && List.exists (fun (p: Pattern) -> p.Record = cited) citations then
+            if
+                holding.Slots.Verifier.IsAnyVerifier
+                && List.exists (fun (p: Pattern) -> p.Record = cited) citations
+            then
                 always carrier.Name (fun n i x ->
-                    implies (promises.IsKept carrier.Name n i x) (disj (List.map (citedAt top (holding, n) (i, x)) sites)))
+                    implies
+                        (promises.IsKept carrier.Name n i x)
+                        (disj (List.map (citedAt top (holding, n) (i, x)) sites)))
     ]
 
 /// What is known of the relations from this index on. The facts about one may bring further ones.

@@ -245,7 +245,11 @@ type Promises(top: Env, endless: Transition list) =
                     sitesOf program pattern.Record
                     |> List.exists (fun (_, _, publish) -> publish.Until.IsSome)
                 then
-                    disj [ equal issuer node; conj [ isCorrect program issuer; neg (mayHaveEnded pattern.Record issuer fields) ] ]
+                    disj
+                        [
+                            equal issuer node
+                            conj [ isCorrect program issuer; neg (mayHaveEnded pattern.Record issuer fields) ]
+                        ]
                 else
                     isCorrect program issuer
             ]
@@ -268,7 +272,14 @@ type Promises(top: Env, endless: Transition list) =
     /// Implies that the issuer promises the statement to the node for ever, and stops publishing the type.
     member _.IsKept (record: string) (node: Term) (issuer: Term) (fields: Term list) : Term =
         let isSettled = truth (not (List.contains record unsettled))
-        conj [ isSettled; reaches record node issuer fields; isCorrect program issuer; neg (mayHaveEnded record issuer fields) ]
+
+        conj
+            [
+                isSettled
+                reaches record node issuer fields
+                isCorrect program issuer
+                neg (mayHaveEnded record issuer fields)
+            ]
 
     /// Whether some relation may hold lies. Endless lies would keep it from settling.
     member _.ReadsLies: bool = readsLies

@@ -65,7 +65,8 @@ let blind (env: Env) : Env =
 
 /// Each body with its transition. INIT has none.
 let bodiesOf (node: Node) : (Transition option * Statement list) list =
-    (None, defaultArg node.Init []) :: [ for t in node.Transitions -> Some t, t.Body ]
+    (None, defaultArg node.Init [])
+    :: [ for t in node.Transitions -> Some t, t.Body ]
 
 /// The PUBLISHes of a body.
 let publishesIn (body: Statement list) : Publish list =

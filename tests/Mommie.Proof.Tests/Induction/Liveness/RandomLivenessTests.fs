@@ -77,10 +77,14 @@ let tests: Test =
                     Expect.isGreaterThan resting 100 "states at rest"
             }
 
-            oracleTest Campaigns.Invariants Tier.integration "EVENTUALLY FALSE is proved of no program, whatever its constructs" {
+            oracleTest
+                Campaigns.Invariants
+                Tier.integration
+                "EVENTUALLY FALSE is proved of no program, whatever its constructs" {
                 let verdicts =
                     Draw.choose 20 1 (fun seed ->
-                        provesFalsehood seed |> Option.map (fun isProved -> Expect.isFalse isProved (Random.Programs.generate seed)))
+                        provesFalsehood seed
+                        |> Option.map (fun isProved -> Expect.isFalse isProved (Random.Programs.generate seed)))
 
                 if Seeds.AreFixed then
                     Expect.isGreaterThan verdicts.Length 5 "programs that the rule covers"
