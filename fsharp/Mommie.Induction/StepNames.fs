@@ -23,6 +23,8 @@ let short (step: string) : string = step.Substring(step.IndexOf '.' + 1)
 let spellings (program: Program) : (string * string list) list =
     [
         yield Initially, []
+        if not program.Pursued.IsEmpty then
+            yield Claims.RestStep, []
         for node in program.Nodes do
             for name in
                 (node.Transitions |> List.map _.Name)

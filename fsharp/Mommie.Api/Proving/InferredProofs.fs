@@ -31,7 +31,7 @@ let write (written: Syntax.Tree.Program) (program: Model.Tree.Program) (proofs: 
     let lemmas =
         proofs
         |> List.collect _.Lemmas
-        |> List.filter (fun l -> not (List.contains l.Name implied))
+        |> List.filter (fun l -> not (List.contains l.Name (implied @ program.Pursued)))
         |> List.distinctBy _.Name
         |> List.sortBy (fun l -> l.IsWritten, l.Name.Length, l.Name)
 

@@ -83,7 +83,7 @@ let unknownInvariants (source: SourceText) (program: Model.Tree.Program) (option
                  @ [ Claims.NoErrorsName ])
                 options.Lemmas
         yield! Load.unknown "MOM8016" "PROPERTY" source.Path (propertyNames program) options.Properties
-        yield! unknownStep source program options
+        yield! unknownStep source (pursuing options program) options
     ]
 
 /// Whether only selected obligations are checked.

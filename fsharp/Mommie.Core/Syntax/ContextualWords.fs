@@ -44,7 +44,7 @@ let private table: (Place * string) list =
             Place.ModelItem, (RunBudgets.row budget).Keyword
         Place.ModelItem, "START LINK"
         Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS UNORDERED"
-        Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP OUTLASTS RUNNING"
+        Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP OUTLASTS RUNNING WAITING RANK REST"
         Place.Deployment, "DEPLOYMENT TRUSTED MECHANISM CLASS KEY HELD BY TOKEN MADE CHECKED COVERS TO CHANNEL"
         Place.Deployment, "TRUSTS BUT ATTESTED HASH TAKES"
     ]

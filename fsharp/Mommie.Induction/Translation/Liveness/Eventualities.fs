@@ -37,7 +37,7 @@ let read (program: Program) (property: Property) : Result<Qualifier list * Expr 
 
     match Features.usedBy (Features.ofProgram program) |> Seq.tryFind isOutsideRule, sides with
     | Some feature, _ ->
-        Error $"the rule for PROPERTYs does not cover {Features.name feature} ({snd (Features.describe feature)})"
+        Error $"the rule for PROPERTYs does not cover {Features.name feature}"
     | _, Some(p, q) when not (isTemporal p || isTemporal q) ->
         if isConstant () then
             Ok(qualifiers, p, q)

@@ -114,7 +114,7 @@ let tests: Test =
                         stating "FORALL p IN P : EVENTUALLY ALWAYS p.done", "LEADSTO"
                         stating "EXISTS p IN P : EVENTUALLY p.done", "LEADSTO"
                         stating "FORALL p IN P : p.done => EVENTUALLY p.last == 1", "reads the state"
-                        read "Retired" ".mommie", "RETIRE"
+                        read "Retired" ".mommie", "retirement"
                         read "Restarted" ".mommie", "restarts"
                     ] do
                     Expect.stringContains (reasonOf text) reason text
