@@ -276,6 +276,10 @@ let private stalls (options: ProveOptions) (subject: Subject) (failure: Outcome.
 
     let reason, fix =
         match failure.Counterexample with
+        | Some found when fails Claims.RestFailure found && failure.Obstacle <> Outcome.Obstacle.Stalls [] ->
+            "it may still wait when nothing is due that the proof counts on",
+            $"If it needs a transition that a note below names, list its duration after FAIR, or name it in a proof file: \
+              PROPERTY {subject.Claim.Title} {{ RANK ... BY ...; }}. Otherwise state the missing premise, or write {lemma} that excludes this state."
         | Some found when fails Claims.RestFailure found ->
             "it may still wait when nothing is due",
             $"If `mommie verify` finds no such run, write {lemma} that excludes this state. Otherwise state the missing premise, such as CORRECT(p)."
@@ -325,7 +329,8 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
     | Outcome.Obstacle.Unsupported reason -> warning subject Mommie.Core.Semantics.Stances.RefusalCode reason
     | Outcome.Obstacle.OutsideRule reason ->
         warning subject "MOM3220" reason
-        |> Diagnostic.withMend "`mommie verify` checks it in each MODEL."
+        |> Diagnostic.withMend
+            "`mommie verify` checks it in each MODEL. To prove a conjunction, state each part as a PROPERTY."
     | Outcome.Obstacle.Stalls _ -> stalls options subject failure
 
 /// No `refuted` INVARIANT is suggested as a lemma.

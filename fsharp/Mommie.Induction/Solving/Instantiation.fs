@@ -278,6 +278,25 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
     let countingFacts: Counting.Effort -> Model -> (int * Instance) list =
         countingAmong (fun _ -> true)
 
+    /// That a principal of the goal is only one, for quorums of everybody else.
+    let singletons (model: Model) : (int * Instance) list =
+        [
+            for row in model.Structure.Rows(problem.Universe.TableOf Sort.Principal) do
+                let other = Var("p", Sort.Principal)
+
+                let twice =
+                    atLeast Measure.Heads other (equal (variable other) row.Terms[0]) (number 2L)
+
+                let instance =
+                    {
+                        Triggers = []
+                        Valid = Schemas.members twice 2
+                    }
+
+                if generations.Of row.Terms[0] = 0 && isNew instance then
+                    0, instance
+        ]
+
     let inductions (model: Model) : (int * Instance) list =
         [
             for instance in List.filter isNew (Closures.inductions query.Goal model) -> 1, instance
@@ -391,6 +410,7 @@ type private Search<'h when 'h :> IHypothesis and 'h: equality>(session: Session
             | AllCountingFacts -> addAll (countingFacts Counting.Effort.Full model) || addAll (inductions model)
             | CountingAmong oldest ->
                 addAll (countingAmong (fun term -> generations.Of term <= oldest) Counting.Effort.Full model)
+                || oldest > 0 && addAll (singletons model)
             | Facts find -> addAll [ for instance in List.filter isNew (find model) -> 0, instance ]
             | Preferences wishes -> prefer (wishes model)
 

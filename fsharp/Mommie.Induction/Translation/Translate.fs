@@ -163,8 +163,11 @@ let private ghostTypes (env: Env) : Invariant option =
                 |> List.except program.Clock.Orders
                 |> List.map (isTyped SharedRole)
             for owner in program.Nodes do
-                for ghost in owner.Variables |> List.filter (_.Name >> Proofs.adds program owner.Role) ->
-                    forall [ node ] (implies (runsNode program owner.Role (variable node)) (isTyped owner.Role ghost))
+                for ghost in owner.Variables |> List.filter (_.Name >> Proofs.adds program owner.Role) do
+                    if not (Proofs.isFirings program owner.Role ghost) then
+                        forall
+                            [ node ]
+                            (implies (runsNode program owner.Role (variable node)) (isTyped owner.Role ghost))
         ]
     |> Some
     |> Option.filter ((<>) yes)

@@ -73,7 +73,7 @@ public sealed class VerificationTests
         var lens = Assert.Single((await editor.AskAboutAsync("textDocument/codeLens", uri))!.AsArray());
         var said = (string?)await editor.AskAsync("workspace/executeCommand", lens!["command"]!.DeepClone());
         Assert.StartsWith("Noted is proved for every size", said);
-        Assert.Contains("finitely many calls", said);
+        Assert.Contains("finitely many calls of finish", said);
     }
 
     [Fact]

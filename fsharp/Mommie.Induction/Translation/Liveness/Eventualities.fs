@@ -36,8 +36,7 @@ let read (program: Program) (property: Property) : Result<Qualifier list * Expr 
         | _ -> None
 
     match Features.usedBy (Features.ofProgram program) |> Seq.tryFind isOutsideRule, sides with
-    | Some feature, _ ->
-        Error $"the rule for PROPERTYs does not cover {Features.name feature}"
+    | Some feature, _ -> Error $"the rule for PROPERTYs does not cover {Features.name feature}"
     | _, Some(p, q) when not (isTemporal p || isTemporal q) ->
         if isConstant () then
             Ok(qualifiers, p, q)
@@ -92,7 +91,7 @@ let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
     |> List.filter isCertain
     |> disj
 
-/// The helpful instances of a transition without ON, or why none is counted on.
+/// The helpful instances of a transition, or why none is counted on.
 let private helpful
     (top: Env)
     (property: Property, goal: Goal)
@@ -102,6 +101,7 @@ let private helpful
     let due = lazy Dues.ofAction top action
 
     match action.Transition.Delay, Plans.objection top.Program property.Name endless action with
+    | _ when action.Transition.On.IsSome -> Error "it needs a call, and no proof relies on one, even after FAIR"
     | Some delay, _ when not (List.contains delay.Duration property.Fair) ->
         Error $"{delay.Duration} is not listed after FAIR"
     | _, Some reason -> Error reason
@@ -144,7 +144,7 @@ let private ranked (goal: Goal) (dues: (Action * Dues.Due) list) (step: Step) : 
                 implies (conj [ goal.Waits; formula ]) (disj (progress goal step @ [ after step formula ]))
                 |> obligation
                     step
-                    $"{RankFailure}{action.Transition.Name} stops being helpful, without progress"
+                    $"{RankFailure}{action.Transition.Name} loses its chance to make progress"
                     (goal.Names @ due.Variables)
                     step.Guard
     ]
@@ -196,12 +196,15 @@ let private translate
         }
 
     let actions = actionsOf system
-    let endless, boundsLies = Finiteness.endless top actions
+    let endless, bounded, boundsLies = Finiteness.endless top property.Fair actions
     let promises = Promises.Promises(top, endless |> List.map _.Transition)
 
     let judged =
         actions
-        |> List.filter _.Transition.On.IsNone
+        |> List.filter (
+            _.Transition.On
+            >> Option.forall (fun (input, _) -> List.contains input property.Fair)
+        )
         |> List.map (fun action ->
             action, helpful { top with Sure = Some promises.Sure } (property, goal) endless action)
 
@@ -267,8 +270,8 @@ let private translate
                 "no statement is lost, and no instance fires twice (LOSSES, DUPLICATES)"
                 if not program.Externs.IsEmpty then
                     "every call of an EXTERN returns"
-                if actions |> List.exists _.Transition.On.IsSome then
-                    "finitely many calls of INPUTs"
+                if not bounded.IsEmpty then
+                    "finitely many calls of " + String.concat ", " bounded
                 if boundsLies || promises.ReadsLies then
                     "finitely many lies: no Byzantine node floods the others for ever"
             ]

@@ -1,4 +1,4 @@
-/// FINITE: the transitions that fire finitely often in every run with finitely many calls (docs/adr/0101-liveness-proofs.md).
+/// FINITE: the transitions that fire finitely often in every run (docs/adr/0101-liveness-proofs.md).
 module internal Mommie.Induction.Finiteness
 
 open Mommie.Core.Model.Tree
@@ -100,25 +100,28 @@ let private hasFiniteSupply (top: Env) (unbounded: Action list) (action: Action)
        |> List.collect _.Step.Updates
        |> List.forall (fun (written, _) -> not (List.contains written read))
 
-/// The transitions that may fire for ever, and whether that of the others needs finitely many lies.
-let endless (top: Env) (actions: Action list) : Action list * bool =
-    let isFinite (boundsLies: bool) (unbounded: Action list) (action: Action) : bool =
+/// The transitions that may fire for ever, the inputs whose calls must end for the others to stop, and whether lies must. The calls of
+/// a `fair` input go on while they can.
+let endless (top: Env) (fair: string list) (actions: Action list) : Action list * string list * bool =
+    let isFinite (boundsCalls: bool, boundsLies: bool) (unbounded: Action list) (action: Action) : bool =
         let transition = action.Transition
+        let hearsLies = List.exists (Patterns.admitsLies top.Program) transition.When
+        let sorts = instanceBinders transition |> List.map (_.Type >> sortOf top.Program)
 
-        transition.On.IsSome
-        || isLatched unbounded action
-        || not (recurs transition)
-           && (instanceBinders transition
-               |> List.forall (_.Type >> sortOf top.Program >> isFiniteSort top.Program [])
-               || (boundsLies
-                   || not (List.exists (Patterns.admitsLies top.Program) transition.When))
-                  && hasFiniteSupply top unbounded action)
+        match transition.On with
+        | _ when isLatched unbounded action -> true
+        | Some(input, _) -> boundsCalls && not (List.contains input fair)
+        | None when recurs transition -> false
+        | None when List.forall (isFiniteSort top.Program []) sorts -> true
+        | None -> (boundsLies || not hearsLies) && hasFiniteSupply top unbounded action
 
-    let rec reduce (boundsLies: bool) (unbounded: Action list) : Action list =
-        match List.filter (isFinite boundsLies unbounded >> not) unbounded with
-        | rest when rest.Length < unbounded.Length -> reduce boundsLies rest
+    let rec reduce (bounds: bool * bool) (unbounded: Action list) : Action list =
+        match List.filter (isFinite bounds unbounded >> not) unbounded with
+        | rest when rest.Length < unbounded.Length -> reduce bounds rest
         | _ -> unbounded
 
-    let despiteLies = reduce false actions
-    let rest = reduce true despiteLies
-    rest, rest.Length < despiteLies.Length
+    let despiteCalls = reduce (false, false) actions
+    let despiteLies = reduce (true, false) despiteCalls
+    let rest = reduce (true, true) despiteLies
+    let inputs = despiteCalls |> List.choose _.Transition.On |> List.map fst
+    rest, List.except fair inputs, rest.Length < despiteLies.Length

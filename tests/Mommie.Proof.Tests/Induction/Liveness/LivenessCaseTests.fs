@@ -25,8 +25,8 @@ let private withProof (name: string) : Program =
 /// For a PROPERTY that is proved, or fails by itself.
 let private ample: TimeSpan = TimeSpan.FromSeconds 30.0
 
-/// The checker cannot exhaust these programs.
-let private infinite: string list = [ "EndlessBall"; "EndlessCounter" ]
+/// The violations of these programs need infinitely many states.
+let private infinite: string list = [ "EndlessBall"; "EndlessCounter"; "FairCalls" ]
 
 let private case (name: string) : Test =
     testIn Tier.integration name {
@@ -96,7 +96,7 @@ let tests: Test =
                     Expect.isFalse (plain.Contains absent) absent
 
                 let called = needsOf (listener "" "ON poke()" "last <- last + 1;" finishes)
-                Expect.stringContains called "finitely many calls" "calls"
+                Expect.stringContains called "finitely many calls of poke" "calls"
                 Expect.stringContains called "overflow in any step" "overflow"
 
                 let lying =
