@@ -191,6 +191,9 @@ internal sealed class StoredProofs(
                 $"  {(claim.IsProperty ? "PROPERTY" : "INVARIANT")} {claim.Invariant}: {Words.Of(claim.Verdict)}"
                     + (isProved ? $", {Words.Count(claim.Lemmas.Count, "lemma")}" : "")
             );
+            // An edit can add such a premise without a word in the PROPERTY.
+            foreach (var need in claim.Needs.Where(need => need.StartsWith("finitely many ", StringComparison.Ordinal)))
+                lines.Add($"    needs {need}");
             if (isProved)
                 continue;
             var (code, message, fix) = failure(claim);

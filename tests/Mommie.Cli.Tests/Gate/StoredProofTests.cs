@@ -63,6 +63,7 @@ public sealed class StoredProofTests : IDisposable
         var outcome = Gate();
         Green(outcome);
         Assert.Contains("  PROPERTY Noted: proved, ", outcome.Output);
+        Assert.Contains("    needs finitely many calls of finish", outcome.Output);
         Assert.Contains("1 invariant proof, 1 liveness proof", outcome.Output);
         Assert.Contains("; ==== PROPERTY Noted", File.ReadAllText(Script));
 
