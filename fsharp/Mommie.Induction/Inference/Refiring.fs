@@ -42,7 +42,8 @@ let harmful (cancel: CancellationToken) (program: Program) (goals: Refutation.Go
             for node in program.Nodes do
                 for transition in node.Transitions do
                     if (Vocabulary.firedSymbol program node transition).IsSome then
-                        combinesQuorum transition, (node.Role, transition.Name)
+                        // The proof of a PROPERTY has to know what each firing has left behind.
+                        (combinesQuorum transition || not program.Pursued.IsEmpty), (node.Role, transition.Name)
         ]
         |> List.partition fst
 
