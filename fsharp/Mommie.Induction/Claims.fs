@@ -15,10 +15,31 @@ let LoopGhostTypes = "(ghost types in loops)"
 [<Literal>]
 let NoErrorsName = "(no errors)"
 
-/// Something to prove of every reachable state.
+/// The step of a PROPERTY's duties about states in which nothing is due.
+[<Literal>]
+let RestStep = "REST"
+
+/// How the failure of a PROPERTY's duty begins if the PROPERTY may stop waiting.
+[<Literal>]
+let WaitFailure = "WAIT: "
+
+/// The same if a step breaks its ranking.
+[<Literal>]
+let RankFailure = "RANK: "
+
+/// The same if it may wait while nothing is due.
+[<Literal>]
+let RestFailure = "REST: "
+
+/// Whether the failure is one of these three, and not an evaluation error.
+let isAboutWaiting (failure: string) : bool =
+    [ WaitFailure; RankFailure; RestFailure ]
+    |> List.exists (fun prefix -> failure.StartsWith(prefix, System.StringComparison.Ordinal))
+
+/// Something to prove of every run.
 [<RequireQualifiedAccess>]
 type Claim =
-    /// the INVARIANT, lemma or loop invariant is defined and true
+    /// the INVARIANT, lemma or loop invariant is defined and true; or every fair run satisfies the PROPERTY, and has no error
     | Invariant of name: string
     /// no step has an evaluation error or a failed ASSERT; overflow is assumed not to occur, and RETIRE is not checked
     | NoErrors

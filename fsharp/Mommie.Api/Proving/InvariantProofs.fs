@@ -249,10 +249,7 @@ let private conclude
                 result.Cache
             else
                 null
-        Temporal =
-            job.Typed.Properties
-            |> List.filter (fun p -> not p.IsInvariant)
-            |> Convert.list _.Name
+        Temporal = propertyNames job.Typed |> List.except job.Typed.Pursued |> Convert.strings
         Solver = $"{solver.Name} {solver.Version}"
         SecondSolver = second
         HasSecondSolver = asked.IsSome

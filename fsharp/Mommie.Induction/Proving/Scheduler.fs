@@ -217,6 +217,8 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
 
         match fst (askWith (if duty.Step.Name.IsNone then most else 20) (deepeningTo 2 [ itself candidate ])) with
         | Satisfied _
+        | TooLarge when duty.Step.Name = Some Claims.RestStep -> fst (search Supply.Strategy.AtRest most)
+        | Satisfied _
         | TooLarge when duty.Step.Name.IsSome ->
             match fst (search (Supply.Strategy.Narrow(Slices.sliceOf duty.Formula)) narrowRounds) with
             | Refuted _ as reply -> reply

@@ -30,6 +30,11 @@ type Strategy =
     | Broad
     /// the statements that caused those of the model, and their causes in turn. Arguments about ballots need long chains of those.
     | Deep
+    /// broad, and then with many quorums in a row
+    | AtRest
+
+/// The depth of instantiation for REST. Its argument goes back through every phase of a protocol, and each takes a few generations.
+let deepestAtRest: int = 12
 
 /// Safe to use from several threads.
 [<Sealed>]
@@ -81,6 +86,8 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
 
     /// Cheap and likely sources come first. `from` names the step. A broad search ends at `highestCost`.
     member _.Resources(strategy: Strategy, from: string, highestCost: int) : Resource<Candidate> list =
+        let isBroad = strategy.IsBroad || strategy.IsAtRest
+
         let slice =
             match strategy with
             | Strategy.Narrow slice -> Some slice
@@ -93,7 +100,7 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
                 {
                     Total = total
                     PerLiteral = perLiteral
-                    PerGeneration = if strategy.IsBroad then 3 else 6
+                    PerGeneration = if isBroad then 3 else 6
                     Slice = slice
                 }
 
@@ -101,7 +108,7 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             [
                 for budget in
                     budgets
-                    |> List.filter (fun budget -> budget <= highestCost || not strategy.IsBroad) do
+                    |> List.filter (fun budget -> budget <= highestCost || not isBroad) do
                     stock 6 (fun found -> found.Cost <= budget && Option.forall found.Slice.IsSubsetOf slice)
                     search budget budget (10 + budget / 3)
             ]
@@ -116,15 +123,7 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
                     stock 100 (fun found -> found.IsEstablished || found.IsNeeded)
             ]
 
-        match strategy with
-        | Strategy.Narrow _ ->
-            at [ 1 ]
-            @ within [ 10; 15 ]
-            @ comparisons
-            @ at [ 2 ]
-            @ within [ 20; 26; 32; 38; 46 ]
-            @ at [ 3 ]
-        | Strategy.Broad ->
+        let broad =
             at [ 1 ]
             @ within [ 10; 15 ]
             @ comparisons
@@ -136,6 +135,22 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             @ at [ 3 ]
             @ [ AllCountingFacts ]
             @ within [ 36; 40; 46 ]
+
+        match strategy with
+        | Strategy.Narrow _ ->
+            at [ 1 ]
+            @ within [ 10; 15 ]
+            @ comparisons
+            @ at [ 2 ]
+            @ within [ 20; 26; 32; 38; 46 ]
+            @ at [ 3 ]
+        | Strategy.Broad -> broad
+        | Strategy.AtRest ->
+            broad
+            @ [
+                for depth in 4..deepestAtRest do
+                    yield! at [ depth ] @ [ AllCountingFacts; CountingAmong(depth - 4) ] @ within [ 15; 24; 32; 46 ]
+            ]
         | Strategy.Deep ->
             at [ 1 ]
             @ [ stock 100 _.Origin.IsProvenance ]

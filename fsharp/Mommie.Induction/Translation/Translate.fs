@@ -67,8 +67,9 @@ let private readsCorrect (program: Program) : bool =
         | BuiltinCall(name, _) -> name.IsCorrect
         | _ -> false
 
-    program.Properties
-    |> List.exists (fun property -> property.IsInvariant && Walk.exists isCorrect property.Formula)
+    not program.Pursued.IsEmpty
+    || program.Properties
+       |> List.exists (fun property -> property.IsInvariant && Walk.exists isCorrect property.Formula)
     || Walk.visited (fun visitor -> List.iter (Walk.node visitor) program.Nodes)
        |> List.exists isCorrect
 
@@ -162,8 +163,11 @@ let private ghostTypes (env: Env) : Invariant option =
                 |> List.except program.Clock.Orders
                 |> List.map (isTyped SharedRole)
             for owner in program.Nodes do
-                for ghost in owner.Variables |> List.filter (_.Name >> Proofs.adds program owner.Role) ->
-                    forall [ node ] (implies (runsNode program owner.Role (variable node)) (isTyped owner.Role ghost))
+                for ghost in owner.Variables |> List.filter (_.Name >> Proofs.adds program owner.Role) do
+                    if not (Proofs.isFirings program owner.Role ghost) then
+                        forall
+                            [ node ]
+                            (implies (runsNode program owner.Role (variable node)) (isTyped owner.Role ghost))
         ]
     |> Some
     |> Option.filter ((<>) yes)
@@ -268,8 +272,10 @@ let systemOf
                         elif property.IsInvariant then
                             invariantOf (fresh ()) property
                 ]
+            Eventualities = []
             GhostTypes = ghostTypes (fresh ())
         }
+        |> Eventualities.add fresh
 
     { system with
         Axioms =
