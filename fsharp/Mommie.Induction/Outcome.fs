@@ -57,6 +57,10 @@ type Progress =
         Claim: Claim
         /// lemmas that the current attempt relies on
         Lemmas: int
+        /// lemmas that have been found inductive
+        Inductive: int
+        /// the claims whose search has ended in a proof
+        Proved: Claim list
         Queries: int
     }
 
@@ -209,6 +213,10 @@ type Failure =
         Approximations: Approximation list
         /// of a written lemma: all its open obligations, the first few with counterexamples
         Open: (ObligationResult * Counterexample option) list
+        /// the lemmas that inference has found inductive. The kernel has not checked them.
+        Inductive: Lemma list
+        /// the lemmas that its last attempt relied on, and had yet to prove
+        Conjectures: Lemma list
     }
 
 /// The answer for one claim. The prover never refutes: only a run does.
@@ -250,8 +258,8 @@ type Result =
         Uses: string
         /// for `Aids.Cache`
         Cache: string
-        /// the scripts of the obligations in `Cache` that are part of no proof yet
-        Pending: Script list
+        /// by lemma, the scripts of the obligations that hold and are part of no proof yet
+        Pending: (Claim * Script) list
         /// of the whole program, whatever the claims; None if the time for their search ran out
         Overflows: Hazard list option
         /// the ASSUMEs and FAULTS of which no instance was found; no proof uses them

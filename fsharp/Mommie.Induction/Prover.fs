@@ -15,6 +15,9 @@ open Mommie.Induction.Candidates
 
 let private firstTurn: TimeSpan = TimeSpan.FromSeconds 5.0
 
+let private afterInterrupt: TimeSpan = TimeSpan.FromSeconds 1.5
+let private leastExplanation: TimeSpan = TimeSpan.FromSeconds 1.0
+
 /// How long the search for one readable counterexample may take.
 let private explanationLimit (request: Request) : TimeSpan =
     TimeSpan.FromSeconds(Math.Clamp(request.TimeLimit.TotalSeconds / 10.0, 2.0, 20.0))
@@ -94,8 +97,15 @@ let private stopped (request: Request) : Obstacle =
         Obstacle.OutOfTime
 
 /// Takes the goals in turns that double in length, so that a hard one cannot use up the time of the others.
-let private pursue (problem: Problem) (scheduler: Scheduler.Scheduler) (request: Request) (goals: Goal list) : unit =
-    use deadline = limited request.Cancel request.TimeLimit
+let private takeTurns
+    (problem: Problem)
+    (scheduler: Scheduler.Scheduler)
+    (report: Goal -> int -> unit)
+    (limit: TimeSpan)
+    (goals: Goal list)
+    : unit =
+    let outer = problem.Stop
+    use deadline = limited outer limit
 
     let isOpen (goal: Goal) : bool =
         not (scheduler.IsSettled goal.Candidate || deadline.IsCancellationRequested)
@@ -105,59 +115,81 @@ let private pursue (problem: Problem) (scheduler: Scheduler.Scheduler) (request:
         use turn = limited deadline.Token (if isAlone then TimeSpan.MaxValue else length)
         problem.Stop <- turn.Token
         goal.Clock.Start()
-
-        scheduler.Pursue(
-            goal.Candidate,
-            fun lemmas ->
-                request.Report
-                    {
-                        Claim = goal.Claim
-                        Lemmas = lemmas
-                        Queries = problem.Queries
-                    }
-        )
-
+        scheduler.Pursue(goal.Candidate, report goal)
         goal.Clock.Stop()
-        problem.Stop <- request.Cancel
+        problem.Stop <- outer
 
     let rec rounds (length: TimeSpan) : unit =
         if List.exists isOpen goals then
             goals |> Seq.filter isOpen |> Seq.iter (takeTurn length)
             rounds (length + length)
 
-    rounds (min firstTurn (max (request.TimeLimit / float (2 * goals.Length + 1)) (TimeSpan.FromMilliseconds 50.0)))
+    rounds (min firstTurn (max (limit / float (2 * goals.Length + 1)) (TimeSpan.FromMilliseconds 50.0)))
 
+/// The user's own claims come first. `(no errors)` gets what they leave, and at least a tenth of the time.
+let private pursue
+    (problem: Problem)
+    (supply: Supply.Supply, scheduler: Scheduler.Scheduler)
+    (request: Request)
+    (goals: Goal list)
+    : unit =
+    let report (goal: Goal) (lemmas: int) : unit =
+        request.Report
+            {
+                Claim = goal.Claim
+                Lemmas = lemmas
+                Inductive = supply.All |> List.filter _.IsEstablished |> List.length
+                Proved = goals |> List.filter _.Candidate.IsEstablished |> List.map _.Claim
+                Queries = problem.Queries
+            }
+
+    let errors, own = goals |> List.partition _.Claim.IsNoErrors
+
+    within problem request request.TimeLimit (fun () ->
+        if not errors.IsEmpty then
+            takeTurns problem scheduler report (request.TimeLimit * 0.9) own
+            takeTurns problem scheduler report request.TimeLimit errors
+
+        takeTurns problem scheduler report request.TimeLimit own)
+
+/// The undecided goals share the time for explanations. An interrupt leaves a moment for them.
 let private conclude
     (problem: Problem)
     (reporter: Verdicts.Reporter)
     (request: Request)
+    (undecided: int)
     (goal: Goal)
     : Claim * Verdict * TimeSpan =
-    let cancel = request.Cancel
-
-    let limit =
-        if goal.Candidate.IsEstablished then
-            allowance request.TimeLimit
-        else
-            explanationLimit request
+    let verdictWithin (request: Request) (limit: TimeSpan) (unfinished: Obstacle) : Verdict =
+        within problem request limit (fun () -> reporter.VerdictOf(goal.Claim, goal.Candidate, unfinished))
 
     goal.Clock.Start()
 
-    let unexplained () : Verdict =
-        Verdicts.undecided (
-            if cancel.IsCancellationRequested then Obstacle.Interrupted
-            elif goal.Candidate.HasFailed then Obstacle.NotInductive
-            else Obstacle.OutOfTime
-        )
-
     let verdict =
         try
-            if request.Explains || goal.Candidate.IsEstablished then
-                within problem request limit (fun () -> reporter.VerdictOf(goal.Claim, goal.Candidate))
+            if goal.Candidate.IsEstablished then
+                verdictWithin request (allowance request.TimeLimit) (stopped request)
+            elif not request.Explains then
+                Verdicts.undecided (
+                    if goal.Candidate.HasFailed && not request.Cancel.IsCancellationRequested then
+                        Obstacle.NotInductive
+                    else
+                        stopped request
+                )
+            elif request.Cancel.IsCancellationRequested then
+                verdictWithin
+                    { request with
+                        Cancel = CancellationToken.None
+                    }
+                    (afterInterrupt / float undecided)
+                    Obstacle.Interrupted
             else
-                unexplained ()
+                verdictWithin
+                    request
+                    (max (explanationLimit request / float undecided) leastExplanation)
+                    Obstacle.OutOfTime
         with :? OperationCanceledException ->
-            unexplained ()
+            Verdicts.undecided (stopped request)
 
     goal.Claim, verdict, goal.Clock.Elapsed
 
@@ -250,9 +282,13 @@ let private decide (source: Program) (sessions: Session list) (request: Request)
             }
 
     let goals = List.map goalOf request.Claims
-    pursue problem scheduler request goals
+    pursue problem (supply, scheduler) request goals
     let reporter = Verdicts.Reporter(sessions, supply, scheduler, judge)
-    let verdicts = List.map (conclude problem reporter request) goals
+
+    let undecided =
+        goals |> List.filter (_.Candidate.IsEstablished >> not) |> List.length
+
+    let verdicts = List.map (conclude problem reporter request undecided) goals
 
     {
         Verdicts = verdicts

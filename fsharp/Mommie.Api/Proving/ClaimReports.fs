@@ -51,6 +51,8 @@ let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
         Open = [||]
         WaitsFor = [||]
         Run = null
+        Inductive = [||]
+        Conjectures = [||]
     }
 
 let private lemma (l: Outcome.Lemma) : LemmaReport =
@@ -356,6 +358,8 @@ let undecided
             failure.Counterexample
             |> Option.map (counterexample subject.ProgramFile refuted)
             |> Option.toObj
+        Inductive = Convert.list lemma failure.Inductive
+        Conjectures = Convert.list lemma failure.Conjectures
         Open = Convert.list (obligation subject.ProgramFile refuted) failure.Open
         WaitsFor =
             match failure.Obstacle with

@@ -115,20 +115,35 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Cla
                 scripts,
                 defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas
             )
-            @ [
-                if
-                    proofs
-                    |> List.exists (fun (_, proof) -> proof.Lemmas |> List.exists (fun lemma -> not lemma.IsWritten))
-                then
-                    {
-                        Name = InferredProofs.nameOf job.Typed
-                        Text = InferredProofs.write job.Written job.Typed (List.map snd proofs)
-                    }
-            ]
         | proof ->
             List.truncate
                 1
                 (InvariantCertificate.Files(job.Written, proved, scripts, InvariantCertificate.LemmasOf proof))
+
+/// The inferred lemmas as a proof file, even if the proof is unfinished.
+let private inferred (job: Job) (result: Outcome.Result) (proofs: Outcome.Proof list) : EmittedFile list =
+    let unfinished =
+        [
+            for claim, failure in failuresOf result do
+                if
+                    isListed job claim
+                    && not (failure.Inductive.IsEmpty && failure.Conjectures.IsEmpty)
+                then
+                    claim, failure
+        ]
+
+    let hasDerived =
+        proofs
+        |> List.collect _.Lemmas
+        |> List.exists (fun lemma -> not lemma.IsWritten)
+
+    [
+        if isNull job.Options.Proof && (hasDerived || not unfinished.IsEmpty) then
+            {
+                Name = InferredProofs.nameOf job.Typed
+                Text = InferredProofs.write job.Written job.Typed proofs unfinished
+            }
+    ]
 
 /// A row for each selected lemma that has no obligation at the selected steps.
 let private untouched (job: Job) (result: Outcome.Result) : LemmaObligation list =
@@ -175,13 +190,32 @@ let private conclude
         (if result.Pending.IsEmpty then
              None
          else
-             secondOpinions
-                 job
-                 second
-                 [
-                     for index, script in List.indexed result.Pending -> Claims.Claim.Invariant $"{index}", script
-                 ])
-        |> Option.fold (fun _ found -> List.ofSeq found.Values) []
+             secondOpinions job second result.Pending)
+        |> Option.defaultValue Map.empty
+
+    let disputed: Map<Claims.Claim, Claims.Question> =
+        Map
+            [
+                for KeyValue(claim, opinion) in Seq.append pending opinions do
+                    match opinion with
+                    | Confirmation.Opinion.Contradicts question -> claim, question
+                    | _ -> ()
+            ]
+
+    let reportOn (found: Outcome.ObligationResult) : LemmaObligation =
+        let row = ClaimReports.obligation job.Source.Path [] (found, None)
+
+        // The second solver stops at its first objection, so it has not confirmed the lemma's other obligations either.
+        if
+            not row.IsOpen
+            && disputed.Keys |> Seq.exists (fun claim -> claim.Title = found.Lemma)
+        then
+            { row with
+                Status = "disputed"
+                IsOpen = true
+            }
+        else
+            row
 
     let subject = ClaimReports.subject job.Source job.Typed
 
@@ -189,15 +223,19 @@ let private conclude
         match verdict, opinions.TryFind claim with
         | Outcome.Verdict.Undecided failure, _ ->
             ClaimReports.undecided job.Options (refuted |> List.map _.Refutes) (subject claim time) failure
-        | Outcome.Verdict.Proved _, Some(Confirmation.Opinion.Contradicts question) ->
-            ClaimReports.contradicted (subject claim time) solver.Name second question
         | Outcome.Verdict.Proved proof, Some Confirmation.Opinion.Confirms ->
             ClaimReports.proved (subject claim time) proof [ second ]
         | Outcome.Verdict.Proved proof, _ -> ClaimReports.proved (subject claim time) proof []
 
+    let timeOf (claim: Claims.Claim) : TimeSpan =
+        result.Verdicts
+        |> List.fold (fun total (other, _, time) -> if other = claim then time else total) TimeSpan.Zero
+
     let report (claim: Claims.Claim) : ClaimReport option =
         match refuted |> List.tryFind (fun found -> found.Refutes = claim) with
         | Some found -> Some(ClaimReports.refuted (subject claim found.After) found.By)
+        | None when disputed.ContainsKey claim ->
+            Some(ClaimReports.contradicted (subject claim (timeOf claim)) solver.Name second disputed[claim])
         | None ->
             result.Verdicts
             |> List.tryFind (fun (c, _, _) -> c = claim)
@@ -205,7 +243,9 @@ let private conclude
 
     let isConfirmed =
         asked.IsNone
-        || Seq.forall (fun (opinion: Confirmation.Opinion) -> opinion.IsConfirms) (Seq.append opinions.Values pending)
+        || Seq.forall
+            (fun (opinion: Confirmation.Opinion) -> opinion.IsConfirms)
+            (Seq.append opinions.Values pending.Values)
 
     let accepted =
         proofs
@@ -227,11 +267,9 @@ let private conclude
                     }
             | found, _ -> Option.toObj found
         OpenLemmas =
-            [
-                for claim, _, _ in result.Verdicts do
-                    if claim.IsInvariant && not (isListed job claim) then
-                        claim
-            ]
+            [ for claim, _, _ in result.Verdicts -> claim ] @ List.ofSeq disputed.Keys
+            |> List.distinct
+            |> List.filter (fun claim -> claim.IsInvariant && not (isListed job claim))
             |> List.choose report
             |> List.filter (fun lemma -> lemma.Verdict <> ProofVerdict.Proved && lemma.WaitsFor.Count = 0)
             |> List.toArray
@@ -240,7 +278,7 @@ let private conclude
                  result.Obligations
              else
                  [])
-            |> List.map (fun found -> ClaimReports.obligation job.Source.Path [] (found, None))
+            |> List.map reportOn
             |> fun found -> List.toArray (found @ untouched job result)
         IsPartial = isPartial job
         Uses = result.Uses
@@ -253,7 +291,9 @@ let private conclude
         Solver = $"{solver.Name} {solver.Version}"
         SecondSolver = second
         HasSecondSolver = asked.IsSome
-        Certificate = certificate job result accepted |> List.toArray
+        Certificate =
+            certificate job result accepted @ inferred job result (List.map snd accepted)
+            |> List.toArray
     },
     ClaimReports.impossibleSteps (Load.wholeFile job.Source.Path) job.Typed (List.map snd accepted)
     @ ClaimReports.doubtful result

@@ -49,7 +49,7 @@ type LemmaObligation =
         Lemma: string
         /// `Role.Name`, `initially`, or empty for a corollary.
         Step: string
-        /// `holds`, `unchanged`, `a model remains`, `depth reached`, `budget spent`, `not checked` or `no obligation`.
+        /// `holds`, `unchanged`, `a model remains`, `depth reached`, `budget spent`, `not checked`, `disputed` or `no obligation`.
         Status: string
         /// The open conjunct of a loop invariant and where it fails, or why there is no obligation. Empty otherwise.
         Detail: string
@@ -98,6 +98,10 @@ type ClaimReport =
         /// The lemmas with open obligations that it rests on, if it has none itself.
         WaitsFor: IReadOnlyList<string>
         Run: RefutingRun | null
+        /// Of an undecided claim: the lemmas that inference found inductive. Only a later proof checks them.
+        Inductive: IReadOnlyList<LemmaReport>
+        /// Of an undecided claim: the lemmas that its last attempt relied on, and had yet to prove. They may be false.
+        Conjectures: IReadOnlyList<LemmaReport>
     }
 
 /// What the prover found out about a program.
@@ -127,6 +131,7 @@ type InductionReport =
         SecondSolver: string
         HasSecondSolver: bool
         /// The script and the lemmas of all proofs; empty if nothing was proved or the work was interrupted.
+        /// A proof file with the inferred lemmas is among them even then.
         Certificate: IReadOnlyList<EmittedFile>
     }
 

@@ -83,6 +83,16 @@ let internal aids (job: Job) (solver: Solver.ISolver) (refuted: Violations.Found
         Refuted = [ for claim in refutedClaims job refuted -> claim.Description ]
     }
 
+let private describe (progress: Outcome.Progress) : string =
+    [
+        $"{progress.Claim.Description}: {progress.Lemmas} lemmas, {progress.Queries} queries"
+        if progress.Inductive > 0 then
+            $"{progress.Inductive} inductive so far"
+        if not progress.Proved.IsEmpty then
+            "proved " + String.concat ", " (progress.Proved |> List.map _.Title)
+    ]
+    |> String.concat "; "
+
 /// A request with the job's limits. `activity` begins its progress lines.
 let internal request
     (job: Job)
@@ -97,7 +107,7 @@ let internal request
         Workers = job.Workers
         Explains = true
         Cancel = job.Cancel
-        Report = fun p -> job.Show $"{activity} {p.Claim.Description}: {p.Lemmas} lemmas, {p.Queries} queries"
+        Report = fun progress -> job.Show $"{activity} {describe progress}"
     }
 
 /// Whether the first attempt checks written obligations one at a time.

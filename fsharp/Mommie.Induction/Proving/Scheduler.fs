@@ -345,6 +345,17 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
             for candidate in neededBy goal -> candidate, [ for duty in candidate.Duties -> duty, proofs[duty] ]
         ]
 
+    /// What the goal's last attempt relied on and had yet to prove, the nearest to the goal first.
+    member _.Unproved(goal: Candidate) : Candidate list =
+        (neededBy goal).Tail |> List.filter (_.IsEstablished >> not)
+
+    /// The lemmas that the proofs of a candidate's duties have used.
+    member _.UsedBy(candidate: Candidate) : Candidate list =
+        candidate.Duties |> List.choose supportOf |> List.concat
+
+    /// Whether some attempt has relied on the clause, and the samples did not refute it then.
+    member _.WasTried(candidate: Candidate) : bool = tested.ContainsKey candidate
+
     /// The duty at which a candidate failed, with the solver's error if that was the cause.
     member _.FailureOf(candidate: Candidate) : (Duty * string option) option =
         match failures.TryGetValue candidate with

@@ -106,9 +106,7 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
 
         let within (budgets: int list) : Resource<Candidate> list =
             [
-                for budget in
-                    budgets
-                    |> List.filter (fun budget -> budget <= highestCost || not isBroad) do
+                for budget in budgets |> List.filter (fun budget -> budget <= highestCost || not isBroad) do
                     stock 6 (fun found -> found.Cost <= budget && Option.forall found.Slice.IsSubsetOf slice)
                     search budget budget (10 + budget / 3)
             ]
@@ -149,7 +147,10 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             broad
             @ [
                 for depth in 4..deepestAtRest do
-                    yield! at [ depth ] @ [ AllCountingFacts; CountingAmong(depth - 4) ] @ within [ 15; 24; 32; 46 ]
+                    yield!
+                        at [ depth ]
+                        @ [ AllCountingFacts; CountingAmong(depth - 4) ]
+                        @ within [ 15; 24; 32; 46 ]
             ]
         | Strategy.Deep ->
             at [ 1 ]

@@ -1,6 +1,6 @@
 /// Writes terms as MOMMIE expressions.
 ///
-/// Four things have no MOMMIE form: FIRED, STARTED, the value that a digest names, and a name that ranges over a whole type.
+/// Two things have no form in a proof file: the value that a digest names, and a name that ranges over a whole type.
 module internal Mommie.Induction.Notation
 
 open Mommie.Core.Model.Tree
@@ -14,6 +14,8 @@ type Style =
         /// the text of a closed term, where it is not to be spelled out
         Override: Term -> string option
         Names: (Var * string) list
+        /// whether the text is meant for a proof file
+        IsLemma: bool
     }
 
 let plain (program: Program) : Style =
@@ -21,6 +23,7 @@ let plain (program: Program) : Style =
         Program = program
         Override = (fun _ -> None)
         Names = []
+        IsLemma = false
     }
 
 /// Text with the precedence of its outermost operator.
@@ -104,6 +107,14 @@ let equation (program: Program) (term: Term) (text: string) (value: string) : st
         stateText program term text value
     else
         $"{text} == {value}"
+
+/// Whether the formula takes the VALUE of an option.
+let private isPartial (formula: Term) : bool =
+    subterms formula
+    |> List.exists (fun term ->
+        match term.Op with
+        | Op.Select(constructor, _) -> constructor.Sort.IsOption
+        | _ -> false)
 
 /// Generators that bind some variables, and the conditions that they leave.
 type private Binding =
@@ -237,6 +248,12 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
         isIn item (field node name)
     | Meaning.Variable(_, name), [ node; key ] -> index (field node name) key
     | Meaning.Keys(_, name), [ node; key ] -> isIn key (call "DOMAIN" [ field node name ])
+    | Meaning.Started _, [ node ] when style.IsLemma -> field node "STARTED"
+    | Meaning.Fired(_, transition), node :: instance when style.IsLemma ->
+        match instance with
+        | [] -> isIn (atom "TRUE") (field node transition)
+        | [ only ] -> isIn only (field node transition)
+        | several -> isIn (call "" several) (field node transition)
     | Meaning.Started _, _ -> call "STARTED" arguments
     | Meaning.Fired(_, transition), node :: instance ->
         atom $"FIRED {(field node (call transition instance).Text).Text}"
@@ -288,7 +305,7 @@ and private wildcards (style: Style) (vars: Var list) (body: Term) : Phrase opti
     |> Option.filter (fun symbol ->
         symbol.Meaning.IsPublished
         || symbol.Meaning.IsAddressed
-        || symbol.Meaning.IsFired)
+        || symbol.Meaning.IsFired && not style.IsLemma)
     |> Option.filter (fun _ ->
         others.Length + vars.Length = body.Arguments.Length
         && not (Array.exists (mentions vars) others))
@@ -334,6 +351,8 @@ and private universal (style: Style) (vars: Var list) (body: Term) : Phrase =
 
     let premises, denials =
         match List.partition isPremise bound.Conditions with
+        // The total conditions may be what makes the others defined.
+        | _ when List.exists isPartial bound.Conditions -> List.partition (isPartial >> not) bound.Conditions
         | (_ :: _ as all), [] -> List.take (all.Length - 1) all, [ List.last all ]
         | split -> split
 
@@ -375,11 +394,16 @@ and private generateStatement (record: string) (fields: Term list) (statement: T
     let pattern = commas (slots @ List.replicate (3 - slots.Length) "_")
     let declared = bound.Inner.Program.FieldsOf record
 
-    let named =
-        [
-            for field, term in List.zip declared fields do
-                for var in Option.toList (asVariable term) -> var, $"{name}.{field.Name}"
-        ]
+    // A field that is not the first use of a variable becomes an equation.
+    let bindField (named: (Var * string) list, equations: Term list) (field: Binder, term: Term) =
+        match asVariable term with
+        | Some var when List.contains var (List.except (List.map fst named) bound.Unbound) ->
+            (var, $"{name}.{field.Name}") :: named, equations
+        | _ ->
+            let own = Var(field.Name, term.Sort)
+            (own, $"{name}.{field.Name}") :: named, equations @ [ equal (variable own) term ]
+
+    let named, equations = List.fold bindField ([], []) (List.zip declared fields)
 
     {
         Generators =
@@ -390,8 +414,29 @@ and private generateStatement (record: string) (fields: Term list) (statement: T
                 Names = (Var(name, Sort.Bottom), name) :: named @ bound.Inner.Names
             }
         Unbound = List.except (List.map fst named) bound.Unbound
-        Conditions = List.except [ statement ] bound.Conditions
+        Conditions = equations @ List.except [ statement ] bound.Conditions
     }
+
+/// The values that a quorum agrees on are those of some statement, unless all its issuers are Byzantine.
+and private generateAgreed (quorum: Term) (bound: Binding) : Binding option =
+    let anyone = (boundBy quorum.Op).Head
+
+    conjuncts quorum.Arguments[0]
+    |> List.tryFind Templates.isStatement
+    |> Option.map (Templates.unaddressed bound.Inner.Program)
+    |> Option.filter (fun statement ->
+        statement.Arguments[1..]
+        |> Array.exists (asVariable >> Option.exists (fun var -> List.contains var bound.Unbound)))
+    |> Option.bind (fun statement ->
+        match (symbolsOf statement).Head.Meaning with
+        | Meaning.Published record ->
+            let wild =
+                { bound with
+                    Inner = naming anyone "_" bound.Inner
+                }
+
+            Some(generateStatement record (List.ofArray statement.Arguments[1..]) statement wild)
+        | _ -> None)
 
 and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
     let program = bound.Inner.Program
@@ -404,6 +449,12 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
         + String.concat " UNION " (List.map (setName program) (List.distinct roles))
         + ")"
 
+    let everyone =
+        program.Roles
+        |> List.filter _.Parent.IsNone
+        |> List.map _.Set
+        |> String.concat " UNION "
+
     let isKnown (terms: Term seq) : bool =
         not (Seq.exists (mentions bound.Unbound) terms)
 
@@ -414,12 +465,8 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
         match unbound condition.Arguments[0], unbound condition.Arguments[slots - 1] with
         | Some issuer, _ ->
             Some(generate issuer (honest (List.map fst (Vocabulary.publishersOf program record))) [] bound)
-        | _, Some verifier -> Some(generate verifier "" [] bound)
-        | _ when
-            vars.Length = fields.Length
-            && not fields.IsEmpty
-            && isKnown condition.Arguments[.. slots - 1]
-            ->
+        | _, Some verifier -> Some(generate verifier everyone [] bound)
+        | _ when not vars.IsEmpty && isKnown condition.Arguments[.. slots - 1] ->
             Some(generateStatement record fields condition bound)
         | _ -> None
 
@@ -444,7 +491,7 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
         (unbound node).IsSome
         ->
         Some(generate (unbound node).Value (honest [ role ]) [] bound)
-    | Some(Meaning.Variable _ | Meaning.Keys _ | Meaning.Contains), [ owner; item ] when
+    | Some(Meaning.Variable _ | Meaning.Keys _ | Meaning.Contains | Meaning.Fired _), [ owner; item ] when
         isKnown [ owner ] && (unbound item).IsSome
         ->
         let membership =
@@ -469,6 +516,10 @@ and private bind (style: Style) (vars: Var list) (conditions: Term list) : Bindi
         | var :: _ ->
             complete (
                 List.tryPick (generatorFrom bound) bound.Conditions
+                |> Option.orElseWith (fun () ->
+                    bound.Conditions
+                    |> List.filter _.Op.IsAtLeast
+                    |> List.tryPick (fun quorum -> generateAgreed quorum bound))
                 |> Option.defaultWith (fun () -> generate var "" [] bound)
             )
 
@@ -482,3 +533,7 @@ and private bind (style: Style) (vars: Var list) (conditions: Term list) : Bindi
 
 /// The term on one line.
 let show (style: Style) (term: Term) : string = (phrase style term).Text
+
+/// The same, as a proof file would have it.
+let lemma (program: Program) (formula: Term) : string =
+    show { plain program with IsLemma = true } formula

@@ -20,6 +20,8 @@ let undecided (obstacle: Obstacle) : Verdict =
             Counterexample = None
             Approximations = []
             Open = []
+            Inductive = []
+            Conjectures = []
         }
 
 /// The search took a proof for complete, and the kernel does not.
@@ -84,6 +86,8 @@ let templateOf (candidate: Candidate) : string =
     | Origin.Loop _
     | Origin.NoErrors -> ""
 
+let private samplesPerSuggestion: int = 4000
+
 [<Sealed>]
 type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Scheduler.Scheduler, judge: Certificates.Judge)
     =
@@ -109,14 +113,10 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
                 program.Properties |> List.find (fun declared -> declared.Name = invariant.Name)
 
             Mommie.Core.Semantics.Show.expr program property.Formula
-        | _ -> Notation.show (Notation.plain program) candidate.Formula
+        | _ -> Notation.lemma program candidate.Formula
 
-    let lemmaOf (candidate: Candidate, proofs: (Duty * GroundProof<Candidate>) list) : Lemma =
-        let used =
-            proofs
-            |> List.collect (snd >> _.Hypotheses)
-            |> List.map fst
-            |> List.except [ candidate ]
+    let lemmaOf (candidate: Candidate) : Lemma =
+        let used = List.except [ candidate ] (scheduler.UsedBy candidate)
 
         {
             Name = nameOf candidate
@@ -171,7 +171,10 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
         | None, Some theorem ->
             Verdict.Proved
                 {
-                    Lemmas = parts |> List.filter (fst >> _.Origin.IsNoErrors >> not) |> List.map lemmaOf
+                    Lemmas =
+                        List.map fst parts
+                        |> List.filter (_.Origin.IsNoErrors >> not)
+                        |> List.map lemmaOf
                     Theorem = theorem
                     Needs = needsOf problem theorem
                     Parts = []
@@ -191,7 +194,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
             else
                 None
 
-        supply.Samples.TryPick(0, System.Int32.MaxValue, violation).IsNone
+        supply.Samples.TryPick(0, samplesPerSuggestion, violation).IsNone
 
     /// The candidates that exclude a counterexample, without those that are known to be false.
     let suggestions (candidates: Candidate list) (excludes: Term -> bool) : Suggestion list =
@@ -202,6 +205,8 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
         let written, derived =
             candidates
             |> List.filter (failsInitially >> not)
+            // A lemma that has been part of an argument is a better hint than one that was only proposed.
+            |> List.sortByDescending (fun candidate -> candidate.IsNeeded, scheduler.WasTried candidate)
             |> List.partition _.Origin.IsWritten
 
         let excluding: Candidate list -> Candidate seq = Seq.filter (_.Formula >> excludes)
@@ -213,7 +218,12 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
         ]
 
     /// The counterexample satisfies the goal and the selected candidates.
-    let counterexample (goal: Candidate) (select: Candidate -> bool) (duty: Duty) : (Duty * Counterexample) option =
+    let counterexample
+        (goal: Candidate)
+        (depth: int)
+        (select: Candidate -> bool)
+        (duty: Duty)
+        : (Duty * Counterexample) option =
         let others =
             supply.All
             |> List.filter (fun other -> other <> goal && (other.HasFailed || not (select other)))
@@ -222,17 +232,31 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
             sessions.Head
             (nameOf goal)
             duty
-            ([], Scheduler.resourcesFor duty (deepening (Scheduler.itself goal :: supply.Existing select)))
+            ([], Scheduler.resourcesFor duty (deepeningTo depth (Scheduler.itself goal :: supply.Existing select)))
             (suggestions others)
         |> Option.map (fun found -> duty, found)
 
-    let unproved (goal: Candidate) : Verdict =
+    let unproved (unfinished: Obstacle) (goal: Candidate) : Verdict =
         let failure = scheduler.FailureOf goal
         let duties = List.map fst (Option.toList failure)
 
+        let isAssumed (other: Candidate) : bool =
+            other.IsEstablished || not other.Origin.IsWritten
+
+        // An unfinished search has many lemmas and little time left, so its counterexample is a shallow one.
+        let attempts =
+            [
+                if scheduler.IsSettled goal then
+                    fun () -> List.tryPick (counterexample goal 4 isAssumed) duties
+                    fun () -> List.tryPick (counterexample goal 4 _.IsEstablished) (duties @ goal.Duties)
+                fun () -> List.tryPick (counterexample goal 1 _.IsEstablished) (duties @ goal.Duties)
+            ]
+
         let found =
-            List.tryPick (counterexample goal (fun other -> other.IsEstablished || not other.Origin.IsWritten)) duties
-            |> Option.orElseWith (fun () -> List.tryPick (counterexample goal _.IsEstablished) (duties @ goal.Duties))
+            try
+                attempts |> List.tryPick (fun attempt -> attempt ())
+            with :? System.OperationCanceledException ->
+                None
 
         let logs =
             [
@@ -249,7 +273,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
                     if scheduler.IsSettled goal then
                         Obstacle.NotInductive
                     else
-                        Obstacle.OutOfTime
+                        unfinished
                 Counterexample = Option.map snd found
                 Approximations =
                     logs
@@ -258,15 +282,18 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
                         found.Construct, found.Span.File, found.Span.StartLine, found.Span.StartColumn)
                     |> List.ofSeq
                 Open = []
+                Inductive = supply.All |> List.filter _.IsEstablished |> List.map lemmaOf
+                Conjectures = List.map lemmaOf (scheduler.Unproved goal)
             }
 
-    /// Raises OperationCanceledException when the problem is stopped.
-    member _.VerdictOf(claim: Claim, goal: Candidate) : Verdict =
+    /// `unfinished` says why the search ended, if it did not settle the goal. The final check of a proof raises
+    /// OperationCanceledException when the problem is stopped.
+    member _.VerdictOf(claim: Claim, goal: Candidate, unfinished: Obstacle) : Verdict =
         try
             match scheduler.FailureOf goal with
             | Some(_, Some reason) -> undecided (Obstacle.SolverFailed reason)
             | _ when goal.IsEstablished -> proved claim goal
-            | _ -> unproved goal
+            | _ -> unproved unfinished goal
         with SolverException reason ->
             sessions |> List.iter _.Discard()
             undecided (Obstacle.SolverFailed reason)
@@ -275,7 +302,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
     member _.StoredLemmas: string =
         StoredLemmas.print
             [
-                for candidate in numbers.Keys ->
+                for candidate in numbers.Keys |> Seq.filter _.IsEstablished ->
                     {
                         Template = templateOf candidate
                         From = candidate.From

@@ -109,6 +109,8 @@ type Model
 
     let rec justify (term: Term) : unit =
         if relevant.Add term then
+            Mommie.Proof.Interruption.poll ()
+
             if term.Sort.IsSet || term.Sort.IsSeq || term.Sort.IsMap then
                 collections.Add term
 

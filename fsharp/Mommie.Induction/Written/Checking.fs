@@ -82,6 +82,8 @@ type Checker(sessions: Session list, catalogue: Catalogue, ledger: Theorems.Ledg
                     {
                         Claim = Claim.Invariant task.Goal
                         Lemmas = goals.Count
+                        Inductive = 0
+                        Proved = []
                         Queries = outcomes.Count
                     }
 

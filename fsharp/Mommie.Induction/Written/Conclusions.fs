@@ -129,6 +129,8 @@ type Reporter
                     else
                         obstacles.Head
                 Counterexample = snd opened.Head
+                Inductive = []
+                Conjectures = []
                 Approximations =
                     logs
                     |> Seq.collect _.Approximations
@@ -201,7 +203,7 @@ type Reporter
         checker.Goals |> List.collect _.Tasks |> List.map resultOf
 
     /// The scripts of the goals that the verdicts do not prove.
-    member _.Pending(verdicts: (Claim * Verdict * TimeSpan) list) : Script list =
+    member _.Pending(verdicts: (Claim * Verdict * TimeSpan) list) : (Claim * Script) list =
         let proved =
             Set
                 [
@@ -214,6 +216,10 @@ type Reporter
             if scripts.IsValueCreated then
                 for KeyValue(title, (script, _)) in scripts.Value do
                     if not (proved.Contains title || script.Questions.IsEmpty) then
+                        (if title = NoErrorsName then
+                             Claim.NoErrors
+                         else
+                             Claim.Invariant title),
                         script
         ]
 

@@ -57,7 +57,7 @@ internal static class ProveCommand
         };
         var proofs = new Option<string?>("--proofs")
         {
-            Description = "Write the proofs (SMT-LIB2) and their lemmas to this directory",
+            Description = "Write the proofs (SMT-LIB2) to this directory, and a proof file to continue from",
             HelpName = "DIR",
         };
         var pages = new Option<string?>("--html")

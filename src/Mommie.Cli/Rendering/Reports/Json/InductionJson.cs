@@ -60,6 +60,8 @@ internal static class InductionJson
         json.WriteString("reason", claim.Obstacle?.Message ?? claim.Run?.Violation.Message);
         List(json, "approximations", claim.Approximations, d => WriteDiagnostic(json, d));
         Strings(json, "waitsFor", claim.WaitsFor);
+        List(json, "inductive", claim.Inductive, lemma => WriteLemma(json, lemma));
+        List(json, "conjectures", claim.Conjectures, lemma => WriteLemma(json, lemma));
         List(json, "open", claim.Open, o => WriteObligation(json, o));
         if (claim.Run is { } run)
             WriteRun(json, run);

@@ -5,6 +5,10 @@ namespace Mommie.Cli.Rendering;
 /// <summary>The prover's verdicts, lemmas and counterexamples to induction as text.</summary>
 internal sealed class InductionText(TextWriter output, Style style, DiagnosticText diagnostics)
 {
+    private const int MostLemmas = 12;
+
+    private readonly HashSet<string> shown = [];
+
     /// <summary>One row per claim.</summary>
     internal void WriteVerdicts(InductionReport report)
     {
@@ -101,9 +105,30 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
         else
             foreach (var open in claim.Open)
                 Write(open);
+        WriteStart(claim);
         foreach (var approximation in claim.Approximations)
             diagnostics.Write(approximation);
         output.WriteLine();
+    }
+
+    /// <summary>What inference had found when it stopped. All claims share the inductive lemmas, so those appear once.</summary>
+    private void WriteStart(ClaimReport claim)
+    {
+        WriteSome("relied on, but not proved:", claim.Conjectures);
+        WriteSome("inductive so far:", [.. claim.Inductive.Where(lemma => shown.Add(lemma.Name))]);
+    }
+
+    private void WriteSome(string heading, IReadOnlyList<LemmaReport> lemmas)
+    {
+        if (lemmas.Count == 0)
+            return;
+        output.WriteLine($"  {heading}");
+        foreach (var lemma in lemmas.Take(MostLemmas))
+            output.WriteLine($"    {style.Strong(lemma.Name)} : {Words.Printable(lemma.Text)}");
+        if (lemmas.Count > MostLemmas)
+            output.WriteLine(
+                style.Faint($"    and {lemmas.Count - MostLemmas} more; --proofs DIR writes all to a proof file")
+            );
     }
 
     /// <summary>The MODEL that the prover made up for a run, ready to be pasted into the program.</summary>
