@@ -100,8 +100,9 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
     {
         foreach (var claim in induction.Claims)
         {
-            // An interruption is reported once, at the end.
-            if (claim.Obstacle is { Code: not "MOM8009" } obstacle)
+            // An interruption is reported once, at the end, unless the claim has something to show.
+            var hasStart = claim.Counterexample is not null || claim.Inductive.Count + claim.Conjectures.Count > 0;
+            if (claim.Obstacle is { } obstacle && (obstacle.Code != "MOM8009" || hasStart))
                 inductionText.WriteUndecided(obstacle, claim);
             if (claim.Run is not { IsFromModelCheck: false } run)
                 continue;
