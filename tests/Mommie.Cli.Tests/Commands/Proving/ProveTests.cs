@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.Versioning;
 using System.Text.Json.Nodes;
 using Xunit;
 
@@ -255,6 +256,28 @@ public sealed class ProveTests : IDisposable
     {
         if (OperatingSystem.IsWindows())
             return;
+        var outcome = await ProveWithSecondSolver(answer, "--no-infer");
+        Assert.Contains(message, outcome.Output);
+        Assert.Equal(code, outcome.Code);
+    }
+
+    [Fact]
+    [Integration]
+    public async Task A_selected_lemma_does_not_hold_if_the_second_solver_objects()
+    {
+        if (OperatingSystem.IsWindows())
+            return;
+        var outcome = await ProveWithSecondSolver("sat", "--lemma", "ReportsAreTrue");
+        Assert.Contains("disputed", outcome.Output);
+        Assert.Contains("MOM8110", outcome.Output);
+        Assert.DoesNotContain(" holds", outcome.Output);
+        Assert.Equal(3, outcome.Code);
+    }
+
+    /// <summary>With a cvc5 that always gives the same answer, or with none.</summary>
+    [UnsupportedOSPlatform("windows")]
+    private Task<(int Code, string Output)> ProveWithSecondSolver(string? answer, params string[] options)
+    {
         if (answer is not null)
         {
             var solver = $"""
@@ -265,14 +288,11 @@ public sealed class ProveTests : IDisposable
             File.SetUnixFileMode(scratch.Write("cvc5", solver), UnixFileMode.UserRead | UnixFileMode.UserExecute);
         }
 
-        var tool = ToolAssembly.Location;
-        var outcome = await RunAsync(
-            new("dotnet", [tool, "prove", Save(Programs.ReportsAreTrue), "--no-infer"])
+        return RunAsync(
+            new("dotnet", [ToolAssembly.Location, "prove", Save(Programs.ReportsAreTrue), .. options])
             {
                 Environment = { ["PATH"] = scratch.Root },
             }
         );
-        Assert.Contains(message, outcome.Output);
-        Assert.Equal(code, outcome.Code);
     }
 }

@@ -1,0 +1,101 @@
+using System.Diagnostics;
+using Mommie.Api;
+using Mommie.Tooling.Input;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Commands.Proving;
+
+/// <summary>Inference on programs that were not written for it, and what it leaves if it does not finish.</summary>
+public sealed class InferenceTests : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    public void Dispose() => scratch.Dispose();
+
+    private string Copy(string name) =>
+        scratch.Write(
+            $"{name}.mommie",
+            File.ReadAllText(Repository.PathOf("tests", "cases", "proving", "natural", "studied", $"{name}.mommie"))
+        );
+
+    private static InductionReport Prove(
+        string path,
+        ProveOptions options,
+        Action<string> onStatus,
+        CancellationToken cancel
+    ) => Verifier.Prove(new Files(Stream.Null).ReadProgram(path), options, new Statuses(onStatus), cancel).Induction!;
+
+    private void Adopt(InductionReport report)
+    {
+        var file = Assert.Single(report.Certificate, f => f.Name.EndsWith(".proof", StringComparison.Ordinal));
+        scratch.Write(file.Name, file.Text);
+    }
+
+    // Votes in a set with a principal in an OPTION; a token that holds a map; a lexicographic order.
+    [Theory]
+    [Integration]
+    [InlineData("TermElection", "ElectionSafety")]
+    [InlineData("TokenMutex", "MutualExclusion")]
+    [InlineData("RicartAgrawala", "MutualExclusion")]
+    public void The_invariant_is_proved_and_the_checker_accepts_its_lemmas_as_printed(string name, string invariant)
+    {
+        var path = Copy(name);
+        var options = new ProveOptions { Invariants = [invariant], Workers = 1 };
+        var report = Prove(path, options, _ => { }, TestContext.Current.CancellationToken);
+        Assert.Equal(ProofVerdict.Proved, report.Invariants[0].Verdict);
+
+        Adopt(report);
+        var outcome = Tool.Run("verify", path, "--lemmas");
+        Assert.True(outcome.Code == ExitCode.Ok, outcome.Output);
+    }
+
+    [Fact]
+    [Integration]
+    public void An_interrupted_proof_leaves_a_counterexample_and_lemmas_that_a_proof_file_confirms()
+    {
+        var path = Copy("RaftElection");
+        using var interrupt = new CancellationTokenSource();
+        void StopAtFirstLemma(string status)
+        {
+            if (status.Contains("inductive so far", StringComparison.Ordinal))
+                interrupt.Cancel();
+        }
+
+        var options = new ProveOptions { Invariants = ["ElectionSafety"], Workers = 1 };
+        var report = Prove(path, options, StopAtFirstLemma, interrupt.Token);
+        var claim = report.Invariants[0];
+        Assert.Equal("MOM8009", claim.Obstacle?.Code);
+        Assert.Equal("Server.BecomeLeader", claim.Counterexample?.Transition);
+        Assert.NotEmpty(claim.Inductive);
+        Assert.NotEmpty(claim.Conjectures);
+
+        Adopt(report);
+        foreach (var lemma in claim.Inductive)
+            Assert.Equal(ExitCode.Ok, Tool.Run("prove", path, "--invariant", lemma.Name, "--no-cache").Code);
+    }
+
+    [Fact]
+    [Long]
+    public void The_absence_of_errors_waits_for_the_invariant()
+    {
+        var clock = new Stopwatch();
+        void TimeInvariant(string status)
+        {
+            if (status.StartsWith("proving Consistency", StringComparison.Ordinal) && clock.Elapsed == TimeSpan.Zero)
+                clock.Start();
+            else if (status.StartsWith("proving the absence", StringComparison.Ordinal))
+                clock.Stop();
+        }
+
+        var options = new ProveOptions { TimeLimit = TimeSpan.FromSeconds(5), Workers = 1 };
+        Prove(Copy("PaxosWiki"), options, TimeInvariant, TestContext.Current.CancellationToken);
+        Assert.False(clock.IsRunning);
+        Assert.True(clock.Elapsed > TimeSpan.FromSeconds(3), $"{clock.Elapsed}");
+    }
+
+    /// <summary>Reports on the prover's own thread, unlike <see cref="Progress{T}"/>.</summary>
+    private sealed class Statuses(Action<string> onStatus) : IProgress<Progress>
+    {
+        public void Report(Progress value) => onStatus(value.What);
+    }
+}
