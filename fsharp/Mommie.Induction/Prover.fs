@@ -68,7 +68,8 @@ let private supplyOf (source: Program) (problem: Problem) (written: Candidate li
         let provenance =
             [
                 for _, formula in Provenance.totalMaps problem.System -> formula, 6
-                for formula in Provenance.lemmasOf problem.System -> formula, 28
+                for formula in Provenance.ofRelations problem.System -> formula, 28
+                for formula in Provenance.ofVariables problem.System -> formula, 30
                 for formula in Effects.lemmasOf problem.System -> formula, 28
             ]
             |> List.map (fun (formula, cost) -> Candidate(problem.Theory, formula, Origin.Provenance, "", cost))

@@ -104,14 +104,10 @@ let private instances (round: int) (program: Program) : Model list =
     let synthesised =
         List.choose synthesiser.Instance [ round * Instances.shapes .. (round + 1) * Instances.shapes - 1 ]
 
-    // What the first round has missed is a rare order of events, and walks find those sooner among few nodes.
-    let sizeOf (model: Model) : int =
-        model.Principals
-        |> List.fold (fun most (_, members) -> max most members.Length) 0
-
+    // What the first round has missed is a rare order of events, and walks find those soonest with three nodes of each role.
     let middling =
         synthesised
-        |> List.sortBy (fun model -> abs (sizeOf model - 3))
+        |> List.sortBy (_.Principals >> List.sumBy (fun (_, members) -> abs (members.Length - 3)))
         |> List.truncate laterModels
 
     List.truncate maxWrittenModels synthesiser.Widened

@@ -99,6 +99,63 @@ let private pendingStatement (isHarmful: Symbol -> bool) (step: Step) : Template
             None
     | _ -> None
 
+/// A statement in transit whose number its verifier has yet to reach: the step takes only such numbers, and then counts on.
+let private statementsAhead (step: Step) : Template list =
+    let isCounter (term: Term) : bool =
+        match term.Op with
+        | Op.Apply symbol -> symbol.Meaning.IsVariable && step.Updates |> List.exists (fst >> (=) symbol)
+        | _ -> false
+
+    let ahead (field: Term) (condition: Term) : Term option =
+        let operands =
+            List.ofArray
+                (if condition.Op.IsNot then
+                     condition.Arguments[0]
+                 else
+                     condition)
+                    .Arguments
+
+        match List.except [ field ] operands, condition.Op with
+        | _ when not (List.contains field operands) -> None
+        | [ next ], Op.Equal when next.Op.IsAdd && isCounter next.Arguments[0] -> Some(atMost next field)
+        | [ next ], Op.Equal when isCounter next && subterms (after step next) |> List.exists _.Op.IsAdd ->
+            Some(atMost next field)
+        | [ last ], Op.Not when isCounter last && condition = less last field -> Some condition
+        | _ -> None
+
+    match statementsOf step.Evidence with
+    | [ statement ] when not step.Evidence.HasBinder && mentions [ step.Parameters.Head ] statement ->
+        [
+            for field in statement.Arguments |> Seq.filter _.Sort.IsInt do
+                for condition in List.choose (ahead field) (conjuncts step.Guard) do
+                    if (List.except statement.Free condition.Free).IsEmpty then
+                        {
+                            Holes = statement.Free
+                            Body = conj [ statement; condition ]
+                        }
+        ]
+    | _ -> []
+
+/// The items of a node's SEQ variable: that an index has one, and its value.
+let private sequenceItems (program: Program) (symbol: Symbol) : (Template * Template) option =
+    match symbol.Meaning, symbol.Parameters, symbol.Result with
+    | Meaning.Variable(role, _), [ _ ], Sort.Seq _ ->
+        let p, index = Var("p", Sort.Principal), Var("k", Sort.Int)
+        let items = apply symbol [ variable p ]
+        let template (body: Term) : Template = { Holes = [ p; index ]; Body = body }
+
+        Some(
+            template (
+                conj
+                    [
+                        runsNode program role (variable p)
+                        within (number 0L) (length items) (variable index)
+                    ]
+            ),
+            template (lookup items (variable index))
+        )
+    | _ -> None
+
 let private nodeState (program: Program) (symbol: Symbol) : Template option =
     match symbol.Meaning, symbol.Parameters with
     | Meaning.Variable(role, _), [ _ ] when not (isCollection symbol.Result || Orders.isState program symbol.Result) ->
@@ -125,6 +182,9 @@ let private functionsIn (terms: Term list) : Template list =
                 | Meaning.Contains
                 | Meaning.Lookup when isRigid term.Arguments[0] -> generalise isValue term
                 | _ -> ()
+            // A count against a threshold, such as a majority.
+            | Op.LessOrEqual when term.ReadsState && symbolsOf term |> List.exists _.Meaning.IsRoleSize ->
+                generalise isValue term
             | Op.Modulo _ when not (isRigid term) -> generalise isValue term
             | _ -> ()
     ]
@@ -154,9 +214,15 @@ let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : C
     let isHarmful (symbol: Symbol) : bool =
         harmful |> List.exists (fun name -> symbol.Meaning = Meaning.Fired name)
 
+    let sequences = List.choose (sequenceItems program) symbols
+
     let relations =
-        distinctTemplates (List.choose (pendingStatement isHarmful) system.Steps)
+        distinctTemplates (
+            List.choose (pendingStatement isHarmful) system.Steps
+            @ List.collect statementsAhead system.Steps
+        )
         @ relationsOf program symbols
+        @ List.map fst sequences
 
     let total = [ for keys, _ in Provenance.totalMaps system -> Op.Apply keys ]
 
@@ -166,9 +232,10 @@ let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : C
             relations
             |> List.filter (fun relation -> not (List.contains relation.Body.Op total))
         Variables =
-            symbols
-            |> List.filter (isRelation program >> not)
-            |> List.map (ofSymbol program)
+            (symbols
+             |> List.filter (isRelation program >> not)
+             |> List.map (ofSymbol program))
+            @ List.map snd sequences
         Functions = distinctScalar (functionsIn terms)
         NodeStates = List.choose (nodeState program) symbols
         Quorums = quorums

@@ -42,6 +42,8 @@ type Budget =
         PerGeneration: int
         /// what alone the clause may read
         Slice: Slices.Slice option
+        /// whether the literals of a clause about two facts must not read variables
+        IsLocal: bool
     }
 
 let private rowsPerCounterexample: int = 40
@@ -80,6 +82,17 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
     let inside (slice: Slices.Slice option) : bool[] =
         Option.toList slice
         |> cached insideOf (fun () -> slices.Value |> Array.map (fun own -> Option.forall own.IsSubsetOf slice))
+
+    let local: Lazy<bool[]> =
+        lazy
+            [|
+                for feature in features.Value ->
+                    premises.Facts.Length = 1
+                    || not (symbolsOf feature.Atom |> List.exists _.Meaning.IsVariable)
+            |]
+
+    let allowedBy (budget: Budget) : bool[] =
+        if budget.IsLocal then local.Value else inside budget.Slice
 
     /// Of the features that cost at most the budget.
     let vectorWithin (budget: int) (valueOf: int -> int64 voption) : Vector =
@@ -140,7 +153,10 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             ]
         )
 
-    let sampledViolation (first: int, most: int) (literals: Literal list) : Vector option =
+    let sampledViolation
+        (among: (Structure -> Vector option) -> Vector option)
+        (literals: Literal list)
+        : Vector option =
         let query = Query(problem.Compiler false, vars, violationOf literals)
 
         let violation (structure: Structure) : Vector option =
@@ -150,7 +166,10 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
                 inSample.Value.At(structure, assignment.Values)
                 vectorOf inSample.Value.Value)
 
-        samples.TryPick(first, most, violation)
+        among violation
+
+    let screened: Literal list -> Vector option =
+        sampledViolation (fun pick -> samples.Screen(screeningSamples, pick))
 
     /// Records a vector that falsifies the literals, whatever its computed values say of them.
     let exclude (vectors: ResizeArray<Vector>) (literals: Literal list) (vector: Vector) : unit =
@@ -177,7 +196,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             let rest = List.except [ literal ] literals
 
             not (Seq.forall (satisfies rest) (Seq.append sampled presumed))
-            || (sampledViolation (0, screeningSamples) rest).IsSome
+            || (screened rest).IsSome
 
         premises.Facts.Length > 1 && not (List.forall isNeeded literals)
 
@@ -207,7 +226,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             match abandoned |> Seq.tryFind (List.except literals >> List.isEmpty) with
             | Some hopeless -> separate budget (without (fst (List.maxBy costOf hopeless)) target) (guesses - 1)
             | None ->
-                match sampledViolation (0, screeningSamples) literals with
+                match screened literals with
                 | None -> Some literals |> Option.filter (isPadded >> not)
                 | Some vector ->
                     exclude positives.Value literals vector
@@ -219,6 +238,10 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
     /// Whether some clause of the frame could be within the budget.
     member _.Fits(budget: Budget) : bool =
         premises.Cost < budget.Total && Option.forall ownSlice.IsSubsetOf budget.Slice
+
+    /// Whether a search with `IsLocal` could have found the clause.
+    member _.IsLocal(literals: Literal list) : bool =
+        literals |> List.forall (fun (index, _) -> local.Value[index])
 
     member _.FormulaOf(literals: Literal list) : Term =
         neg (exists vars (violationOf literals))
@@ -233,7 +256,7 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
     member this.Separate(model: Relevance.Model, budget: Budget) : Literal list list =
         let attempt (left: int, assignment: Assignment) : Literal list option =
             let target =
-                counterexampleVector (min left budget.PerLiteral, inside budget.Slice) model.Structure assignment
+                counterexampleVector (min left budget.PerLiteral, allowedBy budget) model.Structure assignment
 
             match tried.TryGetValue target with
             | true, spent when spent >= left -> None
@@ -265,7 +288,9 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
     /// Whether some sampled state violates a clause that `Separate` returned. Those before `first` are known not to.
     member this.IsRefuted(literals: Literal list, first: int) : bool =
         lock this (fun () ->
-            let violation = sampledViolation (first, System.Int32.MaxValue) literals
+            let violation =
+                sampledViolation (fun pick -> samples.TryPick(first, System.Int32.MaxValue, pick)) literals
+
             violation |> Option.iter (exclude positives.Value literals)
             violation.IsSome)
 

@@ -68,7 +68,11 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
             | _ when depth = 0 || whole.Term.Op.IsConstruct -> []
             | Sort.Record _
             | Sort.Tuple _ -> List.map (operand whole.Cost) (components program whole.Term)
-            | Sort.Option item -> [ operand (whole.Cost + 3) (select (someOf item) 0 whole.Term) ]
+            | Sort.Option item ->
+                // A further principal brings all its variables.
+                [
+                    operand (whole.Cost + (if item.IsPrincipal then 3 else 1)) (select (someOf item) 0 whole.Term)
+                ]
             | Sort.Seq _ -> [ operand (whole.Cost + 1) (length whole.Term) ]
             | _ -> []
 

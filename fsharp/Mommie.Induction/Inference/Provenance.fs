@@ -65,36 +65,162 @@ let rec private withoutLoose (formula: Term) : Term =
         let held = parts |> List.filter _.ReadsState |> List.collect _.Free
 
         let loose =
-            List.except held vars
-            |> List.filter (fun var -> var.Sort.IsInt || var.Sort.IsRecord)
+            List.except held vars |> List.filter (fun var -> not var.Sort.IsPrincipal)
 
         exists vars (conj (List.filter (mentions loose >> not) parts))
     | _ -> formula
 
-let private originsIn
-    (program: Mommie.Core.Model.Tree.Program)
-    (grows: Symbol -> bool)
-    (tuple: Term)
-    (step: Step)
-    : Term =
-    let added =
-        match after step tuple with
-        | same when same = tuple -> no
-        | changed ->
-            disj (
-                disjuncts changed
-                |> List.filter (fun case -> not (List.contains tuple (conjuncts case)))
-            )
-
-    let earlier, facts = aged (conj [ added; step.Guard; step.Evidence ])
+/// What lasts of facts about a step, for some values of its parameters.
+let private pastOf (system: TransitionSystem) (step: Step) (facts: Term list) : Term =
+    let earlier, formula = aged (conj (facts @ [ step.Guard; step.Evidence ]))
 
     let collections =
         step.Parameters |> List.filter (fun var -> var.Sort.IsSet || var.Sort.IsMap)
 
-    let deadlines = earlier |> List.filter (_.Sort >> Orders.isState program)
+    let deadlines = earlier |> List.filter (_.Sort >> Orders.isState system.Program)
 
-    exists (step.Parameters @ earlier) (lasting grows (collections @ deadlines) facts)
+    exists (step.Parameters @ earlier) (lasting (growsOnly system) (collections @ deadlines) formula)
     |> withoutLoose
+
+/// The conditions under which a step adds the tuple.
+let private additions (step: Step) (tuple: Term) : Term =
+    disjuncts (after step tuple)
+    |> List.filter (fun case -> not (List.contains tuple (conjuncts case)))
+    |> disj
+
+/// The statements that a step certainly publishes under the conditions.
+let private publishedUnder (system: TransitionSystem) (step: Step) (conditions: Term list) : Term list =
+    [
+        for symbol, _ in step.Updates |> List.filter (fst >> _.Meaning.IsPublished) do
+            let statement = Templates.ofSymbol system.Program symbol
+
+            for case in disjuncts (additions step statement.Body) do
+                let values = List.choose (definitionIn statement.Holes) (conjuncts case)
+
+                if
+                    values.Length = statement.Holes.Length
+                    && (List.except conditions (conjuncts (substitute values case))).IsEmpty
+                then
+                    substitute values statement.Body
+    ]
+
+/// The branches of the IFs in some values: the conditions of each, and the values there.
+let rec private branches (values: Term list) : (Term list * Term list) list =
+    match values |> List.tryFind _.Op.IsIte with
+    | None -> [ [], values ]
+    | Some choice ->
+        let test = choice.Arguments[0]
+
+        let take (side: int) (value: Term) : Term =
+            if value.Op.IsIte && value.Arguments[0] = test then
+                value.Arguments[side]
+            else
+                value
+
+        [
+            for side, condition in [ 1, test; 2, neg test ] do
+                for conditions, taken in branches (List.map (take side) values) ->
+                    conjuncts condition @ conditions, taken
+        ]
+
+let private mostBranches: int = 8
+
+/// Variables that the same steps write have their initial values, or those that one step took from its trigger.
+/// It is a formula about one node.
+let private lastWrite
+    (system: TransitionSystem)
+    (variables: Symbol list, writers: Step list)
+    : Templates.Template option =
+    let node = Var("p", Sort.Principal)
+    let values = [ for symbol in variables -> Var("x", symbol.Result) ]
+
+    let at (owner: Term) : Term list =
+        [ for symbol in variables -> apply symbol [ owner ] ]
+
+    let are (terms: Term list) : Term list =
+        List.map2 (variable >> equal) values terms
+
+    let origins =
+        [
+            yield conj (are (List.map (after system.Initial) (at (variable node))))
+
+            for step in writers do
+                let me = variable step.Parameters.Head
+
+                for conditions, written in branches (List.map (after step) (at me)) do
+                    if written <> at me then
+                        yield
+                            pastOf
+                                system
+                                step
+                                (equal me (variable node) :: are written
+                                 @ conditions
+                                 @ publishedUnder system step conditions)
+        ]
+
+    let isTelling (origin: Term) : bool =
+        mentions values origin && Templates.isExpressible origin
+
+    if
+        origins.Length <= mostBranches
+        && List.forall isTelling origins
+        && (origins |> List.filter _.ReadsState).Length = 1
+    then
+        Some
+            {
+                Holes = [ node ]
+                Body = substitute (List.zip values (at (variable node))) (disj origins)
+            }
+    else
+        None
+
+/// For each such group of a role's variables.
+let private lastWrites (system: TransitionSystem) : (string * Templates.Template) list =
+    let writersOf (symbol: Symbol) : Step list =
+        system.Steps |> List.filter (_.Updates >> List.exists (fst >> (=) symbol))
+
+    [
+        for symbol in Vocabulary.stateSymbols system.Program do
+            match symbol.Meaning, symbol.Parameters with
+            | Meaning.Variable(role, _), [ _ ] when
+                role <> SharedRole
+                && not (
+                    Templates.isCollection symbol.Result
+                    || Orders.isState system.Program symbol.Result
+                )
+                ->
+                (role, writersOf symbol), symbol
+            | _ -> ()
+    ]
+    |> List.groupBy fst
+    |> List.choose (fun ((role, writers), members) ->
+        lastWrite system (List.map snd members, writers)
+        |> Option.map (fun found -> role, found))
+
+/// A statement that reports variables, as a promise reports the last vote, says what was true of those.
+let private originsIn (system: TransitionSystem) (writes: Templates.Template list) (tuple: Term) (step: Step) : Term =
+    let added = additions step tuple
+
+    let isReported (symbol: Symbol) : bool =
+        subterms added
+        |> List.exists (fun term ->
+            term.Op.IsEqual
+            && mentions tuple.Free term
+            && term.Arguments |> Array.exists (fun side -> side.Op = Op.Apply symbol))
+
+    let reported =
+        [
+            for write in writes do
+                if
+                    step.Name.IsSome
+                    && symbolsOf write.Body
+                       |> List.filter _.Meaning.IsVariable
+                       |> List.forall isReported
+                then
+                    write.At [ variable step.Parameters.Head ]
+        ]
+
+    pastOf system step (added :: reported)
 
 /// The maps that have every member of a role as a key from the start, each with the lemma that says so.
 let totalMaps (system: TransitionSystem) : (Symbol * Term) list =
@@ -119,9 +245,18 @@ let totalMaps (system: TransitionSystem) : (Symbol * Term) list =
                 symbol, forall keys.Holes (implies initial keys.Body)
     ]
 
-/// One lemma for each relation. Like any other candidate, they are proved before they count.
-let lemmasOf (system: TransitionSystem) : Term list =
-    let grows = growsOnly system
+/// One lemma for each such group. Like any other candidate, they are proved before they count.
+let ofVariables (system: TransitionSystem) : Term list =
+    [
+        for role, write in lastWrites system ->
+            forall
+                write.Holes
+                (implies (Vocabulary.runsNode system.Program role (variable write.Holes.Head)) write.Body)
+    ]
+
+/// One lemma for each relation.
+let ofRelations (system: TransitionSystem) : Term list =
+    let writes = List.map snd (lastWrites system)
 
     [
         for symbol in Vocabulary.stateSymbols system.Program do
@@ -129,8 +264,7 @@ let lemmasOf (system: TransitionSystem) : Term list =
                 let tuple = Templates.ofSymbol system.Program symbol
 
                 let origins =
-                    system.Initial :: system.Steps
-                    |> List.map (originsIn system.Program grows tuple.Body)
+                    system.Initial :: system.Steps |> List.map (originsIn system writes tuple.Body)
 
                 forall tuple.Holes (implies tuple.Body (disj origins))
     ]

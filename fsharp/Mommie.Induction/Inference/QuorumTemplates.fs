@@ -21,6 +21,11 @@ let private statementQuorum (quorum: QuorumUse) : Template =
     let fields = List.choose id quorum.Fields |> List.filter (isRigid >> not)
     generalise (fun term -> isValue term || List.contains term fields) quorum.Formula
 
+let rec private isCompound (sort: Sort) : bool =
+    match sort with
+    | Sort.Option item -> isCompound item
+    | _ -> sort.IsRecord || sort.IsTuple
+
 /// A step that looks for equal values in a quorum's map: quorums that agree on the record, for each of its thresholds.
 /// A step that does not count them, and gets several fields from each issuer, is picking the best answer instead.
 let private agreeingQuorums (step: Step) : Template list =
@@ -33,7 +38,11 @@ let private agreeingQuorums (step: Step) : Template list =
         for quorum in step.Log.Quorums do
             if quorum.HasMap && quorum.Formula.Op.IsAtLeast then
                 let agreeing = unquantified quorum.Formula.Arguments[0]
-                let hasOneAnswer = (List.filter Option.isNone quorum.Fields).Length = 1
+
+                let hasOneAnswer =
+                    match List.except (boundBy quorum.Formula.Op @ quorum.Formula.Free) agreeing.Free with
+                    | [ answer ] -> not (isCompound answer.Sort)
+                    | _ -> false
 
                 for count in counts |> List.filter (measureOf >> (=) (measureOf quorum.Formula)) do
                     if
@@ -120,6 +129,35 @@ let private collectedQuorum (program: Program) (membership: Term, quorum: Term) 
         else
             Some(generalise isValue (recounted quorum (conj (roles @ [ said ])) quorum.Arguments[1]))
     | _ -> None
+
+/// A node that counts statements has consumed at least so many, from different issuers.
+let private tallies (step: Step) : Template list =
+    let me = variable step.Parameters.Head
+
+    let isFired (term: Term) : bool =
+        match term.Op with
+        | Op.Apply symbol -> symbol.Meaning.IsFired
+        | _ -> false
+
+    match statementsOf step.Evidence, List.filter isFired (subterms step.Guard) with
+    | [ statement ], [ fired ] when
+        statement.Arguments[0].Op.IsVariable
+        && mentions statement.Arguments[0].Free fired
+        ->
+        let issuer = statement.Arguments[0].Free.Head
+
+        let roles =
+            conjuncts step.Guard
+            |> List.filter (fun part -> part.Free = [ issuer ] && part.Op.IsApply && not part.ReadsState)
+
+        [
+            for symbol, _ in step.Updates |> List.filter (fun (symbol, _) -> symbol.Parameters.Length = 1) do
+                let count = apply symbol [ me ]
+
+                if count.Sort.IsInt && List.contains (plus 1L count) (subterms (after step count)) then
+                    generalise _.Op.IsVariable (atLeast Measure.Heads issuer (conj (roles @ [ fired ])) count)
+        ]
+    | _ -> []
 
 /// For each way in which a step publishes the statement: the step's conditions, in terms of the statement's arguments.
 let private waysToPublish (step: Step) (statement: Term) : Term list list =
@@ -236,6 +274,7 @@ let quorumsOf (system: TransitionSystem) (terms: Term list) : Template list * Te
     distinctScalar (
         ofStatements
         @ agreeing
+        @ List.collect tallies system.Steps
         @ List.map (snd >> generalise isPath) sets
         @ List.choose (toAnyone system.Program >> withRequest system) ofStatements
     ),

@@ -26,6 +26,19 @@ type Samples(draw: int -> Lazy<Structure>[]) =
     let mutable due = firstDue
     let mutable useful: Structure list = []
 
+    /// The states that have refuted a guess before are tried first.
+    let tryAmong (pick: Structure -> 'a option) (states: Lazy<Structure> seq) : 'a option =
+        let remember (structure: Lazy<Structure>) : 'a option =
+            let found = pick structure.Value
+
+            if found.IsSome then
+                useful <- structure.Value :: useful
+
+            found
+
+        List.tryPick pick useful
+        |> Option.orElseWith (fun () -> Seq.tryPick remember states)
+
     member _.Count: int = first.Value.Length + later.Length
 
     /// Draws a batch if one is due, and no other thread is drawing it. A search that began without samples gets none.
@@ -40,22 +53,13 @@ type Samples(draw: int -> Lazy<Structure>[]) =
             finally
                 Monitor.Exit drawing
 
-    /// Tries the states that have refuted a guess before, and then at most `most` from the given index on.
+    /// Tries the states from the given index on.
     member _.TryPick(start: int, most: int, pick: Structure -> 'a option) : 'a option =
-        let remember (structure: Lazy<Structure>) : 'a option =
-            let found = pick structure.Value
+        tryAmong pick (Seq.append first.Value later |> Seq.skip start |> Seq.truncate most)
 
-            if found.IsSome then
-                useful <- structure.Value :: useful
-
-            found
-
-        List.tryPick pick useful
-        |> Option.orElseWith (fun () ->
-            Seq.append first.Value later
-            |> Seq.skip start
-            |> Seq.truncate most
-            |> Seq.tryPick remember)
+    /// Tries so many states, and as many of the later ones, which are rarer.
+    member _.Screen(most: int, pick: Structure -> 'a option) : 'a option =
+        tryAmong pick (Seq.append (Seq.truncate most later) (Seq.truncate most first.Value))
 
 /// For a proof whose lemmas are given.
 let none () : Samples = Samples(fun _ -> [||])

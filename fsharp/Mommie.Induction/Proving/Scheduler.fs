@@ -210,6 +210,8 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
             | (Satisfied _ as reply), { IsCut = false }
             | (Refuted _ as reply), _
             | (SolverError _ as reply), _ -> reply
+            // At first, another lemma is a cheaper hope than a deep search for this one.
+            | reply, _ when level = 0 && not isGoal -> reply
             | reply, _ ->
                 match fst (search Supply.Strategy.Deep effort.DeepRounds) with
                 | TooLarge -> reply
@@ -220,9 +222,14 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
         | TooLarge when duty.Step.Name = Some Claims.RestStep -> fst (search Supply.Strategy.AtRest most)
         | Satisfied _
         | TooLarge when duty.Step.Name.IsSome ->
-            match fst (search (Supply.Strategy.Narrow(Slices.sliceOf duty.Formula)) narrowRounds) with
-            | Refuted _ as reply -> reply
-            | _ -> broadThenDeep ()
+            [
+                if supply.HasBallots then
+                    Supply.Strategy.History, effort.DeepRounds
+                Supply.Strategy.Narrow(Slices.sliceOf duty.Formula), narrowRounds
+            ]
+            |> Seq.map (fun (strategy, rounds) -> fst (search strategy rounds))
+            |> Seq.tryFind _.IsRefuted
+            |> Option.defaultWith broadThenDeep
         | reply -> reply
 
     let perform (session: Session) (isGoal: bool) (candidate: Candidate) (duty: Duty) : unit =

@@ -30,6 +30,8 @@ type Strategy =
     | Broad
     /// the statements that caused those of the model, and their causes in turn. Arguments about ballots need long chains of those.
     | Deep
+    /// deep, with lemmas about the statements alone, or about one fact and the variables of its nodes
+    | History
     /// broad, and then with many quorums in a row
     | AtRest
 
@@ -75,6 +77,17 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
     member _.All: Candidate list = all
     member _.Samples: Samples = samples
     member _.CanSearch: bool = not searches.IsEmpty
+
+    /// Whether one rising variable decides which quorums a node may still join, as an acceptor's promise does.
+    member val HasBallots: bool =
+        let isByBallot (quorum: Term) : bool =
+            subterms quorum.Arguments[0] |> List.exists _.Op.IsLessOrEqual
+            && (symbolsOf quorum |> List.filter _.Meaning.IsVariable).Length = 1
+
+        searches
+        |> List.collect (_.Premises.Formula >> subterms)
+        |> List.exists (fun term -> term.Op.IsAtLeast && isByBallot term)
+
     member _.Reconsider() : unit = searches |> List.iter _.Reconsider()
 
     /// The selected candidates that have not failed, without a search for more.
@@ -87,6 +100,9 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
     /// Cheap and likely sources come first. `from` names the step. A broad search ends at `highestCost`.
     member _.Resources(strategy: Strategy, from: string, highestCost: int) : Resource<Candidate> list =
         let isBroad = strategy.IsBroad || strategy.IsAtRest
+
+        let isEligible (candidate: Candidate) : bool =
+            candidate.IsLocal || not strategy.IsHistory
 
         let slice =
             match strategy with
@@ -102,12 +118,17 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
                     PerLiteral = perLiteral
                     PerGeneration = if isBroad then 3 else 6
                     Slice = slice
+                    IsLocal = strategy.IsHistory
                 }
 
         let within (budgets: int list) : Resource<Candidate> list =
             [
                 for budget in budgets |> List.filter (fun budget -> budget <= highestCost || not isBroad) do
-                    stock 6 (fun found -> found.Cost <= budget && Option.forall found.Slice.IsSubsetOf slice)
+                    stock 6 (fun found ->
+                        found.Cost <= budget
+                        && Option.forall found.Slice.IsSubsetOf slice
+                        && isEligible found)
+
                     search budget budget (10 + budget / 3)
             ]
 
@@ -118,7 +139,7 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             [
                 for depth in depths do
                     Depth depth
-                    stock 100 (fun found -> found.IsEstablished || found.IsNeeded)
+                    stock 100 (fun found -> (found.IsEstablished || found.IsNeeded) && isEligible found)
             ]
 
         let broad =
@@ -152,9 +173,10 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
                         @ [ AllCountingFacts; CountingAmong(depth - 4) ]
                         @ within [ 15; 24; 32; 46 ]
             ]
-        | Strategy.Deep ->
+        | Strategy.Deep
+        | Strategy.History ->
             at [ 1 ]
-            @ [ stock 100 _.Origin.IsProvenance ]
+            @ [ stock 100 (fun found -> found.Origin.IsProvenance && found.Cost <= 28) ]
             @ at [ 2 ]
             @ within [ 10; 15 ]
             @ comparisons

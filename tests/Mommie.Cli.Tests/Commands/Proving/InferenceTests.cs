@@ -14,8 +14,8 @@ public sealed class InferenceTests : IDisposable
 
     private string Copy(string name) =>
         scratch.Write(
-            $"{name}.mommie",
-            File.ReadAllText(Repository.PathOf("tests", "cases", "proving", "natural", "studied", $"{name}.mommie"))
+            $"{Path.GetFileName(name)}.mommie",
+            File.ReadAllText(Repository.PathOf(["tests", "cases", "proving", .. $"{name}.mommie".Split('/')]))
         );
 
     private static InductionReport Prove(
@@ -31,12 +31,15 @@ public sealed class InferenceTests : IDisposable
         scratch.Write(file.Name, file.Text);
     }
 
-    // Votes in a set with a principal in an OPTION; a token that holds a map; a lexicographic order.
+    // Each program needs another kind of lemma.
     [Theory]
     [Integration]
-    [InlineData("TermElection", "ElectionSafety")]
-    [InlineData("TokenMutex", "MutualExclusion")]
-    [InlineData("RicartAgrawala", "MutualExclusion")]
+    [InlineData("natural/studied/TermElection", "ElectionSafety")]
+    [InlineData("natural/studied/TokenMutex", "MutualExclusion")]
+    [InlineData("natural/studied/RicartAgrawala", "MutualExclusion")]
+    [InlineData("inference/FencedLog", "NoInterleaving")]
+    [InlineData("inference/NumberedShards", "OneOwner")]
+    [InlineData("inference/CountedVotes", "OneLeader")]
     public void The_invariant_is_proved_and_the_checker_accepts_its_lemmas_as_printed(string name, string invariant)
     {
         var path = Copy(name);
@@ -53,7 +56,7 @@ public sealed class InferenceTests : IDisposable
     [Integration]
     public void An_interrupted_proof_leaves_a_counterexample_and_lemmas_that_a_proof_file_confirms()
     {
-        var path = Copy("RaftElection");
+        var path = Copy("natural/studied/RaftElection");
         using var interrupt = new CancellationTokenSource();
         void StopAtFirstLemma(string status)
         {
@@ -88,7 +91,7 @@ public sealed class InferenceTests : IDisposable
         }
 
         var options = new ProveOptions { TimeLimit = TimeSpan.FromSeconds(5), Workers = 1 };
-        Prove(Copy("PaxosWiki"), options, TimeInvariant, TestContext.Current.CancellationToken);
+        Prove(Copy("natural/studied/PaxosWiki"), options, TimeInvariant, TestContext.Current.CancellationToken);
         Assert.False(clock.IsRunning);
         Assert.True(clock.Elapsed > TimeSpan.FromSeconds(3), $"{clock.Elapsed}");
     }
