@@ -32,15 +32,17 @@ let private setVariable (name: string) (item: Type) : Variable =
 let private heldVariable (symbol: Symbol, pattern: Pattern) : Variable =
     setVariable symbol.Name (TTuple [ TPrincipal; TRecord pattern.Record ])
 
-let private domainVariables: Variable list =
+let private domainVariables (program: Program) : Variable list =
     [
+        for declared in program.Records do
+            setVariable declared.Name (TRecord declared.Name)
         setVariable "integers" TInt
         setVariable "quorums" (TSet TPrincipal)
         setVariable "maps" (TMap(TPrincipal, TInt))
     ]
 
-/// The generated programs have only the integers 0 and 1.
-let private domains (principals: Value list) : (string * Value) list =
+/// The generated programs have only the integers 0 and 1, and records of one integer.
+let private domains (program: Program) (principals: Value list) : (string * Value) list =
     let integers = [ ofInt 0L; ofInt 1L ]
 
     let maps =
@@ -54,6 +56,8 @@ let private domains (principals: Value list) : (string * Value) list =
         |> List.map Value.map
 
     [
+        for declared in program.Records do
+            declared.Name, Value.set [ for i in integers -> Value.record declared.Name [| i |] ]
         "integers", Value.set integers
         "quorums", Value.set (List.map domain maps)
         "maps", Value.set maps
@@ -71,7 +75,10 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
             Nodes =
                 [
                     { node with
-                        Variables = node.Variables @ List.map heldVariable eventuality.Held @ domainVariables
+                        Variables =
+                            node.Variables
+                            @ List.map heldVariable eventuality.Held
+                            @ domainVariables system.Program
                     }
                 ]
         }
@@ -138,7 +145,7 @@ type private Comparison(started: Start.Started, system: TransitionSystem) =
                         for index, v in List.indexed instance.Plan.Node.Variables ->
                             v.Name, state[instance.Base + index]
                         for symbol, pattern in eventuality.Held -> symbol.Name, sure state instance pattern
-                        yield! domains (List.ofArray world.Principals)
+                        yield! domains program (List.ofArray world.Principals)
                     ]
             Fired =
                 [
