@@ -317,7 +317,14 @@ and private size (style: Style) (quorum: Term) : Phrase =
 
     let conditions =
         [
-            for condition in bound.Conditions -> phrase bound.Inner condition |> at (comparisonLevel - 3)
+            for condition in bound.Conditions do
+                let text = phrase bound.Inner condition |> at (comparisonLevel - 3)
+
+                // In a comprehension, a bare `x IN s` would bind x again.
+                if System.Text.RegularExpressions.Regex.IsMatch(text, @"\A\w+ IN ") then
+                    $"({text})"
+                else
+                    text
         ]
 
     let set =
