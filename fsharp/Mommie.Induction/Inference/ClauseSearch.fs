@@ -224,6 +224,8 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
             let literals = [ for index in chosen -> index, has target.False index ]
 
             match abandoned |> Seq.tryFind (List.except literals >> List.isEmpty) with
+            // The premises alone are a clause, which no other literals would replace.
+            | Some [] -> None
             | Some hopeless -> separate budget (without (fst (List.maxBy costOf hopeless)) target) (guesses - 1)
             | None ->
                 match screened literals with
