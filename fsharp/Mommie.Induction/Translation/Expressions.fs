@@ -265,20 +265,22 @@ and private quantified (env: Env) (e: Expr) : Value =
         else
             Scalar(forall range.Vars (implies range.Condition inner))
     | Choose(generator, body) ->
-        let range = over [ Generate generator; Condition body ]
+        let range = over [ Generate generator ]
+        let test = formula range.Inner body
 
-        let candidates =
+        let among (condition: Term) : Lambda =
             match range.Vars with
-            | [ only ] ->
-                {
-                    Parameter = only
-                    Body = range.Condition
-                }
-            | vars -> image vars range.Condition (termOf range.Inner.Locals[generator.Binder.Name])
+            | [ only ] -> { Parameter = only; Body = condition }
+            | vars -> image vars condition (termOf range.Inner.Locals[generator.Binder.Name])
 
-        require env e.Span "CHOOSE of nothing" (isInhabited candidates)
+        let candidates = among (conj [ range.Condition; test ])
+        let rivals = Operators.rivalsOf range.Vars range.Condition test |> Option.map among
+        require env e.Span "CHOOSE of nothing" (isInhabited (defaultArg rivals candidates))
         require env e.Span "CHOOSE of several values" (Operators.hasAtMostOne candidates)
-        Scalar(choose candidates.Parameter candidates.Body)
+
+        match rivals with
+        | Some set -> Scalar(specified candidates.Parameter (implies (isInhabited set) candidates.Body))
+        | None -> Scalar(choose candidates.Parameter candidates.Body)
     | SetComprehension(item, qualifiers) ->
         let range = over qualifiers
         Members(image range.Vars range.Condition (termOf (translate range.Inner item)))

@@ -209,6 +209,23 @@ let private extremum (env: Env) (span: Span) (isMax: bool) (set: Value) : Term =
 
         specified best (implies (isInhabited members) (conj [ members.At(variable best); everyMember members bounds ]))
 
+/// If the test selects the members with the greatest, or the least, integer key among some of a set: the condition for being among
+/// those. The set is finite, so some member passes the test unless there are none. No solver could find that out.
+let rivalsOf (vars: Var list) (isMember: Term) (test: Term) : Term option =
+    let others = List.map renamed vars
+    let atOther = substitute (List.zip vars (List.map variable others))
+
+    List.tryHead
+        [
+            for isBest in conjuncts test do
+                let isRival = conj (isMember :: List.except [ isBest ] (conjuncts test))
+
+                for key in subterms isBest |> List.filter _.Op.IsLessOrEqual |> Seq.collect _.Arguments do
+                    for bounds in [ atMost (atOther key) key; atMost key (atOther key) ] do
+                        if isBest = forall others (implies (atOther isRival) bounds) then
+                            isRival
+        ]
+
 let private concat (env: Env) (first: Value) (second: Value) : Value =
     let a, b = unify first second
     let split = named env "split" (lengthOf a)

@@ -41,6 +41,8 @@ let private values: (string * Rule) list =
                     "(IF ~s == {} THEN <atom> ELSE <extremum>(~s))"
                     "(CHOOSE # IN <set> UNION { 3 } : # >= 3)"
                     "(IF COUNT(~s) == 1 THEN (CHOOSE # IN ~s : TRUE) ELSE <atom>)"
+                    "(IF ~s == {} THEN <atom> ELSE (CHOOSE # IN ~s : FORALL rival# IN ~s : rival# <compare> #))"
+                    "(CHOOSE # IN ~s : # > <atom> && (FORALL rival# IN ~s : rival# > <numeral> => # <= rival#))"
                     "LEN(<seq>)"
                     "APPEND(<seq>, <atom>)[0]"
                     "(<int> + <numeral>)"
