@@ -38,7 +38,7 @@ let private goalOfRuns (claim: Claim) : Mommie.Checking.Refutation.Goal =
 
 let private supplyOf (source: Program) (problem: Problem) (written: Candidate list) (request: Request) : Supply.Supply =
     match request.Lemmas with
-    | Lemmas.Written _ -> Supply.Supply(problem.Theory, written, [], Samples.none ())
+    | Lemmas.Written _ -> Supply.Supply(problem.Theory, written, [], Samples.none (), Sketches.none)
     | Lemmas.Stored text ->
         let stored =
             [
@@ -46,7 +46,7 @@ let private supplyOf (source: Program) (problem: Problem) (written: Candidate li
                     Candidate(problem.Theory, lemma.Formula, Origin.Stored lemma.Template, lemma.From, 10)
             ]
 
-        Supply.Supply(problem.Theory, written @ stored, [], Samples.none ())
+        Supply.Supply(problem.Theory, written @ stored, [], Samples.none (), Sketches.none)
     | Lemmas.Inferred collect ->
         let texts =
             termsOf problem.System
@@ -65,8 +65,11 @@ let private supplyOf (source: Program) (problem: Problem) (written: Candidate li
                         Mommie.Checking.Sampling.further batch problem.Stop source
                 ))
 
+        let sketch = Sketches.sketchOf problem.System (Samples.satisfy problem samples)
+
         let provenance =
             [
+                for formula in sketch.Lemmas @ sketch.Aids -> formula, 28
                 for _, formula in Provenance.totalMaps problem.System -> formula, 6
                 for formula in Provenance.ofRelations problem.System -> formula, 28
                 for formula in Provenance.ofVariables problem.System -> formula, 30
@@ -77,7 +80,10 @@ let private supplyOf (source: Program) (problem: Problem) (written: Candidate li
         let harmful =
             Refiring.harmful problem.Stop source (List.map goalOfRuns request.Claims)
 
-        Supply.Supply(problem.Theory, written @ provenance, Supply.searchesOf problem samples harmful, samples)
+        let searches =
+            Supply.searchesOf problem samples (Catalogues.catalogueOf problem.System harmful sketch.Ballots)
+
+        Supply.Supply(problem.Theory, written @ provenance, searches, samples, sketch)
 
 /// Runs one phase under its time limit.
 let private within (problem: Problem) (request: Request) (limit: TimeSpan) (work: unit -> 'a) : 'a =

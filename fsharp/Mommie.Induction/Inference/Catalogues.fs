@@ -169,6 +169,18 @@ let private nodeState (program: Program) (symbol: Symbol) : Template option =
             }
     | _ -> None
 
+/// The first part of a ballot such as `10 * round + id`.
+let private isMultiple (term: Term) : bool =
+    match term.Op with
+    | Op.Scale factor -> factor > 1L
+    | _ -> false
+
+/// A step computes the ballot of the next round, and a lemma needs that of the current one.
+let private withoutIncrement (term: Term) : Term option =
+    match term.Op, term.Arguments with
+    | Op.Add, [| read; offset |] when offset = number 1L && isValue read -> Some read
+    | _ -> None
+
 let private functionsIn (terms: Term list) : Template list =
     [
         for term in terms do
@@ -185,6 +197,12 @@ let private functionsIn (terms: Term list) : Template list =
             // A count against a threshold, such as a majority.
             | Op.LessOrEqual when term.ReadsState && symbolsOf term |> List.exists _.Meaning.IsRoleSize ->
                 generalise isValue term
+            | Op.Add when
+                term.ReadsState
+                && term.Free.Length = 1
+                && Array.exists isMultiple term.Arguments
+                ->
+                generalise _.Op.IsVariable (replace withoutIncrement term)
             | Op.Modulo _ when not (isRigid term) -> generalise isValue term
             | _ -> ()
     ]
@@ -205,7 +223,11 @@ let private constantsIn (program: Program) (terms: Term list) : Term list =
     |> List.distinct
 
 /// `harmful` has the transitions that must not fire twice.
-let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : Catalogue =
+let catalogueOf
+    (system: TransitionSystem)
+    (harmful: (string * string) list)
+    (ballots: Ballots.Argument list)
+    : Catalogue =
     let program = system.Program
     let terms = termsOf system |> List.collect subterms
     let symbols = stateSymbols program
@@ -214,6 +236,8 @@ let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : C
     let isHarmful (symbol: Symbol) : bool =
         harmful |> List.exists (fun name -> symbol.Meaning = Meaning.Fired name)
 
+    // What a node decides in a program with ballots is nearly always explained by one of these, so they are cheap.
+    let chosen = ballots |> List.map _.Chosen
     let sequences = List.choose (sequenceItems program) symbols
 
     let relations =
@@ -238,9 +262,14 @@ let catalogueOf (system: TransitionSystem) (harmful: (string * string) list) : C
             @ List.map snd sequences
         Functions = distinctScalar (functionsIn terms)
         NodeStates = List.choose (nodeState program) symbols
-        Quorums = quorums
+        Quorums = distinctScalar (chosen @ quorums)
         PotentialQuorums = potential
         Rankings = Rankings.rankingsIn terms
         Constants = constantsIn program terms
-        Surcharge = surcharge isHarmful
+        Surcharge =
+            fun template ->
+                if List.contains template chosen then
+                    -4
+                else
+                    surcharge isHarmful template
     }

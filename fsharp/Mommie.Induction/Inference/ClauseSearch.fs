@@ -40,10 +40,7 @@ type Budget =
         PerLiteral: int
         /// what it costs that the premises hold of terms one generation further from the goal
         PerGeneration: int
-        /// what alone the clause may read
-        Slice: Slices.Slice option
-        /// whether the literals of a clause about two facts must not read variables
-        IsLocal: bool
+        Reach: Reaches.Reach
     }
 
 let private rowsPerCounterexample: int = 40
@@ -74,25 +71,12 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
     /// the cost up to which a counterexample's vector has been tried
     let tried = Dictionary<Vector, int>(HashIdentity.Structural)
 
-    let ownSlice = Slices.sliceOf premises.Formula
-    let slices = lazy (features.Value |> Array.map (_.Atom >> Slices.sliceOf))
-    let insideOf = Dictionary<Slices.Slice list, bool[]>(HashIdentity.Structural)
+    let admitted = Dictionary<Reaches.Reach, bool[]>(HashIdentity.Structural)
 
-    /// By feature, whether it reads only the slice.
-    let inside (slice: Slices.Slice option) : bool[] =
-        Option.toList slice
-        |> cached insideOf (fun () -> slices.Value |> Array.map (fun own -> Option.forall own.IsSubsetOf slice))
-
-    let local: Lazy<bool[]> =
-        lazy
-            [|
-                for feature in features.Value ->
-                    premises.Facts.Length = 1
-                    || not (symbolsOf feature.Atom |> List.exists _.Meaning.IsVariable)
-            |]
-
+    /// By feature, whether the budget's reach has it.
     let allowedBy (budget: Budget) : bool[] =
-        if budget.IsLocal then local.Value else inside budget.Slice
+        budget.Reach
+        |> cached admitted (fun () -> features.Value |> Array.map (_.Atom >> Reaches.admitsAtom budget.Reach premises))
 
     /// Of the features that cost at most the budget.
     let vectorWithin (budget: int) (valueOf: int -> int64 voption) : Vector =
@@ -239,11 +223,13 @@ type FrameSearch(problem: Problem, samples: Samples, premises: Premises, feature
 
     /// Whether some clause of the frame could be within the budget.
     member _.Fits(budget: Budget) : bool =
-        premises.Cost < budget.Total && Option.forall ownSlice.IsSubsetOf budget.Slice
+        premises.Cost < budget.Total && Reaches.admitsPremises budget.Reach premises
 
-    /// Whether a search with `IsLocal` could have found the clause.
-    member _.IsLocal(literals: Literal list) : bool =
-        literals |> List.forall (fun (index, _) -> local.Value[index])
+    /// Whether a search with this reach could have found the clause.
+    member _.IsWithin(reach: Reaches.Reach, literals: Literal list) : bool =
+        Reaches.admitsPremises reach premises
+        && literals
+           |> List.forall (fun (index, _) -> Reaches.admitsAtom reach premises features.Value[index].Atom)
 
     member _.FormulaOf(literals: Literal list) : Term =
         neg (exists vars (violationOf literals))

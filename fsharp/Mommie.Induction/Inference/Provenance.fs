@@ -5,6 +5,7 @@ open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.TransitionSystem
+open Mommie.Induction.Reactions
 
 let private growsOnly (system: TransitionSystem) (symbol: Symbol) : bool =
     Templates.isRelation system.Program symbol
@@ -57,6 +58,7 @@ let private aged (formula: Term) : Var list * Term =
     template.Holes, template.Body
 
 /// Drops what is said of a value that no statement or set holds, such as that some earlier ballot was lower.
+/// That a ballot was `10 * round + id` stays, since it tells whose the ballot is.
 let rec private withoutLoose (formula: Term) : Term =
     match formula.Op with
     | Op.Or -> disj (List.map withoutLoose (disjuncts formula))
@@ -64,8 +66,16 @@ let rec private withoutLoose (formula: Term) : Term =
         let parts = conjuncts formula.Arguments[0]
         let held = parts |> List.filter _.ReadsState |> List.collect _.Free
 
+        let built =
+            parts
+            |> List.filter _.Op.IsEqual
+            |> List.collect subterms
+            |> List.filter _.Op.IsScale
+            |> List.collect _.Free
+
         let loose =
-            List.except held vars |> List.filter (fun var -> not var.Sort.IsPrincipal)
+            List.except (held @ built) vars
+            |> List.filter (fun var -> not var.Sort.IsPrincipal)
 
         exists vars (conj (List.filter (mentions loose >> not) parts))
     | _ -> formula
@@ -81,47 +91,6 @@ let private pastOf (system: TransitionSystem) (step: Step) (facts: Term list) : 
 
     exists (step.Parameters @ earlier) (lasting (growsOnly system) (collections @ deadlines) formula)
     |> withoutLoose
-
-/// The conditions under which a step adds the tuple.
-let private additions (step: Step) (tuple: Term) : Term =
-    disjuncts (after step tuple)
-    |> List.filter (fun case -> not (List.contains tuple (conjuncts case)))
-    |> disj
-
-/// The statements that a step certainly publishes under the conditions.
-let private publishedUnder (system: TransitionSystem) (step: Step) (conditions: Term list) : Term list =
-    [
-        for symbol, _ in step.Updates |> List.filter (fst >> _.Meaning.IsPublished) do
-            let statement = Templates.ofSymbol system.Program symbol
-
-            for case in disjuncts (additions step statement.Body) do
-                let values = List.choose (definitionIn statement.Holes) (conjuncts case)
-
-                if
-                    values.Length = statement.Holes.Length
-                    && (List.except conditions (conjuncts (substitute values case))).IsEmpty
-                then
-                    substitute values statement.Body
-    ]
-
-/// The branches of the IFs in some values: the conditions of each, and the values there.
-let rec private branches (values: Term list) : (Term list * Term list) list =
-    match values |> List.tryFind _.Op.IsIte with
-    | None -> [ [], values ]
-    | Some choice ->
-        let test = choice.Arguments[0]
-
-        let take (side: int) (value: Term) : Term =
-            if value.Op.IsIte && value.Arguments[0] = test then
-                value.Arguments[side]
-            else
-                value
-
-        [
-            for side, condition in [ 1, test; 2, neg test ] do
-                for conditions, taken in branches (List.map (take side) values) ->
-                    conjuncts condition @ conditions, taken
-        ]
 
 let private mostBranches: int = 8
 
@@ -244,6 +213,21 @@ let totalMaps (system: TransitionSystem) : (Symbol * Term) list =
             then
                 symbol, forall keys.Holes (implies initial keys.Body)
     ]
+
+/// That a map keeps the keys that it begins with, such as those of a constant set. These are guesses.
+let fixedKeys (system: TransitionSystem) : Term list =
+    [
+        for symbol, _ in system.Initial.Updates do
+            let keys = Templates.ofSymbol system.Program symbol
+            let initial = after system.Initial keys.Body
+
+            match symbol.Meaning with
+            | Meaning.Keys(role, _) when initial <> no && role <> SharedRole && Templates.isExpressible initial ->
+                let runs = Vocabulary.runsNode system.Program role (variable keys.Holes.Head)
+                Templates.always [ runs; initial ] keys.Body
+            | _ -> ()
+    ]
+    |> List.except (List.map snd (totalMaps system))
 
 /// One lemma for each such group. Like any other candidate, they are proved before they count.
 let ofVariables (system: TransitionSystem) : Term list =

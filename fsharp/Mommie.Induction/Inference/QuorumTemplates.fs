@@ -161,14 +161,9 @@ let private tallies (step: Step) : Template list =
 
 /// For each way in which a step publishes the statement: the step's conditions, in terms of the statement's arguments.
 let private waysToPublish (step: Step) (statement: Term) : Term list list =
-    let rec resolve (conditions: Term list) : Term list =
-        match conditions |> List.tryPick (definitionIn step.Parameters) with
-        | Some binding -> resolve (conjuncts (substitute [ binding ] (conj conditions)))
-        | None -> conditions
-
     [
         for case in List.except [ statement ] (disjuncts (after step statement)) ->
-            resolve (conjuncts case @ conjuncts step.Guard)
+            resolve step.Parameters (conjuncts case @ conjuncts step.Guard)
     ]
     |> List.filter ((<>) [ no ])
 

@@ -61,5 +61,15 @@ type Samples(draw: int -> Lazy<Structure>[]) =
     member _.Screen(most: int, pick: Structure -> 'a option) : 'a option =
         tryAmong pick (Seq.append (Seq.truncate most later) (Seq.truncate most first.Value))
 
+/// Whether the first batch satisfies a closed formula.
+let satisfy (problem: Sessions.Problem) (samples: Samples) (formula: Terms.Term) : bool =
+    let query = Evaluation.Query(problem.Compiler false, [], Formulas.neg formula)
+
+    let violation (structure: Structure) : Evaluation.Assignment option =
+        problem.Stop.ThrowIfCancellationRequested()
+        List.tryHead (query.Solutions(structure, 1))
+
+    samples.TryPick(0, Int32.MaxValue, violation).IsNone
+
 /// For a proof whose lemmas are given.
 let none () : Samples = Samples(fun _ -> [||])

@@ -8,10 +8,10 @@ open Mommie.Induction.Terms
 type Slice = Set<string>
 
 /// A map's keys go with its values, and a statement's verifiers with the statement.
-let sliceOf (formula: Term) : Slice =
+let ofSymbols (symbols: Symbol list) : Slice =
     Set
         [
-            for symbol in symbolsOf formula |> List.filter _.IsState do
+            for symbol in symbols |> List.filter _.IsState do
                 match symbol.Meaning with
                 | Meaning.Variable(role, name)
                 | Meaning.Keys(role, name) -> $"{role}.{name}"
@@ -19,3 +19,5 @@ let sliceOf (formula: Term) : Slice =
                 | Meaning.Addressed record -> record
                 | _ -> symbol.Name
         ]
+
+let sliceOf (formula: Term) : Slice = ofSymbols (symbolsOf formula)

@@ -59,6 +59,21 @@ let generalise (isHole: Term -> bool) (term: Term) : Template =
         Body = body
     }
 
+/// The term with the given values for what it reads.
+let given (values: (Term * Term) list) : Term -> Term =
+    replace (fun term -> values |> List.tryFind (fst >> (=) term) |> Option.map snd)
+
+/// The conditions without the variables that they define.
+let rec resolve (vars: Var list) (conditions: Term list) : Term list =
+    match conditions |> List.tryPick (definitionIn vars) with
+    | Some binding -> resolve vars (conjuncts (substitute [ binding ] (conj conditions)))
+    | None -> conditions
+
+/// An implication for all values of its free variables.
+let always (premises: Term list) (conclusion: Term) : Term =
+    let body = implies (conj premises) conclusion
+    forall body.Free body
+
 let distinctTemplates (templates: Template list) : Template list =
     templates
     |> List.filter (_.Body >> isExpressible)

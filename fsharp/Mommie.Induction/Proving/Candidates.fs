@@ -48,13 +48,6 @@ type Candidate(theory: Theory, formula: Term, origin: Origin, from: string, cost
     member _.Cost: int = cost
     member val Slice: Slices.Slice = Slices.sliceOf formula
 
-    /// It relates no node's variables to two facts at once.
-    member val IsLocal: bool =
-        match origin with
-        | Origin.Searched(frame, literals) -> frame.IsLocal literals
-        | _ -> true
-
-
     member _.Duties: Duty list =
         match duties, source with
         | None, Hypothesis.Holds conjecture ->

@@ -14,6 +14,7 @@ open Mommie.Induction.Obligations
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 open Mommie.Induction.Candidates
+open Mommie.Induction.Strategies
 
 /// Large instances have fewer arithmetic coincidences, and room for every principal that a proof names.
 let generousSizes (system: TransitionSystem) : Term list =
@@ -62,6 +63,9 @@ let private efforts: Effort[] =
             HighestCost = 46
         }
     |]
+
+/// The level before the first effort, at which a program with a sketch tries that alone.
+let private sketchLevel: int = -1
 
 /// A narrow search succeeds at once, or not at all.
 let private narrowRounds: int = 30
@@ -198,34 +202,37 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
                     Observed = List.map snd duty.Names
                 }
 
-        let effort, most = efforts[level], efforts[highest].Rounds
+        let effort, most = efforts[max 0 level], efforts[highest].Rounds
 
-        let search (strategy: Supply.Strategy) (rounds: int) : Reply<Candidate> * Statistics<Candidate> =
+        let search (strategy: Strategy) (rounds: int) : Reply<Candidate> * Statistics<Candidate> =
             supply.Resources(strategy, duty.Step.Name.Value, effort.HighestCost)
             @ (if isGoal then lastResorts else [])
             |> askWith rounds
 
         let broadThenDeep () : Reply<Candidate> =
-            match search Supply.Strategy.Broad effort.Rounds with
+            match search Strategy.Broad effort.Rounds with
             | (Satisfied _ as reply), { IsCut = false }
             | (Refuted _ as reply), _
             | (SolverError _ as reply), _ -> reply
             // At first, another lemma is a cheaper hope than a deep search for this one.
             | reply, _ when level = 0 && not isGoal -> reply
             | reply, _ ->
-                match fst (search Supply.Strategy.Deep effort.DeepRounds) with
+                match fst (search Strategy.Deep effort.DeepRounds) with
                 | TooLarge -> reply
                 | deeper -> deeper
 
         match fst (askWith (if duty.Step.Name.IsNone then most else 20) (deepeningTo 2 [ itself candidate ])) with
         | Satisfied _
-        | TooLarge when duty.Step.Name = Some Claims.RestStep -> fst (search Supply.Strategy.AtRest most)
+        | TooLarge when duty.Step.Name = Some Claims.RestStep -> fst (search Strategy.AtRest most)
+        | Satisfied _
+        | TooLarge when duty.Step.Name.IsSome && level = sketchLevel ->
+            fst (search (Strategy.Sketch(Slices.sliceOf duty.Formula)) effort.DeepRounds)
         | Satisfied _
         | TooLarge when duty.Step.Name.IsSome ->
             [
                 if supply.HasBallots then
-                    Supply.Strategy.History, effort.DeepRounds
-                Supply.Strategy.Narrow(Slices.sliceOf duty.Formula), narrowRounds
+                    Strategy.History, effort.DeepRounds
+                Strategy.Narrow(Slices.sliceOf duty.Formula), narrowRounds
             ]
             |> Seq.map (fun (strategy, rounds) -> fst (search strategy rounds))
             |> Seq.tryFind _.IsRefuted
@@ -304,6 +311,7 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
     let levelFor (goal: Candidate) : int =
         match failures.TryGetValue goal with
         | true, failure -> failure.Level + 1
+        | _ when supply.HasSketch -> sketchLevel
         | _ -> if supply.CanSearch then 0 else highest
 
     let setLevel (next: int) : unit =

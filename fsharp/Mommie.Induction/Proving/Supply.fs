@@ -1,19 +1,19 @@
-/// The candidates that a proof can draw on, and the order in which it does.
+/// The candidates that a proof can draw on.
 module internal Mommie.Induction.Supply
 
 open System.Collections.Generic
 open Mommie.Induction.Terms
-open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 open Mommie.Induction.ClauseSearch
+open Mommie.Induction.Reaches
 open Mommie.Induction.Samples
 open Mommie.Induction.Candidates
+open Mommie.Induction.Strategies
 
 /// The searches over all frames of a program.
-let searchesOf (problem: Problem) (samples: Samples) (harmful: (string * string) list) : FrameSearch list =
+let searchesOf (problem: Problem) (samples: Samples) (catalogue: Catalogues.Catalogue) : FrameSearch list =
     let program = problem.System.Program
-    let catalogue = Catalogues.catalogueOf problem.System harmful
     let kinds = Kinds.Kinds problem.System
 
     [
@@ -21,28 +21,37 @@ let searchesOf (problem: Problem) (samples: Samples) (harmful: (string * string)
             FrameSearch(problem, samples, premises, lazy (Features.featuresOf program kinds catalogue premises))
     ]
 
-/// What a query tries first when a model satisfies all that it has assumed.
-[<RequireQualifiedAccess>]
-type Strategy =
-    /// a further lemma that reads no more than the duty does
-    | Narrow of Slices.Slice
-    /// a further lemma, even a long one, about the terms near the goal
-    | Broad
-    /// the statements that caused those of the model, and their causes in turn. Arguments about ballots need long chains of those.
-    | Deep
-    /// deep, with lemmas about the statements alone, or about one fact and the variables of its nodes
-    | History
-    /// broad, and then with many quorums in a row
-    | AtRest
-
-/// The depth of instantiation for REST. Its argument goes back through every phase of a protocol, and each takes a few generations.
-let deepestAtRest: int = 12
-
 /// Safe to use from several threads.
 [<Sealed>]
-type Supply(theory: Obligations.Theory, initial: Candidate list, searches: FrameSearch list, samples: Samples) =
+type Supply
+    (
+        theory: Obligations.Theory,
+        initial: Candidate list,
+        searches: FrameSearch list,
+        samples: Samples,
+        sketch: Sketches.Sketch
+    ) =
     let known = Dictionary<Term, Candidate>()
     let mutable all: Candidate list = List.sortBy _.Cost initial
+
+    let votes = sketch.Ballots |> List.map _.Vote
+    let sketched = HashSet(sketch.Lemmas @ sketch.Aids)
+
+    let statements: Slices.Slice =
+        Set [ for record in theory.System.Program.Records -> record.Name ]
+
+    let promises: Slices.Slice =
+        Slices.ofSymbols (sketch.Ballots |> List.choose _.Promise)
+
+    /// Following a request back to its promises leads to earlier requests without end. The lemmas about ballots replace that.
+    let isWithin (reach: Reach) (candidate: Candidate) : bool =
+        match candidate.Origin with
+        | Origin.Searched(search, literals) -> search.IsWithin(reach, literals)
+        | Origin.Provenance when reach.Shape.IsFlat && not (sketched.Contains candidate.Formula) ->
+            countsOnly votes candidate.Formula
+            && Option.forall candidate.Slice.IsSubsetOf reach.Slice
+            && (Set.intersect candidate.Slice promises).IsEmpty
+        | _ -> true
 
     let admit (from: string) (rank: int) (search: FrameSearch) (literals: Literal list) : Candidate =
         let formula = search.FormulaOf literals
@@ -78,6 +87,8 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
     member _.Samples: Samples = samples
     member _.CanSearch: bool = not searches.IsEmpty
 
+    member _.HasSketch: bool = not sketch.Lemmas.IsEmpty
+
     /// Whether one rising variable decides which quorums a node may still join, as an acceptor's promise does.
     member val HasBallots: bool =
         let isByBallot (quorum: Term) : bool =
@@ -97,95 +108,60 @@ type Supply(theory: Obligations.Theory, initial: Candidate list, searches: Frame
             stock 6 select
         ]
 
-    /// Cheap and likely sources come first. `from` names the step. A broad search ends at `highestCost`.
+    /// `from` names the step. A broad search ends at `highestCost`.
     member _.Resources(strategy: Strategy, from: string, highestCost: int) : Resource<Candidate> list =
-        let isBroad = strategy.IsBroad || strategy.IsAtRest
+        let slice, shape, perGeneration =
+            match strategy with
+            | Strategy.Sketch slice -> Some(slice + statements), Shape.Flat votes, 0
+            | Strategy.Narrow slice -> Some slice, Shape.Any, 6
+            | Strategy.Deep -> None, Shape.Any, 6
+            | Strategy.History -> None, Shape.Local, 6
+            | Strategy.Broad
+            | Strategy.AtRest -> None, Shape.Any, 3
+
+        let judged = Dictionary<Candidate, bool>()
 
         let isEligible (candidate: Candidate) : bool =
-            candidate.IsLocal || not strategy.IsHistory
+            shape.IsAny
+            || cached judged (fun () -> isWithin { Slice = slice; Shape = shape } candidate) candidate
 
-        let slice =
-            match strategy with
-            | Strategy.Narrow slice -> Some slice
-            | _ -> None
-
-        let search (rank: int) (total: int) (perLiteral: int) : Resource<Candidate> =
+        let search (shape: Shape) (rank: int) (total: int) (perLiteral: int) : Resource<Candidate> =
             searched
                 from
                 rank
                 {
                     Total = total
                     PerLiteral = perLiteral
-                    PerGeneration = if isBroad then 3 else 6
-                    Slice = slice
-                    IsLocal = strategy.IsHistory
+                    PerGeneration = perGeneration
+                    Reach = { Slice = slice; Shape = shape }
                 }
 
-        let within (budgets: int list) : Resource<Candidate> list =
-            [
-                for budget in budgets |> List.filter (fun budget -> budget <= highestCost || not isBroad) do
-                    stock 6 (fun found ->
-                        found.Cost <= budget
-                        && Option.forall found.Slice.IsSubsetOf slice
-                        && isEligible found)
+        let plain = if shape.IsFlat then Shape.Flat [] else shape
 
-                    search budget budget (10 + budget / 3)
-            ]
-
-        // Uniqueness and order among the fields of two statements: long clauses, but they add nothing to a model.
-        let comparisons = [ search 15 28 7 ]
-
-        let at (depths: int list) : Resource<Candidate> list =
-            [
-                for depth in depths do
+        let resourcesOf (stage: Stage) : Resource<Candidate> list =
+            match stage with
+            | At depth ->
+                [
                     Depth depth
                     stock 100 (fun found -> (found.IsEstablished || found.IsNeeded) && isEligible found)
-            ]
+                ]
+            | Causes cost ->
+                [
+                    stock 100 (fun found -> found.Origin.IsProvenance && found.Cost <= cost && isEligible found)
+                ]
+            | Within cost when cost > highestCost && (strategy.IsBroad || strategy.IsAtRest) -> []
+            | Within cost ->
+                [
+                    stock 6 (fun found ->
+                        found.Cost <= cost
+                        && Option.forall found.Slice.IsSubsetOf slice
+                        && isEligible found)
+                    search plain cost cost (10 + cost / 3)
+                ]
+            | Comparisons -> [ search plain 15 28 7 ]
+            | Decisions cost -> [ search shape cost cost 16 ]
+            | Origins cost -> [ search Shape.Local cost cost cost ]
+            | Counting -> [ AllCountingFacts ]
+            | CountingOld generation -> [ CountingAmong generation ]
 
-        let broad =
-            at [ 1 ]
-            @ within [ 10; 15 ]
-            @ comparisons
-            @ [ AllCountingFacts ]
-            @ at [ 2 ]
-            @ comparisons
-            @ within [ 15; 20; 24; 28; 32 ]
-            @ [ AllCountingFacts ]
-            @ at [ 3 ]
-            @ [ AllCountingFacts ]
-            @ within [ 36; 40; 46 ]
-
-        match strategy with
-        | Strategy.Narrow _ ->
-            at [ 1 ]
-            @ within [ 10; 15 ]
-            @ comparisons
-            @ at [ 2 ]
-            @ within [ 20; 26; 32; 38; 46 ]
-            @ at [ 3 ]
-        | Strategy.Broad -> broad
-        | Strategy.AtRest ->
-            broad
-            @ [
-                for depth in 4..deepestAtRest do
-                    yield!
-                        at [ depth ]
-                        @ [ AllCountingFacts; CountingAmong(depth - 4) ]
-                        @ within [ 15; 24; 32; 46 ]
-            ]
-        | Strategy.Deep
-        | Strategy.History ->
-            at [ 1 ]
-            @ [ stock 100 (fun found -> found.Origin.IsProvenance && found.Cost <= 28) ]
-            @ at [ 2 ]
-            @ within [ 10; 15 ]
-            @ comparisons
-            @ at [ 3; 4 ]
-            @ within [ 15 ]
-            @ comparisons
-            @ within [ 20; 24 ]
-            @ at [ 6 ]
-            @ within [ 28; 32 ]
-            @ at [ 8; 12; 16 ]
-            @ [ AllCountingFacts ]
-            @ within [ 36; 40; 46 ]
+        List.collect resourcesOf (stagesOf strategy)

@@ -23,7 +23,10 @@ type Outcome =
     }
 
 let private deepestAt (step: string) : int =
-    if step = Claims.RestStep then Supply.deepestAtRest else 5
+    if step = Claims.RestStep then
+        Strategies.deepestAtRest
+    else
+        5
 
 /// The rounds of refinement with the induction hypothesis alone, with chosen lemmas, and with all.
 let private roundsAlone, roundsChosen, roundsWide = 25, 150, 90

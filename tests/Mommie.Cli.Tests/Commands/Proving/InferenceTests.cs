@@ -40,6 +40,10 @@ public sealed class InferenceTests : IDisposable
     [InlineData("inference/FencedLog", "NoInterleaving")]
     [InlineData("inference/NumberedShards", "OneOwner")]
     [InlineData("inference/CountedVotes", "OneLeader")]
+    [InlineData("inference/Delegation", "OneHostPerKey")]
+    [InlineData("inference/ChosenProposal", "OneValue")]
+    [InlineData("inference/RunningMaximum", "Agreement")]
+    [InlineData("inference/DecimalBallots", "SingleValue")]
     public void The_invariant_is_proved_and_the_checker_accepts_its_lemmas_as_printed(string name, string invariant)
     {
         var path = Copy(name);
