@@ -156,12 +156,21 @@ let tests: Test =
     testList
         "false claims are not proved"
         [
-            cases "unsound" [ "DeadlineVolatile"; "EmptyRole"; "KnownElse"; "PureOfEmptyRole" ] (fun _ ->
-                named (fun name -> name.EndsWith("Wrong", StringComparison.Ordinal)))
+            cases
+                "unsound"
+                [
+                    "ChooseStrictMaximum"
+                    "DeadlineVolatile"
+                    "EmptyRole"
+                    "KnownElse"
+                    "PureOfEmptyRole"
+                ]
+                (fun _ -> named (fun name -> name.EndsWith("Wrong", StringComparison.Ordinal)))
 
             cases
                 "undefined"
                 [
+                    "ChooseBeyondTheSet"
                     "ChooseSeveral"
                     "EqualSortKeys"
                     "OrderInsideSequence"
