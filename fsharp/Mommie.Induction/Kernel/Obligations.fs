@@ -234,14 +234,7 @@ type Theory(lowered: Lowered<ForProver>) =
         match conjecture with
         | Conjecture.Never(vars, violation) -> always [ vars, violation ]
         | _ when isCorollary conjecture ->
-            let still =
-                groundStep
-                    { system.Initial with
-                        Name = Some ""
-                        Updates = []
-                        Log = Log(fun () -> 0)
-                    }
-
+            let still = groundStep (stutter system "" system.Initial.Span)
             let ways = List.collect (cases []) violations
 
             [

@@ -192,6 +192,18 @@ let approximate (env: Env) (span: Span) (construct: string) (sort: Sort) : Term 
     env.Log.Approximations.Add { Construct = construct; Span = span }
     arbitrary env sort
 
+/// Whether the state and the free variables determine the term, whatever the application does.
+let isExact (term: Term) : bool =
+    symbolsOf term
+    |> List.forall (fun symbol -> not (symbol.Meaning.IsUnknown || symbol.Meaning.IsResultOf))
+
+/// An environment in which whatever reads a statement is not exact.
+let blind (env: Env) : Env =
+    { env with
+        IsQuiet = true
+        Sure = Some(fun inner _ _ _ -> arbitrary inner Sort.Bool)
+    }
+
 /// A value of a body that grows beyond this size gets a name, so that the next statement does not copy it.
 let largestValue: int = 4_000
 

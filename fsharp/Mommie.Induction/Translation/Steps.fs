@@ -147,6 +147,48 @@ let atNode (env: Env) (node: Node) (me: Var) (started: bool option) : Env =
             Variables = Map.ofList (Map.toList env.Variables @ variables)
         }
 
+/// The variables of a trigger.
+type Trigger =
+    {
+        /// those of the ON and the FORs
+        Chosen: Var list
+        Matches: Patterns.Match list
+        /// the names that it binds
+        Bindings: (string * Value) list
+    }
+
+    /// The parameters of its step that follow the node.
+    member this.Variables: Var list =
+        this.Chosen @ List.collect Patterns.variablesOf this.Matches
+
+/// Each call gives new variables.
+let triggerOf (program: Program) (transition: Transition) : Trigger =
+    let binders =
+        List.collect snd (Option.toList transition.On)
+        @ [ for pick in transition.Picks -> pick.Binder ]
+
+    let chosen =
+        [ for binder in binders -> Var(binder.Name, sortOf program binder.Type) ]
+
+    let matches = List.map (Patterns.declare program) transition.When
+
+    {
+        Chosen = chosen
+        Matches = matches
+        Bindings =
+            [ for var in chosen -> var.Name, Scalar(variable var) ]
+            @ List.collect (Patterns.localsOf program) matches
+    }
+
+/// The node, and the values of `instanceBinders`. `named` binds the trigger's names.
+let instanceOf (named: Env) (transition: Transition) : Term list =
+    named.Me
+    :: [ for binder in instanceBinders transition -> termOf named.Locals[binder.Name] ]
+
+/// The name of a FOR is a member of its set.
+let isPicked (named: Env) (pick: Generator) : Term =
+    Operators.isMember named.Locals[pick.Binder.Name] (Expressions.translate named pick.Source)
+
 /// A part of a trigger: what holds once it has matched, what holds by the end of matching, and their summary.
 type private Conjunct =
     {
@@ -163,13 +205,8 @@ let private conjunctOf
     : Conjunct =
     match conjunct with
     | Order.PickMember index ->
-        let pick = transition.Picks[index]
-
-        let isPicked =
-            Operators.isMember env.Locals[pick.Binder.Name] (Expressions.translate env pick.Source)
-
         {
-            Early = isPicked
+            Early = isPicked env transition.Picks[index]
             Late = yes
             Summary = yes
         }
@@ -237,34 +274,19 @@ let private triggered
 let ofTransition (top: Env) (node: Node) (transition: Transition) : Step =
     let program = top.Program
     let me = Var("me", Sort.Principal)
-
-    let declare (binder: Binder) : Var =
-        Var(binder.Name, sortOf program binder.Type)
-
+    let trigger = triggerOf program transition
     let arguments = transition.On |> Option.map snd |> Option.defaultValue []
-
-    let chosen =
-        List.map declare (arguments @ [ for pick in transition.Picks -> pick.Binder ])
-
-    let matches = List.map (Patterns.declare program) transition.When
-
-    let bindings =
-        [ for var in chosen -> var.Name, Scalar(variable var) ]
-        @ List.collect (Patterns.localsOf program) matches
 
     // Time goes on at a node that has restarted and not yet run its INIT. No step of the prover asks whether its node has crashed.
     let started = if transition.Passes.IsSome then None else Some true
-    let named = binding bindings (atNode top node me started)
+    let named = binding trigger.Bindings (atNode top node me started)
 
     let typed =
         [
             for binder in arguments -> Background.wellTyped program binder.Type (termOf named.Locals[binder.Name])
         ]
 
-    let instance =
-        variable me
-        :: [ for binder in instanceBinders transition -> termOf named.Locals[binder.Name] ]
-
+    let instance = instanceOf named transition
     let fired = Option.toList (firedSymbol program node transition)
 
     let isNew = [ for symbol in fired -> neg (apply symbol instance) ]
@@ -277,19 +299,19 @@ let ofTransition (top: Env) (node: Node) (transition: Transition) : Step =
             [], isNew
 
     let enabled, summary =
-        triggered (assuming (conj typed) named) transition matches before
+        triggered (assuming (conj typed) named) transition trigger.Matches before
 
     let firing = assuming (conj after) enabled
 
     {
         Name = Some $"{node.Role}.{transition.Name}"
         Span = transition.Span
-        Parameters = me :: chosen @ List.collect Patterns.variablesOf matches
+        Parameters = me :: trigger.Variables
         Guard = conj firing.Path
         Evidence = summary
         Updates = [ for symbol in fired -> adding symbol instance ]
         Definitions = []
-        Bindings = bindings
+        Bindings = trigger.Bindings
         Log = top.Log
     }
     |> running firing node transition.Body

@@ -88,6 +88,15 @@ type TransitionSystem =
         GhostTypes: Invariant option
     }
 
+/// A step that changes nothing, for duties about one state.
+let stutter (system: TransitionSystem) (name: string) (span: Span) : Step =
+    { system.Initial with
+        Name = Some name
+        Span = span
+        Updates = []
+        Log = Log(fun () -> 0)
+    }
+
 /// An obligation as a formula about the state before the step.
 let obligationFormula (obligation: Obligation) : Term =
     forall obligation.Variables (implies obligation.Path obligation.Condition)

@@ -267,30 +267,39 @@ let firedSymbol (program: Program) (node: Node) (transition: Transition) : Symbo
     else
         None
 
+/// The PUBLISHes of a body.
+let publishesIn (body: Statement list) : Publish list =
+    [
+        for statement in Walk.statements body do
+            match statement.Node with
+            | PublishStatement publish -> publish
+            | _ -> ()
+    ]
+
 /// Each PUBLISH of a record, with the role that runs it.
 let publishersOf (program: Program) (record: string) : (string * Publish) list =
     [
         for node in program.Nodes do
-            for statement in Walk.nodeStatements node do
-                match statement.Node with
-                | PublishStatement publish when publish.RecordType = record -> node.Role, publish
-                | _ -> ()
+            for publish in List.collect publishesIn (Walk.bodies node) do
+                if publish.RecordType = record then
+                    node.Role, publish
     ]
 
 let publishedSymbol (program: Program) (record: string) : Symbol =
     typed program (Meaning.Published record) (TPrincipal :: (program.FieldsOf record |> List.map _.Type)) TBool
 
+/// Whether a set that is made of such parts alone is the same at every node in every state.
+let isConstantPart (part: Expr) : bool =
+    part.Node.IsRoleSet
+    || part.Node.IsConstant
+    || part.Node.IsBinary
+    || part.Node.IsSetLiteral
+
 /// A set that includes the verifiers and is the same at every issuer in every state.
 let rec private fixedSuperset (verifiers: Expr) : Expr option =
-    let isFixed (part: Expr) : bool =
-        part.Node.IsRoleSet
-        || part.Node.IsConstant
-        || part.Node.IsBinary
-        || part.Node.IsSetLiteral
-
     match verifiers.Node with
     | Binary(BinaryOp.Minus, everybody, _) -> fixedSuperset everybody
-    | _ -> Some verifiers |> Option.filter (Walk.all >> Seq.forall isFixed)
+    | _ -> Some verifiers |> Option.filter (Walk.all >> Seq.forall isConstantPart)
 
 let private addressedRecords =
     System.Runtime.CompilerServices.ConditionalWeakTable<Program, Set<string>>()

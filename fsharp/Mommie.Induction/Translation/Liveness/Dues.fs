@@ -16,7 +16,9 @@ open Mommie.Induction.Finiteness
 type Due =
     {
         Me: Var
-        Trigger: Triggers.Trigger
+        Trigger: Steps.Trigger
+        /// binds the trigger's names
+        Named: Env
         /// the node, and the values of `instanceBinders`
         Instance: Term list
         /// the trigger without its WHEN and ANDWHEN
@@ -26,10 +28,7 @@ type Due =
     member this.Variables: Var list = this.Me :: this.Trigger.Variables
 
     member this.Formula: Term =
-        conj (
-            List.map (Triggers.matched this.Trigger.Named) this.Trigger.Matches
-            @ [ this.Rest ]
-        )
+        conj (List.map (Promises.matched this.Named) this.Trigger.Matches @ [ this.Rest ])
 
 let private atCorrectNode (top: Env) (node: Node) (me: Var) (started: bool option) : Env =
     Steps.atNode top node me started
@@ -50,26 +49,20 @@ let ofInit (top: Env) (node: Node) : Term =
 /// `top` reads what is sure. Where there is no symbol for the fired instances, they are disabled or may fire again.
 let ofAction (top: Env) (action: Action) : Due =
     let me, transition = Var("me", Sort.Principal), action.Transition
-
-    let trigger =
-        Triggers.declare (atCorrectNode top action.Node me (Some true)) transition
-
-    let env = trigger.Named
-
-    let instance =
-        variable me
-        :: [ for binder in instanceBinders transition -> termOf env.Locals[binder.Name] ]
+    let trigger = Steps.triggerOf top.Program transition
+    let env = binding trigger.Bindings (atCorrectNode top action.Node me (Some true))
+    let instance = Steps.instanceOf env transition
 
     {
         Me = me
         Trigger = trigger
+        Named = env
         Instance = instance
         Rest =
             conj
                 [
                     yield! env.Path
-                    for pick in transition.Picks do
-                        Operators.isMember env.Locals[pick.Binder.Name] (Expressions.translate env pick.Source)
+                    yield! List.map (Steps.isPicked env) transition.Picks
                     yield! List.map (Expressions.formula env) (Option.toList transition.Where)
                     for pattern in Option.toList transition.Unless do
                         neg (Expressions.formula env (Build.make TBool (Known pattern)))
@@ -108,13 +101,13 @@ let private extremes (program: Program) (m: Patterns.Match) : Term list =
 /// Implies that some instance is due. A solver cannot construct a set of issuers or a map. So where enough issuers match, and there
 /// are therefore such a set and such maps, the rest of the trigger is required for all of them.
 let someInstance (due: Due) : Term =
-    let env, matches = due.Trigger.Named, due.Trigger.Matches
+    let env, matches = due.Named, due.Trigger.Matches
 
     let collections (m: Patterns.Match) : Var list =
         Option.toList m.Quorum @ List.ofSeq (Map.values m.Maps)
 
     let counted (m: Patterns.Match) : Term =
-        Triggers.matched
+        Promises.matched
             env
             { m with
                 Quorum = None
@@ -124,7 +117,7 @@ let someInstance (due: Due) : Term =
     let bound, counts = List.collect collections matches, List.map counted matches
 
     let isSeparate (m: Patterns.Match) : bool =
-        not (mentions (List.except (collections m) bound) (Triggers.matched env m))
+        not (mentions (List.except (collections m) bound) (Promises.matched env m))
 
     if List.exists (mentions bound) counts || not (List.forall isSeparate matches) then
         exists due.Variables due.Formula
@@ -132,7 +125,7 @@ let someInstance (due: Due) : Term =
         exists due.Variables (conj (counts @ [ due.Rest ]))
     else
         let quorums = matches |> List.filter _.Quorum.IsSome
-        let chosen = conj (List.map (Triggers.matched env) quorums)
+        let chosen = conj (List.map (Promises.matched env) quorums)
 
         let picks =
             due.Trigger.Chosen

@@ -23,21 +23,18 @@ let private isOutsideRule (feature: Features.Feature) : bool =
 let read (program: Program) (property: Property) : Result<Qualifier list * Expr * Expr, string> =
     let qualifiers, formula = Proofs.quantifiedIn property.Formula
 
-    let isTemporal: Expr -> bool =
-        Walk.exists (fun e -> e.Node.IsAlways || e.Node.IsEventually || e.Node.IsLeadsTo)
-
     let isConstant () : bool =
         not (Expressions.rangeOf (topLevel program (Log(fun () -> 0))) qualifiers).Condition.ReadsState
 
     let sides =
         match formula.Node with
         | LeadsTo(p, q) -> Some(p, q)
-        | Eventually q -> Some(Build.make Types.TBool (BoolLiteral true), q)
+        | Eventually q -> Some(Build.truth true, q)
         | _ -> None
 
     match Features.usedBy (Features.ofProgram program) |> Seq.tryFind isOutsideRule, sides with
     | Some feature, _ -> Error $"the rule for PROPERTYs does not cover {Features.name feature}"
-    | _, Some(p, q) when not (isTemporal p || isTemporal q) ->
+    | _, Some(p, q) when not (Reads.isTemporal p || Reads.isTemporal q) ->
         if isConstant () then
             Ok(qualifiers, p, q)
         else
@@ -83,7 +80,7 @@ let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
         |> substitute (List.zip (List.take due.Variables.Length step.Parameters) (List.map variable due.Variables))
 
     let isCertain (way: Term) : bool =
-        Triggers.isExact way
+        isExact way
         && (List.except (goal.Names @ List.collect (fun (term: Term) -> term.Free) due.Instance) way.Free).IsEmpty
 
     progress goal step
@@ -105,7 +102,7 @@ let private helpful
     | Some delay, _ when not (List.contains delay.Duration property.Fair) ->
         Error $"{delay.Duration} is not listed after FAIR"
     | _, Some reason -> Error reason
-    | _ when not (Triggers.isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
+    | _ when not (isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
     | _ when List.contains action endless ->
         let rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ]
         Ok { due.Value with Rest = rest }
@@ -191,7 +188,7 @@ let private translate
             Rank =
                 argument.Rank
                 |> Option.map (fst >> Expressions.translate waiting >> domainOf)
-                |> Option.filter (_.Body >> Triggers.isExact)
+                |> Option.filter (_.Body >> isExact)
                 |> Option.defaultValue (lambda "x" Symbols.Sort.Bool (fun _ -> no))
         }
 
@@ -226,15 +223,7 @@ let private translate
                 $"`{Show.expr program e}` is false", Expressions.formula { waiting with IsQuiet = true } e
         ]
 
-    let still (name: string) : Step =
-        { system.Initial with
-            Name = Some name
-            Span = property.Formula.Span
-            Updates = []
-            Log = Log(fun () -> 0)
-        }
-
-    let anyState = still ""
+    let anyState = stutter system "" property.Formula.Span
 
     let duties =
         [
@@ -253,7 +242,7 @@ let private translate
                 implies waits (after step (disj [ reached; lasting ]))
                 |> obligation step (WaitFailure + "it stops waiting before it is fulfilled") goal.Names step.Guard
             yield! endless |> List.collect (_.Step >> ranked goal dues)
-            yield! resting goal atRest conditions (still RestStep)
+            yield! resting goal atRest conditions (stutter system RestStep property.Formula.Span)
         ]
 
     {

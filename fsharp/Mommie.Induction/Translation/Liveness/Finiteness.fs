@@ -79,10 +79,9 @@ let rec private isFiniteSort (program: Program) (enclosing: Sort list) (sort: So
 
 /// The trigger matches finitely many honest statements in a run, and its FORs range over finitely many sets.
 let private hasFiniteSupply (top: Env) (unbounded: Action list) (action: Action) : bool =
-    let env =
-        Steps.atNode (Triggers.blind top) action.Node (Var("me", Sort.Principal)) None
-
-    let named = (Triggers.declare env action.Transition).Named
+    let named =
+        Steps.atNode (blind top) action.Node action.Step.Parameters.Head None
+        |> binding action.Step.Bindings
 
     let sources =
         [
@@ -95,7 +94,7 @@ let private hasFiniteSupply (top: Env) (unbounded: Action list) (action: Action)
         ]
         @ List.collect symbolsOf sources
 
-    List.forall Triggers.isExact sources
+    List.forall isExact sources
     && unbounded
        |> List.collect _.Step.Updates
        |> List.forall (fun (written, _) -> not (List.contains written read))

@@ -10,8 +10,20 @@ open Mommie.Induction.Formulas
 open Mommie.Induction.Vocabulary
 open Mommie.Induction.Values
 open Mommie.Induction.Context
-open Mommie.Induction.Triggers
 open Mommie.Induction.Promises
+
+/// Each body with its transition. INIT has none.
+let private bodiesOf (node: Node) : (Transition option * Statement list) list =
+    (None, defaultArg node.Init [])
+    :: [ for t in node.Transitions -> Some t, t.Body ]
+
+/// The issuer is Byzantine, or has published the fields.
+let private isAvailable (program: Program) (record: string) (issuer: Term) (fields: Term list) : Term =
+    disj
+        [
+            apply (publishedSymbol program record) (issuer :: fields)
+            isByzantine program TPrincipal issuer
+        ]
 
 /// The transitions that assign a variable, each with the pattern whose record it assigns. None if something else is assigned.
 let private copiesInto (node: Node) (name: string) : (Transition * Pattern) list option =
@@ -96,10 +108,11 @@ let private remembered
 
     let copiedBy (transition: Transition, pattern: Pattern) : Term =
         let vars, past = earlier top node citing.Me
-        let trigger = declare past transition
+        let trigger = Steps.triggerOf top.Program transition
+        let named = binding trigger.Bindings past
         let m = trigger.Matches |> List.find (_.Pattern.Binder >> (=) pattern.Binder)
-        let isCopy = isValue trigger.Named.Locals[pattern.Binder.Value.Name]
-        exists (vars @ trigger.Variables) (conj [ isCopy; passedOn target (citing, citation) trigger.Named m ])
+        let isCopy = isValue named.Locals[pattern.Binder.Value.Name]
+        exists (vars @ trigger.Variables) (conj [ isCopy; passedOn target (citing, citation) named m ])
 
     match copiesInto node declared.Name with
     | Some copies when List.exists isRead (Walk.patternExprs citation) ->
@@ -118,26 +131,19 @@ let private citedAt
     : Term =
     let vars, past = earlier top node citer
 
-    let trigger =
-        Option.fold
-            (fun _ -> declare past)
-            {
-                Chosen = []
-                Matches = []
-                Named = past
-            }
-            transition
+    let trigger = List.map (Steps.triggerOf top.Program) (Option.toList transition)
+    let named = binding (trigger |> List.collect _.Bindings) past
 
     let evidence (env: Env) (citation: Citation) : Term list =
         match citation with
         | CitePattern pattern when pattern.Record = (fst target).Slots.Record && not (readsOwnNames pattern) ->
-            List.map (passedOn target (env, pattern) trigger.Named) trigger.Matches
+            List.map (passedOn target (env, pattern) named) (trigger |> List.collect _.Matches)
             @ List.map (remembered top target node (env, pattern)) node.Variables
         | _ -> []
 
     (fun env -> conj (List.collect (evidence env) publish.Citing))
-    |> captured top (node, publish, trigger.Named.Locals) (citer, fields)
-    |> exists (vars @ trigger.Variables)
+    |> captured top (node, publish, named.Locals) (citer, fields)
+    |> exists (vars @ (trigger |> List.collect _.Variables))
 
 let private factsAbout (top: Env) (promises: Promises) (holding: Holding) : Term list =
     let program, cited = top.Program, holding.Slots.Record
@@ -157,7 +163,14 @@ let private factsAbout (top: Env) (promises: Promises) (holding: Holding) : Term
         always cited (fun n i x -> implies (promises.Promised holding.Slots n i x) (holds n i x))
         always cited (fun n i x -> implies (holds n i x) (isAvailable program cited i x))
         for carrier in program.Records |> List.filter (_.Origin.IsCarrier >> not) do
-            let sites = sitesOf program carrier.Name
+            let sites =
+                [
+                    for node in program.Nodes do
+                        for transition, body in bodiesOf node do
+                            for publish in publishesIn body do
+                                if publish.RecordType = carrier.Name then
+                                    node, transition, publish
+                ]
 
             let citations =
                 sites |> List.collect (fun (_, _, publish) -> Walk.citedPatterns publish)

@@ -11,7 +11,6 @@ open Mommie.Induction.Formulas
 open Mommie.Induction.Vocabulary
 open Mommie.Induction.Values
 open Mommie.Induction.Context
-open Mommie.Induction.Triggers
 
 let isCorrect (program: Program) (principal: Term) : Term =
     let mayStop = program.Faults |> List.exists _.Kind.IsCrash
@@ -25,13 +24,7 @@ let isCorrect (program: Program) (principal: Term) : Term =
 /// Whether a set of principals depends on nothing but constants and ME.
 let private isFixed (e: Expr) : bool =
     Walk.all e
-    |> Seq.forall (fun { Node = part } ->
-        part.IsRoleSet
-        || part.IsConstant
-        || part.IsBinary
-        || part.IsSetLiteral
-        || part.IsMe
-        || part.IsNoOneSet)
+    |> Seq.forall (fun part -> isConstantPart part || part.Node.IsMe || part.Node.IsNoOneSet)
 
 /// The members of a fixed set at a node. Of any other set, none is certain.
 let private fixedAt (top: Env) (node: Term) (set: Expr) : Lambda =
@@ -66,6 +59,13 @@ let rec private isMonotone (isPositive: bool) (term: Term) : bool =
     | Op.AtLeast _ -> isMonotone isPositive term.Arguments[0] && isIndependent term.Arguments[1]
     | Op.Apply symbol when symbol.Meaning.IsHeld -> isPositive && Array.forall isIndependent term.Arguments
     | _ -> isIndependent term
+
+/// The pattern has this match.
+let matched (env: Env) (m: Patterns.Match) : Term =
+    let found =
+        Patterns.conditions Expressions.translate env Patterns.Source.Available false m
+
+    conj [ found.Statements; found.Equalities ]
 
 /// A consequence that is exact.
 let weakened (formula: Term) : Term =
@@ -117,24 +117,6 @@ let captured
 
     let isSame = weakened (conj (List.map2 equal given fields))
     exists (vars @ names) (conj [ runsNode top.Program node.Role issuer; isSame; also env ])
-
-/// Each PUBLISH of a record, with its NODE and the transition that runs it. INIT is none.
-let sitesOf (program: Program) (record: string) : (Node * Transition option * Publish) list =
-    [
-        for node in program.Nodes do
-            for transition, body in bodiesOf node do
-                for publish in publishesIn body do
-                    if publish.RecordType = record then
-                        node, transition, publish
-    ]
-
-/// The issuer is Byzantine, or has published the fields.
-let isAvailable (program: Program) (record: string) (issuer: Term) (fields: Term list) : Term =
-    disj
-        [
-            apply (publishedSymbol program record) (issuer :: fields)
-            isByzantine program TPrincipal issuer
-        ]
 
 /// One of the relations `Meaning.Held`.
 type Holding =
@@ -209,9 +191,9 @@ type Promises(top: Env, endless: Transition list) =
     let mayHaveEnded (record: string) (issuer: Term) (fields: Term list) : Term =
         disj
             [
-                for node, _, publish in sitesOf program record do
+                for role, publish in publishersOf program record do
                     for until in Option.toList publish.Until ->
-                        captured top (node, publish, Map.empty) (issuer, fields) (fun env ->
+                        captured top (program.FindNode role, publish, Map.empty) (issuer, fields) (fun env ->
                             let isMatched =
                                 Expressions.formula { env with Sure = Some held } (Build.make TBool (Known until))
 
@@ -229,22 +211,21 @@ type Promises(top: Env, endless: Transition list) =
             conj
                 [
                     apply (publishedSymbol program record) (issuer :: fields)
-                    for _, _, publish in sitesOf program record do
+                    for _, publish in publishersOf program record do
                         (fixedAt top issuer publish.Verifiers).At node
                 ]
 
     /// Implies that the statement is sure at a CORRECT node, in a form that the pattern's slots admit.
     let promised (pattern: Pattern) (node: Term) (issuer: Term) (fields: Term list) : Term =
+        let publishes = publishersOf program pattern.Record |> List.map snd
+
         conj
             [
                 reaches pattern.Record node issuer fields
-                for _, _, publish in sitesOf program pattern.Record do
+                for publish in publishes do
                     audits top (issuer, AllAuditors publish.Auditors) (node, pattern.Auditor)
                 // The node is CORRECT, so this differs only under an UNTIL.
-                if
-                    sitesOf program pattern.Record
-                    |> List.exists (fun (_, _, publish) -> publish.Until.IsSome)
-                then
+                if publishes |> List.exists _.Until.IsSome then
                     disj
                         [
                             equal issuer node
