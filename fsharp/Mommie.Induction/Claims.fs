@@ -31,11 +31,6 @@ let RankFailure = "RANK: "
 [<Literal>]
 let RestFailure = "REST: "
 
-/// Whether the failure is one of these three, and not an evaluation error.
-let isAboutWaiting (failure: string) : bool =
-    [ WaitFailure; RankFailure; RestFailure ]
-    |> List.exists (fun prefix -> failure.StartsWith(prefix, System.StringComparison.Ordinal))
-
 /// Something to prove of every run.
 [<RequireQualifiedAccess>]
 type Claim =

@@ -21,9 +21,14 @@ open Mommie.Induction.Candidates
 let private failureOf (duty: Obligations.Duty) : string option =
     duty.Obligation |> Option.map _.Failure |> Option.filter ((<>) "")
 
+/// Whether the failure is that of a PROPERTY's own duty, and not an evaluation error.
+let private isAboutWaiting (failure: string) : bool =
+    [ Claims.WaitFailure; Claims.RankFailure; Claims.RestFailure ]
+    |> List.exists (fun prefix -> failure.StartsWith(prefix, System.StringComparison.Ordinal))
+
 /// Whether the counterexample shows what the step changes.
 let private showsChanges (duty: Obligations.Duty) : bool =
-    duty.Step.Name.IsSome && failureOf duty |> Option.forall Claims.isAboutWaiting
+    duty.Step.Name.IsSome && failureOf duty |> Option.forall isAboutWaiting
 
 let private largestInstance: int = 12
 

@@ -1,10 +1,23 @@
 /// Says why a PROPERTY is undecided.
 module internal Mommie.Induction.Stalls
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.TransitionSystem
+
+/// Why the rule does not apply to a PROPERTY that `Eventualities.read` has refused.
+let private refusal (program: Program) (property: Property) : string =
+    let feature =
+        Features.usedBy (Features.ofProgram program)
+        |> Seq.tryFind Eventualities.isOutsideRule
+
+    match feature, Eventualities.sidesOf (snd (Proofs.quantifiedIn property.Formula)) with
+    | Some uncovered, _ -> $"the rule for PROPERTYs does not cover {Features.name uncovered}"
+    | _, Some _ -> "a FORALL or a premise outside its temporal operator reads the state, or has no exact translation"
+    | _, None -> "it is not `p LEADSTO q` or `EVENTUALLY q` of conditions on one state, under FORALLs and premises"
 
 /// The pursued PROPERTYs that the rule does not apply to, with the reason.
 let outsideRule (program: Program) : (Claim * Obstacle) list =
@@ -12,9 +25,46 @@ let outsideRule (program: Program) : (Claim * Obstacle) list =
         for property in
             program.Properties
             |> List.filter (fun p -> List.contains p.Name program.Pursued) do
-            match Eventualities.read program property with
-            | Error reason -> Claim.Invariant property.Name, Obstacle.OutsideRule reason
-            | Ok _ -> ()
+            if (Eventualities.read program property).IsNone then
+                Claim.Invariant property.Name, Obstacle.OutsideRule(refusal program property)
+    ]
+
+/// The transitions that the proof does not count on, with the reason. Nobody expects it to count on an input that FAIR does not list.
+let private doubts (system: TransitionSystem) (eventuality: Eventuality) : Approximation list =
+    let program, actions = system.Program, Finiteness.actionsOf system
+
+    let property =
+        program.Properties |> List.find (fun p -> p.Name = eventuality.Property)
+
+    let unknowns = ref 0
+
+    let nextUnknown () : int =
+        unknowns.Value <- unknowns.Value + 1
+        unknowns.Value
+
+    let top = Context.topLevel program (Context.Log nextUnknown)
+
+    let endless =
+        Finiteness.endless top (Choices.bounds top property.Fair actions) actions
+
+    let reasonFor (action: Finiteness.Action) : string option =
+        match action.Transition.On, action.Transition.Delay with
+        | _ when eventuality.Helpful |> List.exists (fun (step, _, _) -> step = action.Step) -> None
+        | Some(input, _), _ when not (List.contains input property.Fair) -> None
+        | Some _, _ -> Some "it needs a call, and no proof relies on one, even after FAIR"
+        | _, Some delay when not (List.contains delay.Duration property.Fair) ->
+            Some $"{delay.Duration} is not listed after FAIR"
+        | _ ->
+            Plans.objection program property.Name endless action
+            |> Option.orElse (Some "the prover cannot tell when it is due")
+
+    [
+        for action in actions do
+            for reason in Option.toList (reasonFor action) ->
+                {
+                    Construct = $"{action.Step.Name.Value}: {reason}"
+                    Span = action.Step.Span
+                }
     ]
 
 /// Gives the PROPERTYs with an open duty the transitions that their proofs do not count on.
@@ -24,7 +74,7 @@ let explained (system: TransitionSystem) (result: Result) : Result =
         | Verdict.Undecided failure, Some found when failure.Obstacle.IsNotInductive ->
             Verdict.Undecided
                 { failure with
-                    Obstacle = Obstacle.Stalls found.Doubts
+                    Obstacle = Obstacle.Stalls(doubts system found)
                 }
         | _ -> verdict
 

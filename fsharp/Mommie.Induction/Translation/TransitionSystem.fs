@@ -60,9 +60,7 @@ type Eventuality =
         Property: string
         /// the standing assumptions of its proof
         Assumes: string list
-        /// the transitions that it does not count on, with the reason
-        Doubts: Approximation list
-        /// the others, each with its node and instance, and a formula that implies that this is due
+        /// the transitions that it counts on, each with its node and instance, and a formula that implies that this is due
         Helpful: (Step * Term list * Term) list
         /// holds in each state in which nothing is due, if `Meaning.Held` is what is sure there
         AtRest: Term

@@ -71,31 +71,21 @@ let ofAction (top: Env) (action: Action) : Due =
                 ]
     }
 
-let rec private integersIn (program: Program) (depth: int) (value: Term) : Term list =
-    match value.Sort with
-    | Sort.Int -> [ value ]
-    | Sort.Record _
-    | Sort.Tuple _ when depth > 0 -> List.collect (integersIn program (depth - 1)) (components program value)
-    | _ -> []
-
-/// A quorum is finite, so each integer in one of its maps has a greatest and a least value, unless it is empty.
+/// A quorum is finite, so any integer function of its issuers has a greatest and a least value, unless it is empty.
 let private extremes (program: Program) (m: Patterns.Match) : Term list =
     let issuers = domainOf (Scalar(variable m.Quorum.Value))
     let best = Var("best", Sort.Principal)
 
     [
-        for map in Map.values m.Maps do
-            let at: Term -> Term list = lookup (variable map) >> integersIn program 2
-
-            for index, extreme in List.indexed (at (variable best)) do
-                for isWithin in [ atMost; (fun a b -> atMost b a) ] ->
-                    conj
-                        [
-                            issuers.At(variable best)
-                            everyMember issuers (fun i -> isWithin (at i).[index] extreme)
-                        ]
-                    |> exists [ best ]
-                    |> implies (isInhabited issuers)
+        for measure in Choices.measures program m do
+            for isWithin in [ atMost; (fun a b -> atMost b a) ] ->
+                conj
+                    [
+                        issuers.At(variable best)
+                        everyMember issuers (fun i -> isWithin (measure.At i) (measure.At(variable best)))
+                    ]
+                |> exists [ best ]
+                |> implies (isInhabited issuers)
     ]
 
 /// Implies that some instance is due. A solver cannot construct a set of issuers or a map. So where enough issuers match, and there

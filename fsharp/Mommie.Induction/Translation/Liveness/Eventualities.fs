@@ -12,34 +12,30 @@ open Mommie.Induction.Context
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Finiteness
 
-let private isOutsideRule (feature: Features.Feature) : bool =
+let isOutsideRule (feature: Features.Feature) : bool =
     feature.IsRetirement
     || feature.IsLinks
     || feature.IsDeadlines
     || feature.IsSeveralTypes
     || feature = Features.Feature.PerRun Mommie.Core.Syntax.Tree.RunBudget.Restarts
 
-/// The FORALLs and premises, and the two sides of LEADSTO; or why the rule does not apply.
-let read (program: Program) (property: Property) : Result<Qualifier list * Expr * Expr, string> =
+/// The two sides of LEADSTO, if they are conditions on one state.
+let sidesOf (formula: Expr) : (Expr * Expr) option =
+    match formula.Node with
+    | LeadsTo(p, q) when not (Reads.isTemporal p || Reads.isTemporal q) -> Some(p, q)
+    | Eventually q when not (Reads.isTemporal q) -> Some(Build.truth true, q)
+    | _ -> None
+
+/// The FORALLs and premises, and the two sides. None if the rule does not apply.
+let read (program: Program) (property: Property) : (Qualifier list * Expr * Expr) option =
     let qualifiers, formula = Proofs.quantifiedIn property.Formula
 
     let isConstant () : bool =
         not (Expressions.rangeOf (topLevel program (Log(fun () -> 0))) qualifiers).Condition.ReadsState
 
-    let sides =
-        match formula.Node with
-        | LeadsTo(p, q) -> Some(p, q)
-        | Eventually q -> Some(Build.truth true, q)
-        | _ -> None
-
-    match Features.usedBy (Features.ofProgram program) |> Seq.tryFind isOutsideRule, sides with
-    | Some feature, _ -> Error $"the rule for PROPERTYs does not cover {Features.name feature}"
-    | _, Some(p, q) when not (Reads.isTemporal p || Reads.isTemporal q) ->
-        if isConstant () then
-            Ok(qualifiers, p, q)
-        else
-            Error "a FORALL or a premise outside its temporal operator reads the state, or has no exact translation"
-    | _ -> Error "it is not `p LEADSTO q` or `EVENTUALLY q` of conditions on one state, under FORALLs and premises"
+    match Features.usedBy (Features.ofProgram program) |> Seq.exists isOutsideRule, sidesOf formula with
+    | false, Some(p, q) when isConstant () -> Some(qualifiers, p, q)
+    | _ -> None
 
 /// A PROPERTY for any values of its quantified names.
 type private Goal =
@@ -51,21 +47,16 @@ type private Goal =
         Rank: Lambda
     }
 
-/// The ways in which a step from a waiting state makes progress. That the end of a range leaves is a case which no solver would try.
+/// The ways in which a step from a waiting state makes progress. Any term may serve as a witness that a member leaves.
 let private progress (goal: Goal) (step: Step) : Term list =
     let item = goal.Rank.Parameter
     let leaves = conj [ goal.Rank.Body; neg (after step goal.Rank.Body) ]
 
-    let ends =
-        conjuncts goal.Rank.Body
-        |> List.filter _.Op.IsLessOrEqual
-        |> Seq.collect _.Arguments
-
     [
         after step goal.Reached
         exists [ item ] leaves
-        for bound in Seq.filter (fun term -> item.Sort.IsInt && not (mentions [ item ] term)) ends do
-            substitute [ (item, bound) ] leaves
+        for witness in Choices.leaving goal.Rank do
+            substitute [ (item, witness) ] leaves
     ]
 
 /// Implies that every firing of the instance makes progress, whatever else its trigger binds.
@@ -88,25 +79,24 @@ let private certainProgress (goal: Goal) (step: Step) (due: Dues.Due) : Term =
     |> List.filter isCertain
     |> disj
 
-/// The helpful instances of a transition, or why none is counted on.
+/// The helpful instances of a transition, if it is counted on. No proof relies on a call, or on a delay that FAIR does not list.
 let private helpful
     (top: Env)
     (property: Property, goal: Goal)
     (endless: Action list)
     (action: Action)
-    : Result<Dues.Due, string> =
+    : Dues.Due option =
     let due = lazy Dues.ofAction top action
 
-    match action.Transition.Delay, Plans.objection top.Program property.Name endless action with
-    | _ when action.Transition.On.IsSome -> Error "it needs a call, and no proof relies on one, even after FAIR"
-    | Some delay, _ when not (List.contains delay.Duration property.Fair) ->
-        Error $"{delay.Duration} is not listed after FAIR"
-    | _, Some reason -> Error reason
-    | _ when not (isExact due.Value.Formula) -> Error "the prover cannot tell when it is due"
+    match action.Transition.On, action.Transition.Delay with
+    | Some _, _ -> None
+    | _, Some delay when not (List.contains delay.Duration property.Fair) -> None
+    | _ when (Plans.objection top.Program property.Name endless action).IsSome -> None
+    | _ when not (isExact due.Value.Formula) -> None
     | _ when List.contains action endless ->
         let rest = conj [ due.Value.Rest; certainProgress goal action.Step due.Value ]
-        Ok { due.Value with Rest = rest }
-    | _ -> Ok due.Value
+        Some { due.Value with Rest = rest }
+    | _ -> Some due.Value
 
 let private obligation
     (step: Step)
@@ -193,21 +183,17 @@ let private translate
         }
 
     let actions = actionsOf system
-    let endless, bounded, boundsLies = Finiteness.endless top property.Fair actions
+    let inputs, boundsLies = Choices.bounds top property.Fair actions
+    // The calls of a FAIR input go on while they can.
+    let bounded = List.except property.Fair inputs
+    let endless = Finiteness.endless top (bounded, boundsLies) actions
     let promises = Promises.Promises(top, endless |> List.map _.Transition)
 
-    let judged =
-        actions
-        |> List.filter (
-            _.Transition.On
-            >> Option.forall (fun (input, _) -> List.contains input property.Fair)
-        )
-        |> List.map (fun action ->
-            action, helpful { top with Sure = Some promises.Sure } (property, goal) endless action)
-
     let dues =
-        judged
-        |> List.choose (fun (action, due) -> Result.toOption due |> Option.map (fun found -> action, found))
+        actions
+        |> List.choose (fun action ->
+            helpful { top with Sure = Some promises.Sure } (property, goal) endless action
+            |> Option.map (fun due -> action, due))
 
     let isDue =
         disj (
@@ -264,17 +250,6 @@ let private translate
                 if boundsLies || promises.ReadsLies then
                     "finitely many lies: no Byzantine node floods the others for ever"
             ]
-        Doubts =
-            [
-                for action, due in judged do
-                    match due with
-                    | Error reason ->
-                        {
-                            Construct = $"{action.Step.Name.Value}: {reason}"
-                            Span = action.Step.Span
-                        }
-                    | Ok _ -> ()
-            ]
         Helpful = [ for action, due in dues -> action.Step, due.Instance, due.Formula ]
         AtRest = atRest
         Held = [ for h in promises.Holdings -> h.Symbol, h.Slots ]
@@ -286,10 +261,8 @@ let add (fresh: unit -> Env) (system: TransitionSystem) : TransitionSystem =
         [
             for property in system.Program.Properties do
                 if not property.IsInvariant && List.contains property.Name system.Program.Pursued then
-                    yield!
-                        read system.Program property
-                        |> Result.toList
-                        |> List.map (translate fresh system property)
+                    for parts in Option.toList (read system.Program property) do
+                        translate fresh system property parts
         ]
 
     { system with

@@ -99,28 +99,20 @@ let private hasFiniteSupply (top: Env) (unbounded: Action list) (action: Action)
        |> List.collect _.Step.Updates
        |> List.forall (fun (written, _) -> not (List.contains written read))
 
-/// The transitions that may fire for ever, the inputs whose calls must end for the others to stop, and whether lies must. The calls of
-/// a `fair` input go on while they can.
-let endless (top: Env) (fair: string list) (actions: Action list) : Action list * string list * bool =
-    let isFinite (boundsCalls: bool, boundsLies: bool) (unbounded: Action list) (action: Action) : bool =
+/// The `unbounded` transitions that may still fire for ever, if the calls of the `inputs` end, and perhaps the lies.
+let rec endless (top: Env) (inputs: string list, boundsLies: bool) (unbounded: Action list) : Action list =
+    let isFinite (action: Action) : bool =
         let transition = action.Transition
         let hearsLies = List.exists (Patterns.admitsLies top.Program) transition.When
         let sorts = instanceBinders transition |> List.map (_.Type >> sortOf top.Program)
 
         match transition.On with
         | _ when isLatched unbounded action -> true
-        | Some(input, _) -> boundsCalls && not (List.contains input fair)
+        | Some(input, _) -> List.contains input inputs
         | None when recurs transition -> false
         | None when List.forall (isFiniteSort top.Program []) sorts -> true
         | None -> (boundsLies || not hearsLies) && hasFiniteSupply top unbounded action
 
-    let rec reduce (bounds: bool * bool) (unbounded: Action list) : Action list =
-        match List.filter (isFinite bounds unbounded >> not) unbounded with
-        | rest when rest.Length < unbounded.Length -> reduce bounds rest
-        | _ -> unbounded
-
-    let despiteCalls = reduce (false, false) actions
-    let despiteLies = reduce (true, false) despiteCalls
-    let rest = reduce (true, true) despiteLies
-    let inputs = despiteCalls |> List.choose _.Transition.On |> List.map fst
-    rest, List.except fair inputs, rest.Length < despiteLies.Length
+    match List.filter (isFinite >> not) unbounded with
+    | rest when rest.Length < unbounded.Length -> endless top (inputs, boundsLies) rest
+    | _ -> unbounded

@@ -131,19 +131,20 @@ let private citedAt
     : Term =
     let vars, past = earlier top node citer
 
-    let trigger = List.map (Steps.triggerOf top.Program) (Option.toList transition)
-    let named = binding (trigger |> List.collect _.Bindings) past
+    // INIT has no trigger.
+    let triggers = List.map (Steps.triggerOf top.Program) (Option.toList transition)
+    let named = binding (triggers |> List.collect _.Bindings) past
 
     let evidence (env: Env) (citation: Citation) : Term list =
         match citation with
         | CitePattern pattern when pattern.Record = (fst target).Slots.Record && not (readsOwnNames pattern) ->
-            List.map (passedOn target (env, pattern) named) (trigger |> List.collect _.Matches)
+            List.map (passedOn target (env, pattern) named) (triggers |> List.collect _.Matches)
             @ List.map (remembered top target node (env, pattern)) node.Variables
         | _ -> []
 
     (fun env -> conj (List.collect (evidence env) publish.Citing))
     |> captured top (node, publish, named.Locals) (citer, fields)
-    |> exists (vars @ (trigger |> List.collect _.Variables))
+    |> exists (vars @ (triggers |> List.collect _.Variables))
 
 let private factsAbout (top: Env) (promises: Promises) (holding: Holding) : Term list =
     let program, cited = top.Program, holding.Slots.Record
