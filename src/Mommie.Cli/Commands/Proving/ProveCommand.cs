@@ -145,19 +145,6 @@ internal static class ProveCommand
             ? TimeSpan.FromSeconds(Math.Min(given, LongestLimit.TotalSeconds))
             : ProveOptions.DefaultTimeLimit;
 
-    /// <summary>Writes the invariants' proofs, if there are any, to the program's directory below <paramref name="root"/>.</summary>
-    internal static void WriteProofs(Session session, IRenderer renderer, string root, VerifyReport report)
-    {
-        foreach (var file in report.Induction?.Certificate ?? [])
-        {
-            var path = Path.Combine(root, report.ProgramName, file.Name);
-            // The inferred lemmas are a proof file for the user to edit, so one that is there stays.
-            if (Path.GetExtension(path) == ".proof" && File.Exists(path) && File.ReadAllText(path) != file.Text)
-                path += ".new";
-            TraceOutput.Write(session, renderer, path, file.Text);
-        }
-    }
-
     private static void Remember(
         Session session,
         IRenderer renderer,
@@ -199,7 +186,7 @@ internal static class ProveCommand
         if (proof is not null && report.Induction is { Uses.Length: > 0 } induction)
             Remember(session, renderer, proof, cache, induction);
         if (proofs is not null)
-            WriteProofs(session, renderer, proofs, report);
+            ProofOutput.Write(session, renderer, proofs, report);
         if (pages is not null)
             TraceOutput.WritePages(session, renderer, report, source, pages, whole: false);
         return ExitCodes.Of(report.Verdict);

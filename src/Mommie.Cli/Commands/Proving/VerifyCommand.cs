@@ -291,7 +291,7 @@ internal static class VerifyCommand
         if (proofs is not null)
         {
             WriteProofs(session, renderer, proofs, report.Deployments);
-            ProveCommand.WriteProofs(session, renderer, proofs, report);
+            ProofOutput.Write(session, renderer, proofs, report);
         }
 
         if (traces is not null)
