@@ -69,6 +69,8 @@ type Request =
     {
         Claims: Claim list
         Lemmas: Lemmas
+        /// the claims that runs violate, which inference and stored lemmas do not rely on
+        Refuted: Claim list
         /// for the search, of all claims together; the phases before and after it have their `allowance`
         TimeLimit: TimeSpan
         Workers: int
@@ -99,6 +101,8 @@ type Lemma =
         Name: string
         /// as a MOMMIE formula, on one line
         Text: string
+        /// the names in `Text` that range over a whole type, which a proof file cannot state
+        Unbounded: string list
         IsWritten: bool
         /// `provenance` or `search`; empty if written
         Template: string

@@ -16,6 +16,7 @@ open Mommie.Induction.Candidates
 let private firstTurn: TimeSpan = TimeSpan.FromSeconds 5.0
 
 let private afterInterrupt: TimeSpan = TimeSpan.FromSeconds 1.5
+let private checkAfterInterrupt: TimeSpan = TimeSpan.FromSeconds 3.0
 let private leastExplanation: TimeSpan = TimeSpan.FromSeconds 1.0
 
 /// How long the search for one readable counterexample may take.
@@ -90,6 +91,12 @@ let private within (problem: Problem) (request: Request) (limit: TimeSpan) (work
     finally
         problem.Stop <- outer
 
+/// Runs the final checks with a request that an interrupt stops only after a delay, so that finished proofs are not lost.
+let private finishing (request: Request) (work: Request -> 'a) : 'a =
+    use delayed = new CancellationTokenSource()
+    use _ = request.Cancel.Register(fun () -> delayed.CancelAfter checkAfterInterrupt)
+    work { request with Cancel = delayed.Token }
+
 /// Why a phase was stopped.
 let private stopped (request: Request) : Obstacle =
     if request.Cancel.IsCancellationRequested then
@@ -157,7 +164,7 @@ let private pursue
 let private conclude
     (problem: Problem)
     (reporter: Verdicts.Reporter)
-    (request: Request)
+    (request: Request, checking: Request)
     (undecided: int)
     (goal: Goal)
     : Claim * Verdict * TimeSpan =
@@ -169,7 +176,7 @@ let private conclude
     let verdict =
         try
             if goal.Candidate.IsEstablished then
-                verdictWithin request (allowance request.TimeLimit) (stopped request)
+                verdictWithin checking (allowance request.TimeLimit) (stopped request)
             elif not request.Explains then
                 Verdicts.undecided (
                     if goal.Candidate.HasFailed && not request.Cancel.IsCancellationRequested then
@@ -227,14 +234,21 @@ let private checkWritten (sessions: Session list) (request: Request) (aids: Aids
     within problem request request.TimeLimit (fun () -> checker.Run names)
 
     let reporter =
-        Written.Conclusions.Reporter(sessions, catalogue, checker, judge, aids.Counterexamples, explaining)
+        Written.Conclusions.Reporter(
+            sessions,
+            catalogue,
+            checker,
+            judge,
+            aids.Counterexamples,
+            explaining,
+            request.Cancel
+        )
 
-    let cache =
-        within problem request (allowance request.TimeLimit) (fun () -> reporter.Cache)
-
-    let verdicts =
-        within problem request (allowance request.TimeLimit) (fun () ->
-            reporter.Verdicts(request.Claims, aids.Only.IsSome, fun () -> stopped request))
+    let cache, verdicts =
+        finishing request (fun checking ->
+            within problem checking (allowance request.TimeLimit) (fun () -> reporter.Cache),
+            within problem checking (allowance request.TimeLimit) (fun () ->
+                reporter.Verdicts(request.Claims, aids.Only.IsSome, fun () -> stopped request)))
 
     {
         Verdicts = verdicts
@@ -253,12 +267,13 @@ let private checkWritten (sessions: Session list) (request: Request) (aids: Aids
 
 let private decide (source: Program) (sessions: Session list) (request: Request) (judge: Certificates.Judge) : Result =
     let problem = sessions.Head.Problem
-
+    let refuted = List.except request.Claims request.Refuted
 
     let written =
         [
-            for invariant in problem.System.Invariants ->
-                invariant.Name, Candidate(problem.Theory, invariant.Formula, Origin.Written invariant, "", 32)
+            for invariant in problem.System.Invariants do
+                if not (List.contains (Claim.Invariant invariant.Name) refuted) then
+                    invariant.Name, Candidate(problem.Theory, invariant.Formula, Origin.Written invariant, "", 32)
         ]
 
     let supply =
@@ -284,12 +299,15 @@ let private decide (source: Program) (sessions: Session list) (request: Request)
 
     let goals = List.map goalOf request.Claims
     pursue problem (supply, scheduler) request goals
-    let reporter = Verdicts.Reporter(sessions, supply, scheduler, judge)
+    let reporter = Verdicts.Reporter(sessions, supply, scheduler, judge, request.Cancel)
+    let established, undecided = goals |> List.partition _.Candidate.IsEstablished
 
-    let undecided =
-        goals |> List.filter (_.Candidate.IsEstablished >> not) |> List.length
-
-    let verdicts = List.map (conclude problem reporter request undecided) goals
+    // Proofs come first, so that counterexamples cannot use up the time that an interrupt leaves for them.
+    let verdicts =
+        finishing request (fun checking ->
+            established @ undecided
+            |> List.map (conclude problem reporter (request, checking) undecided.Length)
+            |> List.sortBy (fun (claim, _, _) -> List.findIndex ((=) claim) request.Claims))
 
     {
         Verdicts = verdicts

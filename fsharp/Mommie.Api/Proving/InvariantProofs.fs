@@ -94,18 +94,20 @@ let private unconfirmed (job: Job) (second: string) (opinions: Map<Claims.Claim,
     ]
 
 let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Claim * Outcome.Proof) list) =
-    // A partial result must not replace complete files.
+    let listed = requested job |> List.filter (isListed job)
+
+    let proved =
+        proofs |> List.map fst |> List.filter (isListed job) |> List.map _.Description
+
+    // The absence of errors, and lemmas that the user did not write, make no certificate for the claims.
     if
-        proofs.IsEmpty
+        (if listed.IsEmpty then proofs.IsEmpty else proved.IsEmpty)
         || job.Cancel.IsCancellationRequested
         || result.Obligations |> List.exists _.Status.IsUnchanged
     then
         []
     else
         let scripts = proofs |> List.map (fun (claim, proof) -> claim, proof.Script)
-
-        let proved =
-            proofs |> List.map fst |> List.filter (isListed job) |> List.map _.Description
 
         match job.Options.Proof with
         | null ->
@@ -121,16 +123,21 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Cla
                 (InvariantCertificate.Files(job.Written, proved, scripts, InvariantCertificate.LemmasOf proof))
 
 /// The inferred lemmas as a proof file, even if the proof is unfinished.
-let private inferred (job: Job) (result: Outcome.Result) (proofs: Outcome.Proof list) : EmittedFile list =
+let private inferred
+    (job: Job)
+    (result: Outcome.Result, refuted: Claims.Claim list)
+    (proofs: Outcome.Proof list)
+    : EmittedFile list =
+    let claims, failures =
+        failuresOf result
+        |> List.filter (fun (claim, _) -> not (List.contains claim refuted))
+        |> List.unzip
+
+    let goals = claims |> List.filter (isListed job) |> List.map _.Title
+
     let unfinished =
-        [
-            for claim, failure in failuresOf result do
-                if
-                    isListed job claim
-                    && not (failure.Inductive.IsEmpty && failure.Conjectures.IsEmpty)
-                then
-                    claim, failure
-        ]
+        failures
+        |> List.filter (fun failure -> not (failure.Inductive.IsEmpty && failure.Conjectures.IsEmpty))
 
     let hasDerived =
         proofs
@@ -141,7 +148,7 @@ let private inferred (job: Job) (result: Outcome.Result) (proofs: Outcome.Proof 
         if isNull job.Options.Proof && (hasDerived || not unfinished.IsEmpty) then
             {
                 Name = InferredProofs.nameOf job.Typed
-                Text = InferredProofs.write job.Written job.Typed proofs unfinished
+                Text = InferredProofs.write job.Written job.Typed proofs unfinished goals
             }
     ]
 
@@ -162,6 +169,12 @@ let private untouched (job: Job) (result: Outcome.Result) : LemmaObligation list
                     ClaimReports.withoutObligation job.Typed name step
     ]
 
+/// After an interrupt, a higher time limit is no fix for an unfinished search.
+let private impossibleSteps (job: Job) (proofs: Outcome.Proof list) : Diagnostic list =
+    proofs
+    |> List.filter (fun proof -> proof.ImpossibleSteps.IsSome || not job.Cancel.IsCancellationRequested)
+    |> ClaimReports.impossibleSteps (Load.wholeFile job.Source.Path) job.Typed
+
 let private hazards (job: Job) (result: Outcome.Result) : Diagnostic list =
     match result.Overflows with
     | Some found -> List.map (ClaimReports.hazard job.Typed) found
@@ -171,11 +184,31 @@ let private hazards (job: Job) (result: Outcome.Result) : Diagnostic list =
             Shortfalls.remark (Load.wholeFile job.Source.Path) "the search for overflow (MOM3206)" "Raise --time-limit."
         ]
 
+/// The last search may refute an INVARIANT that an unfinished proof has relied on.
+let private withoutRefuted (refuted: Claims.Claim list) (result: Outcome.Result) : Outcome.Result =
+    let isPossible (lemma: Outcome.Lemma) : bool =
+        not (List.contains (Claims.Claim.Invariant lemma.Name) refuted)
+
+    let cleared (verdict: Outcome.Verdict) : Outcome.Verdict =
+        match verdict with
+        | Outcome.Verdict.Proved _ -> verdict
+        | Outcome.Verdict.Undecided failure ->
+            Outcome.Verdict.Undecided
+                { failure with
+                    Conjectures = List.filter isPossible failure.Conjectures
+                }
+
+    { result with
+        Verdicts = [ for claim, verdict, time in result.Verdicts -> claim, cleared verdict, time ]
+    }
+
 let private conclude
     (job: Job)
     (solver: Solver.ISolver)
-    (result: Outcome.Result, refuted: Refutations.Found list)
+    (decided: Outcome.Result, refuted: Refutations.Found list)
     : InductionReport * Diagnostic list =
+    let violated = refuted |> List.map _.Refutes
+    let result = withoutRefuted violated decided
     let proofs = proofsOf result
     ensureConsistent proofs refuted
     let second = Confirmation.secondTo solver
@@ -222,7 +255,7 @@ let private conclude
     let ofProver (claim: Claims.Claim, verdict: Outcome.Verdict, time: TimeSpan) : ClaimReport =
         match verdict, opinions.TryFind claim with
         | Outcome.Verdict.Undecided failure, _ ->
-            ClaimReports.undecided job.Options (refuted |> List.map _.Refutes) (subject claim time) failure
+            ClaimReports.undecided job.Options violated (subject claim time) failure
         | Outcome.Verdict.Proved proof, Some Confirmation.Opinion.Confirms ->
             ClaimReports.proved (subject claim time) proof [ second ]
         | Outcome.Verdict.Proved proof, _ -> ClaimReports.proved (subject claim time) proof []
@@ -246,6 +279,13 @@ let private conclude
         || Seq.forall
             (fun (opinion: Confirmation.Opinion) -> opinion.IsConfirms)
             (Seq.append opinions.Values pending.Values)
+
+    // Selected obligations are reported to hold although they make no proof.
+    let reported =
+        if isPartial job then
+            Map.foldBack Map.add pending opinions
+        else
+            opinions
 
     let accepted =
         proofs
@@ -292,13 +332,14 @@ let private conclude
         SecondSolver = second
         HasSecondSolver = asked.IsSome
         Certificate =
-            certificate job result accepted @ inferred job result (List.map snd accepted)
+            certificate job result accepted
+            @ inferred job (result, violated) (List.map snd accepted)
             |> List.toArray
     },
-    ClaimReports.impossibleSteps (Load.wholeFile job.Source.Path) job.Typed (List.map snd accepted)
+    impossibleSteps job (List.map snd accepted)
     @ ClaimReports.doubtful result
     @ hazards job result
-    @ unconfirmed job second (opinions |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
+    @ unconfirmed job second (reported |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
 
 /// The verdicts and the remarks on them; no verdicts if there is no solver. `known` claims are refuted already.
 let run (job: Job) (known: Refutations.Found list) : InductionReport option * Diagnostic list =

@@ -130,7 +130,7 @@ type InductionReport =
         /// The solver that is asked to confirm proofs.
         SecondSolver: string
         HasSecondSolver: bool
-        /// The script and the lemmas of all proofs; empty if nothing was proved or the work was interrupted.
+        /// The script and the lemmas of all proofs; empty if no listed claim was proved or the work was interrupted.
         /// A proof file with the inferred lemmas is among them even then.
         Certificate: IReadOnlyList<EmittedFile>
     }

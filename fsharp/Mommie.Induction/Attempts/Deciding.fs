@@ -1,6 +1,7 @@
 /// Decides claims for every size: a quick search for violations, the prover, a longer search for what it left open, and further attempts.
 module Mommie.Induction.Deciding
 
+open System.Diagnostics
 open Mommie.Core
 open Mommie.Core.Text
 open Mommie.Proof
@@ -29,7 +30,7 @@ let firstRetire (program: Model.Tree.Program) : Span option =
                     | _ -> ()
         ]
 
-/// The INVARIANTs that counterexamples to induction suggest as lemmas.
+/// The INVARIANTs that counterexamples to induction suggest as lemmas, or that unfinished proofs rely on.
 let private suggested (result: Outcome.Result) : Claims.Claim list =
     [
         for _, failure in failuresOf result do
@@ -37,6 +38,9 @@ let private suggested (result: Outcome.Result) : Claims.Claim list =
                 match suggestion with
                 | Outcome.Suggestion.Invariant name -> Claims.Claim.Invariant name
                 | Outcome.Suggestion.Lemma _ -> ()
+
+            for lemma in failure.Conjectures |> List.filter _.IsWritten do
+                Claims.Claim.Invariant lemma.Name
     ]
 
 /// Searches for violations of the open goals, and of the suggested INVARIANTs, which may not have been asked for.
@@ -64,8 +68,28 @@ let private searchAgain
     refuted
     @ Violations.thorough job.Cancel (job.TimeLimit / SearchShare) job.Typed rest
 
-/// The first attempt's result, and the claims that runs refute. An error refutes even if its absence was not asked for.
-let private attempt (job: Job) (solver: Solver.ISolver) : Outcome.Result * Violations.Found list =
+/// Repeats an attempt that assumed a refuted lemma. Its proofs stand, even if there is no time to find them again.
+let private corrected
+    (job: Job, solver: Solver.ISolver, budget: Budget)
+    (refuted: Violations.Found list)
+    (misled: Outcome.Result)
+    : Outcome.Result =
+    // This result is reported, so the end of its time must not look like an interrupt.
+    let result =
+        budget.Spend(job.TimeLimit, 1, fun limited -> first { limited with Cancel = job.Cancel } solver [] refuted)
+
+    { Fallbacks.merged result misled with
+        StoredLemmas = result.StoredLemmas
+    }
+
+/// The first attempt's result, the claims that runs refute, and the time that it leaves. An error refutes even if its absence was
+/// not asked for.
+let private attempt (job: Job) (solver: Solver.ISolver) : Outcome.Result * Violations.Found list * Budget =
+    let timed (samples: Mommie.Checking.Sample.Sample list) (refuted: Violations.Found list) : Outcome.Result * Budget =
+        let clock = Stopwatch.StartNew()
+        let result = first job solver samples refuted
+        result, Budget(job, clock.Elapsed)
+
     let goals =
         List.distinct (
             job.Requested
@@ -77,34 +101,41 @@ let private attempt (job: Job) (solver: Solver.ISolver) : Outcome.Result * Viola
         )
 
     if job.StoredLemmas.IsSome || not job.Refute || job.IsPartial then
-        first job solver [] [], []
+        let result, budget = timed [] []
+        result, [], budget
     elif job.Typed.Proof.IsSome then
         // A written proof usually holds, and then no run needs to be sought.
-        let result = first job solver [] []
+        let result, budget = timed [] []
 
         let undecided = List.map fst (failuresOf result)
 
         if undecided.IsEmpty || job.Cancel.IsCancellationRequested then
-            result, []
+            result, [], budget
         else
             job.Show "searching for violations of the undecided claims"
-            result, fst (quickSearch job job.Typed undecided)
+            result, fst (quickSearch job job.Typed undecided), budget
     else
         job.Show "searching for violations"
         let refuted, samples = quickSearch job job.Typed (without job [] goals)
-        let result = first job solver samples refuted
+        let result, budget = timed samples refuted
 
         if
             (proofsOf result).Length = result.Verdicts.Length
             || job.Cancel.IsCancellationRequested
         then
-            result, refuted
+            result, refuted, budget
         else
             let found = searchAgain job goals result refuted
             let isMisled = without job found (awaited result) <> List.distinct (awaited result)
 
-            (if isMisled then first job solver samples found else result), found
+            (if isMisled then
+                 corrected (job, solver, budget) found result
+             else
+                 result),
+            found,
+            budget
 
 /// The prover's result, and the claims that runs refute besides `job.Known`.
 let decide (job: Job) (solver: Solver.ISolver) : Outcome.Result * Violations.Found list =
-    attempt job solver |> Fallbacks.recover job solver
+    let result, refuted, budget = attempt job solver
+    Fallbacks.recover job solver budget (result, refuted)

@@ -12,7 +12,7 @@ open Mommie.Proof
 open Mommie.Induction.ProofAttempts
 
 /// The parts of the time limit for an attempt that replaces the one which the program would get without its proof file, and for any
-/// other: a minute and ten seconds by default. The report on a stuck proof has to wait for them.
+/// other: a minute and ten seconds by default. The report on a stuck proof has to wait for them. The `Budget` may grant less.
 let private mainShare, minorShare = 10.0, 60.0
 
 let private limitOf (job: Job) (share: float) : TimeSpan =
@@ -74,7 +74,7 @@ let private openClaims (job: Job) ((result, refuted): Findings) : Claims.Claim l
     |> without job refuted
 
 /// The first result with the proofs that only the second has.
-let private merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Result =
+let merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Result =
     let isNew (claim: Claims.Claim, verdict: Outcome.Verdict, _: TimeSpan) : bool =
         verdict.IsProved && not (proofsOf first |> List.exists (fst >> (=) claim))
 
@@ -96,9 +96,10 @@ let private merged (first: Outcome.Result) (second: Outcome.Result) : Outcome.Re
         StoredLemmas = String.concat "\n" (lemmasIn first.StoredLemmas @ lemmasIn second.StoredLemmas)
     }
 
+/// `later` attempts may follow, besides the one for the claims that wait.
 let private again
-    (job: Job, solver: Solver.ISolver)
-    (share: float)
+    (job: Job, solver: Solver.ISolver, budget: Budget)
+    (share: float, later: int)
     (lemmas: Outcome.Lemmas)
     ((result, refuted): Findings)
     : Findings =
@@ -111,13 +112,16 @@ let private again
             else
                 "proving"
 
-        let quiet =
-            { request job activity claims lemmas with
-                TimeLimit = limitOf job share
-                Explains = false
-            }
+        let attempt (limited: Job) : Outcome.Result =
+            Prover.prove
+                solver
+                job.Alone
+                { request limited activity refuted claims lemmas with
+                    Explains = false
+                }
 
-        let second = Prover.prove solver job.Alone quiet
+        let resuming = if (awaited result).IsEmpty then 0 else 1
+        let second = budget.Spend(limitOf job share, later + resuming, attempt)
 
         match
             failuresOf second
@@ -134,18 +138,24 @@ let private again
             refuted
         | None -> merged result second, refuted
 
-let private inferring (job: Job, solver: Solver.ISolver) ((result, refuted): Findings) : Findings =
+let private inferring (job: Job, solver: Solver.ISolver, budget: Budget) ((result, refuted): Findings) : Findings =
     match openClaims job (result, refuted) with
     | [] -> result, refuted
     | claims ->
-        let found, samples = quickSearch job job.Alone claims
+        let found, samples =
+            budget.Spend(limitOf job mainShare, 1, fun limited -> quickSearch limited job.Alone claims)
 
         let known = refuted @ (if job.Refute then found else [])
-        again (job, solver) mainShare (Outcome.Lemmas.Inferred(fun () -> samples)) (result, known)
+        again (job, solver, budget) (mainShare, 0) (Outcome.Lemmas.Inferred(fun () -> samples)) (result, known)
 
 /// Skips attempts that have failed for this very program, so that only the first run waits for them while a user edits the proof file.
 /// The note in the cache matches no obligation's key, so it can only cost a proof.
-let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) (before: Findings) : Findings =
+let private onceOnly
+    (job: Job, budget: Budget)
+    (salt: string)
+    (attempts: Findings -> Findings)
+    (before: Findings)
+    : Findings =
     let noteOn (claim: Claims.Claim) : string =
         let subject = $"{salt} {job.TimeLimit} {job.Infer} {claim.Title}\n{job.WholeText}"
         $"unproved {Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes subject), 0, 16)};;;;\n"
@@ -156,14 +166,20 @@ let private onceOnly (job: Job) (salt: string) (attempts: Findings -> Findings) 
         let result, refuted = attempts before
 
         // A claim that a run refutes gets no note: the next run has to find that again.
+        let failed =
+            if budget.HasStarved then
+                []
+            else
+                openClaims job (result, refuted)
+
         { result with
-            Cache = String.concat "" (result.Cache :: List.map noteOn (openClaims job (result, refuted)))
+            Cache = String.concat "" (result.Cache :: List.map noteOn failed)
         },
         refuted
 
 /// Checks the claims that wait for an INVARIANT which a further attempt has proved. They inherit what its proof needs.
 let private resumed
-    (job: Job, solver: Solver.ISolver)
+    (job: Job, solver: Solver.ISolver, budget: Budget)
     (written: Outcome.Aids)
     (recovered: (Claims.Claim * Outcome.Proof) list)
     (result: Outcome.Result)
@@ -201,13 +217,15 @@ let private resumed
                     Given = [ for _, proof in recovered -> proof.Theorem ]
                 }
 
-        let second =
+        let attempt (limited: Job) : Outcome.Result =
             Prover.prove
                 solver
                 job.Typed
-                { request job "proving" claims lemmas with
+                { request limited "proving" [] claims lemmas with
                     Explains = false
                 }
+
+        let second = budget.Spend(job.TimeLimit, 0, attempt)
 
         merged
             result
@@ -219,6 +237,7 @@ let private resumed
 let recover
     (job: Job)
     (solver: Solver.ISolver)
+    (budget: Budget)
     (first: Outcome.Result, refuted: Violations.Found list)
     : Outcome.Result * Violations.Found list =
     let kept = lemmasIn job.Uses
@@ -235,28 +254,30 @@ let recover
     else
         let written = aids job solver refuted
 
-        let stored (share: float) =
-            again (job, solver) share (Outcome.Lemmas.Stored(String.concat "\n" kept))
+        let means = job, solver, budget
 
-        let alone (share: float) =
-            again (job, solver) share (Outcome.Lemmas.Written { written with Uses = ""; Cache = "" })
+        let stored (share: float, later: int) : Findings -> Findings =
+            again means (share, later) (Outcome.Lemmas.Stored(String.concat "\n" kept))
+
+        let alone (share: float, later: int) : Findings -> Findings =
+            again means (share, later) (Outcome.Lemmas.Written { written with Uses = ""; Cache = "" })
 
         let attempts: Findings -> Findings =
             match job.Typed.Proof with
-            | None when isWritten job -> stored mainShare
-            | None when job.StoredLemmas.IsNone -> stored minorShare >> alone minorShare
-            | None -> alone mainShare
+            | None when isWritten job -> stored (mainShare, 0)
+            | None when job.StoredLemmas.IsNone -> stored (minorShare, 1) >> alone (minorShare, 0)
+            | None -> alone (mainShare, 0)
             | Some _ ->
-                let rest =
+                let rest, later =
                     if job.Infer then
-                        alone minorShare >> inferring (job, solver)
+                        alone (minorShare, 1) >> inferring means, 2
                     else
-                        alone mainShare
+                        alone (mainShare, 0), 1
 
                 if kept.IsEmpty then
-                    onceOnly job written.Salt (stored minorShare >> rest)
+                    onceOnly (job, budget) written.Salt (stored (minorShare, later) >> rest)
                 else
-                    stored mainShare >> onceOnly job written.Salt rest
+                    stored (mainShare, later) >> onceOnly (job, budget) written.Salt rest
 
         let last, known = attempts (first, refuted)
 
@@ -267,7 +288,7 @@ let recover
         let used = lemmasIn last.StoredLemmas
         let isComplete = job.IsEverything && (failuresOf last).IsEmpty
 
-        { resumed (job, solver) written recovered last with
+        { resumed means written recovered last with
             StoredLemmas = first.StoredLemmas
         }
         |> withLemmas (if isComplete then used else kept @ used),

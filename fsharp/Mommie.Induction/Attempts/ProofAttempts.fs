@@ -2,6 +2,7 @@
 module Mommie.Induction.ProofAttempts
 
 open System
+open System.Diagnostics
 open System.Threading
 open Mommie.Core
 open Mommie.Checking
@@ -97,12 +98,14 @@ let private describe (progress: Outcome.Progress) : string =
 let internal request
     (job: Job)
     (activity: string)
+    (refuted: Violations.Found list)
     (claims: Claims.Claim list)
     (lemmas: Outcome.Lemmas)
     : Outcome.Request =
     {
         Claims = claims
         Lemmas = lemmas
+        Refuted = refutedClaims job refuted
         TimeLimit = job.TimeLimit
         Workers = job.Workers
         Explains = true
@@ -131,7 +134,34 @@ let internal first
         | Some text -> Outcome.Lemmas.Stored(text.Replace("\r\n", "\n"))
         | None -> Outcome.Lemmas.Inferred(fun () -> samples)
 
-    Prover.prove solver job.Typed (request job "proving" (without job refuted job.Requested) lemmas)
+    Prover.prove solver job.Typed (request job "proving" refuted (without job refuted job.Requested) lemmas)
+
+/// The time for all attempts after the first, which took `spent`: the rest of the limit, or a tenth of it if that is more.
+[<Sealed>]
+type internal Budget(job: Job, spent: TimeSpan) =
+    let mutable left: TimeSpan = max (job.TimeLimit - spent) (job.TimeLimit / 10.0)
+    let mutable hasStarved: bool = false
+
+    /// Whether some attempt got less than a quarter of the time that it asked for, so that its failure shows little.
+    member _.HasStarved: bool = hasStarved
+
+    /// Runs an attempt whose search asks for `wanted`. It shares what is left equally with the `later` ones, and is cancelled
+    /// at the end of its share.
+    member _.Spend(wanted: TimeSpan, later: int, attempt: Job -> 'a) : 'a =
+        let share = left / float (later + 1)
+        let clock = Stopwatch.StartNew()
+        use deadline = Outcome.limited job.Cancel share
+        hasStarved <- hasStarved || share < wanted / 4.0
+
+        let result =
+            attempt
+                { job with
+                    TimeLimit = min wanted share
+                    Cancel = deadline.Token
+                }
+
+        left <- max TimeSpan.Zero (left - clock.Elapsed)
+        result
 
 /// The claims that a result proves.
 let proofsOf (result: Outcome.Result) : (Claims.Claim * Outcome.Proof) list =

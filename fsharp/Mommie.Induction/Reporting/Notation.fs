@@ -3,6 +3,7 @@
 /// Two things have no form in a proof file: the value that a digest names, and a name that ranges over a whole type.
 module internal Mommie.Induction.Notation
 
+open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
@@ -16,6 +17,8 @@ type Style =
         Names: (Var * string) list
         /// whether the text is meant for a proof file
         IsLemma: bool
+        /// called with each name that ranges over a whole type
+        OnUnbounded: string -> unit
     }
 
 let plain (program: Program) : Style =
@@ -24,6 +27,7 @@ let plain (program: Program) : Style =
         Override = (fun _ -> None)
         Names = []
         IsLemma = false
+        OnUnbounded = ignore
     }
 
 /// Text with the precedence of its outermost operator.
@@ -67,7 +71,12 @@ let private freshName (style: Style) (hint: string) : string =
         List.map snd style.Names
         @ List.map (fun (constant: Constant) -> constant.Name) program.Constants
         @ List.map (fun (declared: Function) -> declared.Name) program.Functions
-        @ List.map _.Set program.Roles
+        @ List.collect (fun (role: Role) -> [ role.Name; role.Set ]) program.Roles
+        @ List.collect (fun (declared: Enum) -> declared.Name :: declared.Members) program.Enums
+        @ List.map (fun (declared: Record) -> declared.Name) program.Records
+        @ List.map (fun (declared: Extern) -> declared.Name) program.Externs
+        @ program.OpaqueTypes
+        @ program.Durations
 
     Seq.initInfinite (fun k -> if k = 0 then hint else $"{hint}{k + 1}")
     |> Seq.find (fun name -> not (List.contains name taken))
@@ -125,6 +134,89 @@ type private Binding =
         Conditions: Term list
     }
 
+let private unstarted (style: Style) (vars: Var list) (conditions: Term list) : Binding =
+    {
+        Generators = []
+        Inner = style
+        Unbound = vars
+        Conditions = conditions
+    }
+
+/// The body under the generators. Equations may have determined every variable, which leaves none.
+let private quantified (quantifier: string) (bound: Binding) (body: Phrase) : Phrase =
+    if bound.Generators.IsEmpty then
+        body
+    else
+        {
+            Text = $"{quantifier} {commas bound.Generators} : {body.Text}"
+            Level = quantifierLevel
+        }
+
+/// Whether the symbol holds firings that bind only some fields of a record. No expression makes such a value.
+let private bindsPart (symbol: Symbol) : bool =
+    symbol.Meaning.IsFired && symbol.Types |> List.exists _.IsTPart
+
+/// The roles to which a record is addressed.
+let private verifiersOf (program: Program) (record: string) : string list =
+    let rec rolesOf (declared: Type) : string list =
+        match declared with
+        | TSet item -> rolesOf item
+        | TRole role -> [ role ]
+        | TBottom -> []
+        | _ -> program.Roles |> List.filter _.Parent.IsNone |> List.map _.Name
+
+    match
+        Vocabulary.publishersOf program record
+        |> List.collect (fun (_, publish) -> rolesOf publish.Verifiers.Type)
+    with
+    | [] -> rolesOf TPrincipal
+    | roles -> List.distinct roles
+
+/// The set of all values of a sort, if a formula can list them.
+let private allOf (program: Program) (sort: Sort) : string option =
+    match sort with
+    | Sort.Bool -> Some "{ FALSE, TRUE }"
+    | Sort.Enum name -> Some $"{{ {commas (program.FindEnum name).Members} }}"
+    | _ -> None
+
+/// Uses an equation with a known side: it defines a variable, or the fields of a record, tuple or SOME that has variables in it.
+let private solve (bound: Binding) (condition: Term) : Binding option =
+    let isKnown (term: Term) : bool = not (mentions bound.Unbound term)
+
+    let split (known: Term, built: Term) : Binding option =
+        match built.Op with
+        | Op.Construct constructor when isKnown known && not (isKnown built || built.Sort.IsDigest) ->
+            let parts =
+                [
+                    if built.Sort.IsOption then
+                        neg (equal known (construct (nilOf built.Arguments[0].Sort) []))
+                    for index, field in Seq.indexed built.Arguments do
+                        yield! conjuncts (equal (select constructor index known) field)
+                ]
+
+            // The test for NIL has to precede every use of the VALUE.
+            let settled, others =
+                List.except [ condition ] bound.Conditions
+                |> List.partition (fun other -> isPartial other && isKnown other)
+
+            Some
+                { bound with
+                    Conditions = settled @ parts @ others
+                }
+        | _ -> None
+
+    match definitionIn bound.Unbound condition, condition.Arguments with
+    | Some(var, value), _ when isKnown value ->
+        Some
+            { bound with
+                Unbound = List.except [ var ] bound.Unbound
+                Conditions =
+                    List.except [ condition ] bound.Conditions
+                    |> List.collect (substitute [ (var, value) ] >> conjuncts)
+            }
+    | _, [| a; b |] when condition.Op.IsEqual -> List.tryPick split [ a, b; b, a ]
+    | _ -> None
+
 let rec private phrase (style: Style) (term: Term) : Phrase =
     let operand (index: int) : Phrase = phrase style term.Arguments[index]
 
@@ -154,6 +246,9 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
             related
         else
             chain andLevel "&&" "TRUE" [ infix comparisonLevel "!=" (operand 0) (operand 1); related ]
+    | _, Op.Apply symbol when style.IsLemma && bindsPart symbol ->
+        let bound = generateFiring symbol term (unstarted style [] [ term ])
+        quantified "EXISTS" bound (phrase bound.Inner (conj bound.Conditions))
     | _, Op.Apply symbol -> application style symbol (operands ())
     | _, Op.Construct constructor when constructor.Fields.IsEmpty && not constructor.Sort.IsRecord ->
         atom constructor.Label
@@ -339,11 +434,7 @@ and private existential (style: Style) (vars: Var list) (body: Term) : Phrase =
     | Some pattern -> pattern
     | None ->
         let bound = bind style vars (conjuncts body)
-
-        {
-            Text = $"EXISTS {commas bound.Generators} : {(phrase bound.Inner (conj bound.Conditions)).Text}"
-            Level = quantifierLevel
-        }
+        quantified "EXISTS" bound (phrase bound.Inner (conj bound.Conditions))
 
 /// No values satisfy the conjunction. What is said positively becomes a premise, and the last condition the conclusion.
 and private universal (style: Style) (vars: Var list) (body: Term) : Phrase =
@@ -365,20 +456,23 @@ and private universal (style: Style) (vars: Var list) (body: Term) : Phrase =
 
     let conclusion = phrase bound.Inner (neg (conj denials))
 
-    let text =
-        if premises.IsEmpty then
-            conclusion.Text
-        else
-            $"{at orLevel (phrase bound.Inner (conj premises))} => {at implicationLevel conclusion}"
-
-    {
-        Text = $"FORALL {commas bound.Generators} : {text}"
-        Level = quantifierLevel
-    }
+    if premises.IsEmpty then
+        quantified "FORALL" bound conclusion
+    else
+        quantified
+            "FORALL"
+            bound
+            {
+                Text = $"{at orLevel (phrase bound.Inner (conj premises))} => {at implicationLevel conclusion}"
+                Level = implicationLevel
+            }
 
 /// Binds a variable to the members of a set, which the conditions in `used` say it is in.
 and private generate (var: Var) (set: string) (used: Term list) (bound: Binding) : Binding =
     let name = freshName bound.Inner var.Name
+
+    if set = "" then
+        bound.Inner.OnUnbounded name
 
     {
         Generators = bound.Generators @ [ (if set = "" then name else $"{name} IN {set}") ]
@@ -424,6 +518,76 @@ and private generateStatement (record: string) (fields: Term list) (statement: T
         Conditions = equations @ List.except [ statement ] bound.Conditions
     }
 
+/// Binds a name to the instances that a node has fired, and equates its parts with the arguments of `firing`.
+and private generateFiring (symbol: Symbol) (firing: Term) (bound: Binding) : Binding =
+    let name = freshName bound.Inner "x"
+    let instance = List.ofArray firing.Arguments[1..]
+
+    let placesOf (index: int) (argument: Term) : (Var * string) list * Term =
+        let place = if instance.Length = 1 then name else $"{name}.{index + 1}"
+
+        match symbol.Types[index + 1], argument.Sort with
+        | TPart(record, kept), Sort.Tuple sorts ->
+            let fields =
+                (Vocabulary.partFields bound.Inner.Program record kept, sorts)
+                ||> List.map2 (fun field sort -> Var(field.Name, sort), $"{place}.{field.Name}")
+
+            fields, construct (tupleOf sorts) (List.map (fst >> variable) fields)
+        | _ ->
+            let own = Var(name, argument.Sort)
+            [ (own, place) ], variable own
+
+    let places, values = List.unzip (List.mapi placesOf instance)
+
+    let set =
+        match symbol.Meaning with
+        | Meaning.Fired(_, transition) ->
+            Mommie.Core.Model.Outputs.spell (at atomLevel (phrase bound.Inner firing.Arguments[0])) transition
+        | _ -> invalidArg (nameof symbol) "the symbol holds no firings"
+
+    { bound with
+        Generators = bound.Generators @ [ $"{name} IN {set}" ]
+        Inner =
+            { bound.Inner with
+                Names = (Var(name, Sort.Bottom), name) :: List.concat places @ bound.Inner.Names
+            }
+        Conditions =
+            conjuncts (conj (List.map2 equal values instance))
+            @ List.except [ firing ] bound.Conditions
+    }
+
+/// Binds the statement, firing or member that has variables inside its records, tuples or SOMEs. `solve` then finds those.
+and private generateWhole (bound: Binding) (condition: Term) : Binding option =
+    let rec isPattern (term: Term) : bool =
+        mentions bound.Unbound term
+        && (term.Op.IsVariable
+            || term.Op.IsConstruct
+               && not term.Sort.IsDigest
+               && Array.exists isPattern term.Arguments)
+
+    let follows (known: int) : bool =
+        not (Array.exists (mentions bound.Unbound) condition.Arguments[.. known - 1])
+        && Array.exists isPattern condition.Arguments[known..]
+
+    symbolOf condition
+    |> Option.bind (fun symbol ->
+        match symbol.Meaning, List.ofArray condition.Arguments with
+        | Meaning.Published record, _ :: fields when follows 1 -> Some(generateStatement record fields condition bound)
+        | Meaning.Addressed record, _ :: _ :: fields when follows 2 ->
+            Some(generateStatement record fields condition bound)
+        | Meaning.Fired _, _ when bound.Inner.IsLemma && follows 1 -> Some(generateFiring symbol condition bound)
+        | (Meaning.Variable _ | Meaning.Keys _ | Meaning.Contains), [ owner; item ] when follows 1 ->
+            let whole = Var("x", item.Sort)
+            let membership = apply symbol [ owner; variable whole ]
+
+            generatorFrom
+                { bound with
+                    Unbound = whole :: bound.Unbound
+                    Conditions = equal (variable whole) item :: List.except [ condition ] bound.Conditions
+                }
+                membership
+        | _ -> None)
+
 /// The values that a quorum agrees on are those of some statement, unless all its issuers are Byzantine.
 and private generateAgreed (quorum: Term) (bound: Binding) : Binding option =
     let anyone = (boundBy quorum.Op).Head
@@ -456,11 +620,13 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
         + String.concat " UNION " (List.map (setName program) (List.distinct roles))
         + ")"
 
-    let everyone =
-        program.Roles
-        |> List.filter _.Parent.IsNone
-        |> List.map _.Set
-        |> String.concat " UNION "
+    // Only a name that ranges over one role has that role's variables.
+    let byRole (principal: Term) : Binding option =
+        bound.Conditions
+        |> List.filter (fun other ->
+            symbolOf other |> Option.exists _.Meaning.IsRole
+            && other.Arguments[0] = principal)
+        |> List.tryPick (generatorFrom bound)
 
     let isKnown (terms: Term seq) : bool =
         not (Seq.exists (mentions bound.Unbound) terms)
@@ -471,8 +637,19 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
 
         match unbound condition.Arguments[0], unbound condition.Arguments[slots - 1] with
         | Some issuer, _ ->
-            Some(generate issuer (honest (List.map fst (Vocabulary.publishersOf program record))) [] bound)
-        | _, Some verifier -> Some(generate verifier everyone [] bound)
+            match List.distinct (List.map fst (Vocabulary.publishersOf program record)) with
+            | [ only ] -> Some(generate issuer (honest [ only ]) [] bound)
+            | roles ->
+                byRole (variable issuer)
+                |> Option.orElseWith (fun () -> Some(generate issuer (honest roles) [] bound))
+        | _, Some verifier ->
+            let set =
+                verifiersOf program record
+                |> List.map (setName program)
+                |> String.concat " UNION "
+
+            byRole (variable verifier)
+            |> Option.orElseWith (fun () -> Some(generate verifier set [] bound))
         | _ when not vars.IsEmpty && isKnown condition.Arguments[.. slots - 1] ->
             Some(generateStatement record fields condition bound)
         | _ -> None
@@ -499,7 +676,9 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
         ->
         Some(generate (unbound node).Value (honest [ role ]) [] bound)
     | Some(Meaning.Variable _ | Meaning.Keys _ | Meaning.Contains | Meaning.Fired _), [ owner; item ] when
-        isKnown [ owner ] && (unbound item).IsSome
+        isKnown [ owner ]
+        && (unbound item).IsSome
+        && not (Option.exists bindsPart (symbolOf condition))
         ->
         let membership =
             (phrase (naming (unbound item).Value "" bound.Inner) condition).Text
@@ -516,31 +695,48 @@ and private generatorFrom (bound: Binding) (condition: Term) : Binding option =
     | Some(Meaning.Addressed record), _ -> statement record 2
     | _ -> None
 
+/// A variable that nothing bounds ranges over its whole type.
 and private bind (style: Style) (vars: Var list) (conditions: Term list) : Binding =
+    let listed (bound: Binding) (var: Var) : Binding option =
+        allOf style.Program var.Sort
+        |> Option.map (fun set -> generate var set [] bound)
+
+    let rules: (Binding -> Binding option) list =
+        [
+            fun bound -> List.tryPick (generatorFrom bound) bound.Conditions
+            fun bound -> List.tryPick (solve bound) bound.Conditions
+            fun bound -> List.tryPick (generateWhole bound) bound.Conditions
+            fun bound ->
+                bound.Conditions
+                |> List.filter _.Op.IsAtLeast
+                |> List.tryPick (fun quorum -> generateAgreed quorum bound)
+            fun bound -> List.tryPick (listed bound) bound.Unbound
+        ]
+
     let rec complete (bound: Binding) : Binding =
         match bound.Unbound with
         | [] -> bound
         | var :: _ ->
-            complete (
-                List.tryPick (generatorFrom bound) bound.Conditions
-                |> Option.orElseWith (fun () ->
-                    bound.Conditions
-                    |> List.filter _.Op.IsAtLeast
-                    |> List.tryPick (fun quorum -> generateAgreed quorum bound))
-                |> Option.defaultWith (fun () -> generate var "" [] bound)
-            )
+            rules
+            |> List.tryPick (fun rule -> rule bound)
+            |> Option.defaultWith (fun () -> generate var "" [] bound)
+            |> complete
 
-    complete
-        {
-            Generators = []
-            Inner = style
-            Unbound = vars
-            Conditions = conditions
-        }
+    complete (unstarted style vars conditions)
 
 /// The term on one line.
 let show (style: Style) (term: Term) : string = (phrase style term).Text
 
-/// The same, as a proof file would have it.
-let lemma (program: Program) (formula: Term) : string =
-    show { plain program with IsLemma = true } formula
+/// The same, as a proof file would have it, and the names in it that range over a whole type.
+let lemma (program: Program) (formula: Term) : string * string list =
+    let unbounded = ResizeArray<string>()
+
+    let text =
+        show
+            { plain program with
+                IsLemma = true
+                OnUnbounded = unbounded.Add
+            }
+            formula
+
+    text, List.ofSeq (Seq.distinct unbounded)

@@ -3,6 +3,7 @@ module internal Mommie.Induction.Verdicts
 
 open System.Collections.Concurrent
 open System.Collections.Generic
+open System.Threading
 open Mommie.Proof.Ground
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
@@ -65,17 +66,28 @@ let needsOf (problem: Problem) (theorem: Theorems.Theorem) : Premise list =
             }
     ]
 
-/// The names of the transitions that pass the test. They serve a warning, so running out of time here costs no proof.
-let stepsWhere (sessions: Session list) (test: Session -> Step -> bool) : string list option =
-    let steps = sessions.Head.Problem.Theory.Steps
+/// The names of the transitions that pass the test. They serve a warning, so running out of time here costs no proof, and an
+/// interrupt stops the search at once.
+let stepsWhere
+    (interrupt: CancellationToken)
+    (sessions: Session list)
+    (test: Session -> Step -> bool)
+    : string list option =
+    let problem = sessions.Head.Problem
+    let steps, outer = problem.Theory.Steps, problem.Stop
+    use either = CancellationTokenSource.CreateLinkedTokenSource(outer, interrupt)
+    problem.Stop <- either.Token
 
     try
-        List.zip steps (mapOn sessions test steps)
-        |> List.filter snd
-        |> List.choose (fst >> _.Name)
-        |> Some
-    with :? System.OperationCanceledException ->
-        None
+        try
+            List.zip steps (mapOn sessions test steps)
+            |> List.filter snd
+            |> List.choose (fst >> _.Name)
+            |> Some
+        with :? System.OperationCanceledException ->
+            None
+    finally
+        problem.Stop <- outer
 
 let templateOf (candidate: Candidate) : string =
     match candidate.Origin with
@@ -89,11 +101,25 @@ let templateOf (candidate: Candidate) : string =
 let private samplesPerSuggestion: int = 4000
 
 [<Sealed>]
-type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Scheduler.Scheduler, judge: Certificates.Judge)
-    =
+type Reporter
+    (
+        sessions: Session list,
+        supply: Supply.Supply,
+        scheduler: Scheduler.Scheduler,
+        judge: Certificates.Judge,
+        interrupt: CancellationToken
+    ) =
     let problem = sessions.Head.Problem
     let program = problem.System.Program
-    let numbers = Dictionary<Candidate, int>()
+    let names = Dictionary<Candidate, string>()
+
+    /// `L1`, `L2`, ..., without the names of the program's own claims.
+    let freeNames: string seq =
+        let taken =
+            List.map (fun (p: Mommie.Core.Model.Tree.Property) -> p.Name) program.Properties
+            @ List.map (fun (r: Mommie.Core.Model.Tree.Reachable) -> r.Name) program.Reachables
+
+        Seq.initInfinite (fun index -> $"L{index + 1}") |> Seq.except taken |> Seq.cache
 
     let sections =
         ConcurrentDictionary<Duty, Certificates.Section>(HashIdentity.Reference)
@@ -103,24 +129,27 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
         | Origin.Written invariant -> invariant.Name
         | Origin.NoErrors -> "no evaluation error"
         | _ ->
-            numbers.TryAdd(candidate, numbers.Count + 1) |> ignore
-            $"L{numbers[candidate]}"
+            names.TryAdd(candidate, Seq.item names.Count freeNames) |> ignore
+            names[candidate]
 
-    let textOf (candidate: Candidate) : string =
+    /// The text, and the names in it that range over a whole type.
+    let textOf (candidate: Candidate) : string * string list =
         match candidate.Origin with
         | Origin.Written invariant ->
             let property =
                 program.Properties |> List.find (fun declared -> declared.Name = invariant.Name)
 
-            Mommie.Core.Semantics.Show.expr program property.Formula
+            Mommie.Core.Semantics.Show.expr program property.Formula, []
         | _ -> Notation.lemma program candidate.Formula
 
     let lemmaOf (candidate: Candidate) : Lemma =
         let used = List.except [ candidate ] (scheduler.UsedBy candidate)
+        let text, unbounded = textOf candidate
 
         {
             Name = nameOf candidate
-            Text = textOf candidate
+            Text = text
+            Unbounded = unbounded
             IsWritten = candidate.Origin.IsWritten
             Template =
                 if candidate.Origin.IsWritten then
@@ -150,7 +179,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
                 })
                 .IsRefuted
 
-        lazy stepsWhere sessions isImpossible
+        lazy stepsWhere interrupt sessions isImpossible
 
     let proved (claim: Claim) (goal: Candidate) : Verdict =
         let parts = scheduler.ProofOf goal
@@ -214,7 +243,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
         [
             for invariant in excluding written -> Suggestion.Invariant(nameOf invariant)
             for lemma in excluding derived |> Seq.filter holdsInSamples |> Seq.truncate mostSuggestions ->
-                Suggestion.Lemma(textOf lemma)
+                Suggestion.Lemma(fst (textOf lemma))
         ]
 
     /// The counterexample satisfies the goal and the selected candidates.
@@ -302,7 +331,7 @@ type Reporter(sessions: Session list, supply: Supply.Supply, scheduler: Schedule
     member _.StoredLemmas: string =
         StoredLemmas.print
             [
-                for candidate in numbers.Keys |> Seq.filter _.IsEstablished ->
+                for candidate in names.Keys |> Seq.filter _.IsEstablished ->
                     {
                         Template = templateOf candidate
                         From = candidate.From

@@ -27,7 +27,8 @@ type Reporter
         checker: Checker,
         judge: Certificates.Judge,
         maxCounterexamples: int,
-        explaining: (unit -> Counterexample option) -> Counterexample option
+        explaining: (unit -> Counterexample option) -> Counterexample option,
+        interrupt: Threading.CancellationToken
     ) =
     let problem: Problem = sessions.Head.Problem
     let mutable explained: int = 0
@@ -82,7 +83,7 @@ type Reporter
                 })
                 .IsRefuted
 
-        lazy Verdicts.stepsWhere sessions isImpossible
+        lazy Verdicts.stepsWhere interrupt sessions isImpossible
 
     let counterexample (task: Task) : Counterexample option =
         let outcome = checker.OutcomeOf task
@@ -145,6 +146,7 @@ type Reporter
             {
                 Name = part.Title
                 Text = part.Text
+                Unbounded = []
                 IsWritten = true
                 Template = Mommie.Core.Model.LinkLemmas.templateOf problem.System.Program part.Title
                 From = ""

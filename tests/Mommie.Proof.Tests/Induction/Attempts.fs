@@ -35,6 +35,7 @@ let private verdict (explains: bool) (budget: TimeSpan) (lemmas: Lemmas) (progra
         {
             Claims = [ claim goal ]
             Lemmas = lemmas
+            Refuted = []
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
             Explains = explains
@@ -101,6 +102,7 @@ let check (aids: Aids) (program: Program) (names: string list) : Outcome.Result 
                             Claim.Invariant name
                 ]
             Lemmas = Lemmas.Written aids
+            Refuted = []
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
             Explains = true

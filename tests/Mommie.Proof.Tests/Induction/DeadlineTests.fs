@@ -51,6 +51,7 @@ let private covered (lemmas: Lemmas) : Result =
         {
             Claims = [ Claim.Invariant "Covered" ]
             Lemmas = lemmas
+            Refuted = []
             TimeLimit = TimeSpan.FromMinutes 5.0
             Workers = 1
             Explains = false

@@ -44,6 +44,7 @@ let private attempt (solver: ISolver) (lemmas: Lemmas) (name: string) : Verdict 
         {
             Claims = [ Claim.Invariant name ]
             Lemmas = lemmas
+            Refuted = []
             TimeLimit = TimeSpan.FromMinutes 2.0
             Workers = 1
             Explains = true

@@ -88,6 +88,7 @@ let private attempt (program: Program) (source: Lemmas) (name: string) : Outcome
         {
             Claims = [ Claim.Invariant name ]
             Lemmas = source
+            Refuted = []
             TimeLimit = TimeSpan.FromMinutes 5.0
             Workers = 1
             Explains = false

@@ -21,6 +21,7 @@ let private proofOf (solver: Solver.ISolver) (program: Program) (claim: Claims.C
         {
             Claims = [ claim ]
             Lemmas = Outcome.Lemmas.Inferred(fun () -> [])
+            Refuted = []
             TimeLimit = TimeSpan.FromHours 1.0
             Workers = 1
             Explains = true

@@ -95,10 +95,4 @@ public sealed class InferenceTests : IDisposable
         Assert.False(clock.IsRunning);
         Assert.True(clock.Elapsed > TimeSpan.FromSeconds(3), $"{clock.Elapsed}");
     }
-
-    /// <summary>Reports on the prover's own thread, unlike <see cref="Progress{T}"/>.</summary>
-    private sealed class Statuses(Action<string> onStatus) : IProgress<Progress>
-    {
-        public void Report(Progress value) => onStatus(value.What);
-    }
 }

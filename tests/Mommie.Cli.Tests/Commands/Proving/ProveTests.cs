@@ -274,6 +274,17 @@ public sealed class ProveTests : IDisposable
         Assert.Equal(3, outcome.Code);
     }
 
+    [Fact]
+    [Integration]
+    public async Task A_selected_lemma_has_a_note_if_the_second_solver_does_not_know()
+    {
+        if (OperatingSystem.IsWindows())
+            return;
+        var outcome = await ProveWithSecondSolver("unknown", "--lemma", "ReportsAreTrue");
+        Assert.Contains("info MOM8111: cvc5 did not confirm the proof of ReportsAreTrue", outcome.Output);
+        Assert.Equal(0, outcome.Code);
+    }
+
     /// <summary>With a cvc5 that always gives the same answer, or with none.</summary>
     [UnsupportedOSPlatform("windows")]
     private Task<(int Code, string Output)> ProveWithSecondSolver(string? answer, params string[] options)
