@@ -60,9 +60,7 @@ type Eventuality =
         Property: string
         /// the standing assumptions of its proof
         Assumes: string list
-        /// the transitions that it does not count on, with the reason
-        Doubts: Approximation list
-        /// the others, each with its node and instance, and a formula that implies that this is due
+        /// the transitions that it counts on, each with its node and instance, and a formula that implies that this is due
         Helpful: (Step * Term list * Term) list
         /// holds in each state in which nothing is due, if `Meaning.Held` is what is sure there
         AtRest: Term
@@ -86,6 +84,15 @@ type TransitionSystem =
         /// That the proof's ghosts hold values of their types. Queries assume so of every variable, but undefined ghost code
         /// stops no step, and may assign anything.
         GhostTypes: Invariant option
+    }
+
+/// A step that changes nothing, for duties about one state.
+let stutter (system: TransitionSystem) (name: string) (span: Span) : Step =
+    { system.Initial with
+        Name = Some name
+        Span = span
+        Updates = []
+        Log = Log(fun () -> 0)
     }
 
 /// An obligation as a formula about the state before the step.
