@@ -153,7 +153,8 @@ public sealed class UnfinishedProofTests : IDisposable
         );
         string[] files =
         [
-            .. new[] { "smt2", "lemmas" }.Select(e => scratch.PathOf("out", "Reports", $"invariants.{e}")),
+            scratch.PathOf("out", "Reports", "invariants.smt2"),
+            scratch.PathOf("out", "Reports", "invariants.lemmas"),
         ];
         Assert.Equal(ExitCode.Ok, WriteProofs(program).Code);
         var complete = files.Select(File.ReadAllText).ToList();
