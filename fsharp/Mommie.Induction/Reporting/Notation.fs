@@ -273,6 +273,7 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
         | Op.Number value when value < 0L && -value > 0L -> infix sumLevel "-" (operand 0) (literal -value)
         | Op.Scale -1L -> infix sumLevel "-" (operand 0) (phrase style term.Arguments[1].Arguments[0])
         | _ -> infix sumLevel "+" (operand 0) (operand 1)
+    | _, Op.Scale -1L when term.Arguments[0].Op = Op.Scale -1L -> phrase style term.Arguments[0].Arguments[0]
     | _, Op.Scale factor -> infix productLevel "*" (literal factor) (operand 0)
     | _, Op.Divide divisor -> infix productLevel "/" (operand 0) (literal divisor)
     | _, Op.Modulo divisor -> infix productLevel "%" (operand 0) (literal divisor)
@@ -484,7 +485,13 @@ and private generate (var: Var) (set: string) (used: Term list) (bound: Binding)
 /// Binds the variables among the fields of a statement, as the fields of one record.
 and private generateStatement (record: string) (fields: Term list) (statement: Term) (bound: Binding) : Binding =
     let name = freshName bound.Inner "m"
-    let inner = freshName (naming (Var(name, Sort.Bottom)) name bound.Inner) "s"
+    let declared = bound.Inner.Program.FieldsOf record
+
+    // A pattern's binder cannot have the name of a field.
+    let inner =
+        (bound.Inner, name :: (declared |> List.map _.Name))
+        ||> List.fold (fun style taken -> naming (Var(taken, Sort.Bottom)) taken style)
+        |> fun style -> freshName style "s"
 
     let slots =
         [
@@ -493,7 +500,6 @@ and private generateStatement (record: string) (fields: Term list) (statement: T
         ]
 
     let pattern = commas (slots @ List.replicate (3 - slots.Length) "_")
-    let declared = bound.Inner.Program.FieldsOf record
 
     // A field that is not the first use of a variable becomes an equation.
     let bindField (named: (Var * string) list, equations: Term list) (field: Binder, term: Term) =

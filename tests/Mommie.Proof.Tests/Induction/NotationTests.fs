@@ -17,6 +17,7 @@ ENUM Colour { Red, Green }
 RECORD Pair { Int n; Value v; }
 RECORD Offer { Pair pair; OPTION<Value> last; }
 RECORD Flag { Bool up; Colour colour; }
+RECORD Say { Int s; }
 RECORD Vote { Int n; Int own; }
 NODE Home IN H {
   VAR Int total <- 0;
@@ -29,6 +30,7 @@ NODE Cache IN C {
   VAR SET<Pair> pairs <- {};
   VAR OPTION<Pair> chosen <- NIL;
   TRANSITION Take WHEN [_, ME, NOONE] Offer o @@{ seen <- o.pair.n; pairs <- pairs UNION { o.pair }; PUBLISH [ME, H, NOONE] Vote(seen, 1); @@}
+  TRANSITION Tell WHERE seen > 0 @@{ PUBLISH [ME, H, NOONE] Say(seen); @@}
 }
 """
 
@@ -84,6 +86,10 @@ let private cases: (string * (unit -> Term) * string) list =
                 (state (Meaning.Addressed "Offer") [ i; p; named "pair" (Sort.Record "Pair"); last ])
                 (isPositive (state (Meaning.Variable("Cache", "seen")) [ p ]))),
         "p IN C, m IN"
+
+        "a field with the name of the usual binder",
+        (fun () -> implies (state (Meaning.Published "Say") [ i; n ]) (atMost (scale -1L (scale -1L n)) (number 7L))),
+        "Say s2 } : m.s <= 7"
 
         "a Bool and an ENUM",
         (fun () -> implies (Vocabulary.hasRole "Home" i) (state (Meaning.Published "Flag") [ i; up; colour ])),
