@@ -311,7 +311,7 @@ type Scheduler(problem: Problem, supply: Supply.Supply, sessions: Session list) 
     let levelFor (goal: Candidate) : int =
         match failures.TryGetValue goal with
         | true, failure -> failure.Level + 1
-        | _ when supply.HasSketch -> sketchLevel
+        | _ when supply.HasSketchFor goal -> sketchLevel
         | _ -> if supply.CanSearch then 0 else highest
 
     let setLevel (next: int) : unit =

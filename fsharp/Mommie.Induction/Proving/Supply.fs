@@ -87,7 +87,13 @@ type Supply
     member _.Samples: Samples = samples
     member _.CanSearch: bool = not searches.IsEmpty
 
-    member _.HasSketch: bool = not sketch.Lemmas.IsEmpty
+
+    /// Ballots concern every claim of their program, and a token those that read where it is.
+    member _.HasSketchFor(goal: Candidate) : bool =
+        not sketch.Ballots.IsEmpty
+        || sketch.Lemmas
+           |> List.exists (fun lemma -> not (Set.intersect goal.Slice (Slices.sliceOf lemma)).IsEmpty)
+
 
     /// Whether one rising variable decides which quorums a node may still join, as an acceptor's promise does.
     member val HasBallots: bool =
@@ -160,6 +166,7 @@ type Supply
                 ]
             | Comparisons -> [ search plain 15 28 7 ]
             | Decisions cost -> [ search shape cost cost 16 ]
+            | Origins _ when votes.IsEmpty -> []
             | Origins cost -> [ search Shape.Local cost cost cost ]
             | Counting -> [ AllCountingFacts ]
             | CountingOld generation -> [ CountingAmong generation ]
