@@ -88,8 +88,8 @@ let private cases (directory: string) (quick: string list) (falseGoals: string -
                 }
         ]
 
-/// The programs of specs/ with what the manifests say that their MODELs violate: a property or a transition.
-let private violatedSpecs () : (string * string list) list =
+/// The programs of specs/ with the MODELs that the manifests call violated, and what each violates: a property or a transition.
+let private violatedSpecs () : (string * (string * string) list) list =
     let items (name: string) (parent: JsonElement) =
         match parent.TryGetProperty name with
         | true, array -> List.ofSeq (array.EnumerateArray())
@@ -97,7 +97,7 @@ let private violatedSpecs () : (string * string list) list =
 
     let violated (model: JsonElement) =
         match model.TryGetProperty "violated" with
-        | true, name -> Some(string name)
+        | true, name -> Some(string (model.GetProperty "name"), string name)
         | false, _ -> None
 
     [
@@ -111,7 +111,7 @@ let private violatedSpecs () : (string * string list) list =
                 | names -> Path.Combine(directory, string (entry.GetProperty "file")), names
     ]
 
-let private specTest (path: string, violated: string list) : Test =
+let private specTest (path: string, violated: (string * string) list) : Test =
     let name = string (Path.GetFileNameWithoutExtension path)
 
     testIn (Sampled.caseIf (name = "TwoPhaseImpatient") Tier.quick) name {
@@ -126,8 +126,20 @@ let private specTest (path: string, violated: string list) : Test =
                     None
             | None -> Some Goal.NoErrors
 
-        match List.choose goal violated with
-        | [] -> Tier.notApplicable "only a temporal property is violated"
+        // A proof may assume that there are no duplicates, and then says so.
+        let isWithinProofs (model: string, _: string) : bool =
+            program.Models
+            |> List.forall (fun found ->
+                found.Name <> model
+                || not (found.Budgets.ContainsKey Mommie.Core.Syntax.Tree.RunBudget.Duplicates))
+
+        match
+            violated
+            |> List.filter isWithinProofs
+            |> List.choose (snd >> goal)
+            |> List.distinct
+        with
+        | [] -> Tier.notApplicable "only a temporal property is violated, or only with DUPLICATES"
         | goals -> expectUnproved (samples program) program goals
     }
 

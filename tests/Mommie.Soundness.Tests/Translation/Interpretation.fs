@@ -133,7 +133,8 @@ type Interpretation(started: Start.Started, program: Program, domains: Domains, 
         | Meaning.Role role, [ p ] -> Some(ofBool (contains world.Roles[role] p))
         | Meaning.RoleSize role, _ -> Some(ofInt world.Roles[role].Items.LongLength)
         | Meaning.RoleAt role, [ index ] -> at (Array.ofList (order role)) index
-        | Meaning.RoleIndex role, [ p ] -> order role |> List.tryFindIndex ((=) p) |> Option.map (int64 >> ofInt)
+        | (Meaning.RoleIndex role | Meaning.RolePosition role), [ p ] ->
+            order role |> List.tryFindIndex ((=) p) |> Option.map (int64 >> ofInt)
         | Meaning.Byzantine, [ p ] -> Some(ofBool (isByzantine state p))
         | Meaning.MayCrash, [ p ] -> Some(ofBool (contains state[Place.mayCrash] p))
         | Meaning.Constant name, _ -> Some world.Constants[name]
