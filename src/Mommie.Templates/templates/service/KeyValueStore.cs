@@ -1,4 +1,3 @@
-using System.Text.Json.Serialization;
 using Mommie.Runtime.Wire;
 
 // A replica refuses to start if a command, result or stored type has hidden fields, or has changed without a new version.
