@@ -40,17 +40,20 @@ let private isOver (s: SearchState) : bool =
     || not s.Common.Blamed.IsEmpty
     || s.Common.Stopped.IsSome
 
+/// A full collection is too slow to run after every chunk. Time alone would let a fast search outgrow its limit unseen, so one is
+/// also due when the states have grown by an eighth.
+let private isCollectionDue (s: SearchState) : bool =
+    s.SinceCollected.ElapsedMilliseconds > 500L
+    || total s _.Distinct >= s.StatesWhenCollected + s.StatesWhenCollected / 8L
+
 /// Over the memory limit: drops the caches and spills the frontier to disk, and stops if that is not enough.
 let private watchMemory (s: SearchState) : unit =
-    if
-        GC.GetTotalMemory false > s.Request.Memory
-        && (not s.HasCollected || s.SinceCollected.ElapsedMilliseconds > 500L)
-    then
+    if GC.GetTotalMemory false > s.Request.Memory && isCollectionDue s then
         s.Common.Forget()
         s.Spill.Active <- true
         s.Pending[0].StoreAll()
         let used = GC.GetTotalMemory true
-        s.HasCollected <- true
+        s.StatesWhenCollected <- total s _.Distinct
         s.SinceCollected.Restart()
 
         if used > s.Request.Memory then

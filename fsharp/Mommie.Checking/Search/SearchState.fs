@@ -51,7 +51,7 @@ type SearchState(common: Common, spill: Spill) =
     member val Fault: Fault option = None with get, set
     member val SinceSaved: Stopwatch = Stopwatch.StartNew()
     member val SinceCollected: Stopwatch = Stopwatch.StartNew()
-    member val HasCollected: bool = false with get, set
+    member val StatesWhenCollected: int64 = 0L with get, set
 
     /// The next turn of the auxiliary search (`Request.Beside`).
     member val Turn: Turn =

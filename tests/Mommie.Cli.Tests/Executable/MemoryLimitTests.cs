@@ -49,6 +49,27 @@ public sealed class MemoryLimitTests
         Assert.True(File.Exists(checkpoint));
     }
 
+    [Fact]
+    public void A_search_that_outgrows_its_limit_is_stopped_however_fast_it_is()
+    {
+        // The first states fit into the limit, and all 12,321 do not. The whole search can take less than half a second.
+        const string Counters = """
+            PROGRAM Counters
+            ROLE Peer P;
+            NODE Peer IN P {
+              VAR Int sent <- 0;
+              VAR Int received <- 0;
+              INPUT send();
+              INPUT receive();
+              TRANSITION Send ON send() @@{ sent <- sent + 1; @@}
+              TRANSITION Receive ON receive() @@{ received <- received + 1; @@}
+            }
+            INVARIANT Natural : FORALL p IN P : p.sent + p.received >= 0
+            MODEL m { P = { p1 }; INPUT send AT MOST 110; INPUT receive AT MOST 110; }
+            """;
+        ExpectUndecided(Counters, "the memory limit of 1 MiB was reached", "--model=m", "--workers=1", "--memory=1M");
+    }
+
     private static void ExpectUndecided(string program, string reason, params string[] options)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "There is no env.");
