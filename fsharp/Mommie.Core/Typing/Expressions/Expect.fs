@@ -101,7 +101,8 @@ let arguments
         for a in args do
             infer scope None a |> ignore
 
-        []
+        // Typing goes on, and what expands a call relies on one argument for each parameter.
+        signature |> List.map (fun _ -> wrong name.Span)
     else
         List.map2 (fun (x, t) a -> expectAs ctx infer scope t $" for '{x}' of {name.Text}" a) signature args
 
