@@ -30,7 +30,7 @@ type Space =
         Failed: bool
         /// by role and transition
         Fired: Map<string * string, int64>
-        /// whether the limit ended it
+        /// whether the limit on states or on depth ended it
         Limited: bool
     }
 
@@ -64,6 +64,9 @@ let starting (change: Plan.Plan -> Plan.Plan) (reductions: Set<Plan.Reduction>) 
         | Error _ -> None
     else
         None
+
+/// A limit on states does not bound their size. If each step extends an EXTERN's history, memory grows with the cube of the depth.
+let private maxDepth: int = 300
 
 /// Everything reachable, explored on after a fault. `each` is told what it comes by, whether that is within BOUND, and after how many steps: states within
 /// once, those outside with every step to them.
@@ -144,7 +147,7 @@ let exploreEach (limit: int) (each: bool -> int -> State -> unit) (started: Star
 
         reach 0 (Array.copy s))
 
-    while next.Count > 0 && counted.Count < limit do
+    while next.Count > 0 && counted.Count < limit && depth < maxDepth do
         level <- next
         next <- List()
 
@@ -188,7 +191,7 @@ let exploreEach (limit: int) (each: bool -> int -> State -> unit) (started: Star
         First = first
         Failed = failed
         Fired = fired |> Seq.map (fun kv -> kv.Key, kv.Value) |> Map.ofSeq
-        Limited = counted.Count >= limit
+        Limited = counted.Count >= limit || depth >= maxDepth
     }
 
 /// Everything reachable, explored on after a fault; None where the plan cannot be started or a type has too many values to enumerate.
