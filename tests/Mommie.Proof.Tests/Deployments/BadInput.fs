@@ -38,8 +38,17 @@ let private resolve (text: string) =
 
     let lines = text.Split '\n'
 
+    let isInText (span: Span) : bool =
+        span.File = "bad.deploy"
+        && span.StartLine >= 1
+        && span.StartLine <= lines.Length + 1
+
+    // An error in the program, such as an empty quorum, points to the deployment's lines that cause it.
     for d in errors do
-        if d.Message = "" || d.Span.StartLine < 1 || d.Span.StartLine > lines.Length + 1 then
+        if
+            d.Message = ""
+            || not (isInText d.Span || d.Related |> List.exists (_.Span >> isInText))
+        then
             failtestf "an error without a place: %A\n%s" d text
 
     deployment, errors
