@@ -18,6 +18,7 @@ internal sealed class Workload(Uri store) : IDisposable
     private long timedOut;
     private long failed;
     private long longestWait;
+    private volatile string lastFailure = "none";
 
     public IReadOnlyCollection<Operation> History => history;
 
@@ -28,6 +29,9 @@ internal sealed class Workload(Uri store) : IDisposable
 
     /// <summary>The calls that got no answer for another reason, such as a refusal.</summary>
     public long Failed => Interlocked.Read(ref failed);
+
+    /// <summary>What the clients have seen so far. After a timeout, the gateway says how many replicas it reaches.</summary>
+    public string Summary => $"{Answered} answered, {TimedOut} timed out, {Failed} failed; last failure: {lastFailure}";
 
     /// <summary>Whether the gateway's response says that the replicas did not answer in time.</summary>
     public static bool IsTimeout(HttpStatusCode status, string body) =>
@@ -107,11 +111,13 @@ internal sealed class Workload(Uri store) : IDisposable
             }
 
             isTimeout = IsTimeout(response.StatusCode, body);
+            lastFailure = $"{response.StatusCode}: {body.TrimEnd()}";
         }
         catch (Exception e) when (e is HttpRequestException or TaskCanceledException)
         {
             // The gateway is down or stopped.
             isTimeout = e is TaskCanceledException;
+            lastFailure = e.Message;
         }
         finally
         {

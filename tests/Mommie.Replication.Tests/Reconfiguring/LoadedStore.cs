@@ -39,7 +39,12 @@ internal sealed class LoadedStore : IAsyncDisposable
     {
         for (var clock = Stopwatch.StartNew(); !Holds(condition); await Task.Delay(20))
         {
-            Assert.True(clock.Elapsed < Patience, $"waited in vain for {what}\n{Store.Log}");
+            if (clock.Elapsed > Patience)
+            {
+                // The status shows whether the replicas or only the gateway have stalled.
+                var (_, status, errors) = await Tool.OutcomeAsync("status", Store.Keys);
+                Assert.Fail($"waited in vain for {what}\n{Workload.Summary}\n{status}{errors}{Store.Log}");
+            }
         }
     }
 
