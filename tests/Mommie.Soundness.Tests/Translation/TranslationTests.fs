@@ -155,7 +155,14 @@ let rec private specsAbove (directory: DirectoryInfo) : string =
         specsAbove (nonNull directory.Parent)
 
 let private quickSpecs: Set<string> =
-    Set [ "Bracha.mommie"; "Lease.mommie"; "PaxosSteps.mommie"; "Raft.mommie" ]
+    Set
+        [
+            "Bracha.mommie"
+            "ChainReplication.mommie"
+            "Lease.mommie"
+            "PaxosSteps.mommie"
+            "Raft.mommie"
+        ]
 
 let private specs () : Case seq =
     let directory = specsAbove (DirectoryInfo AppContext.BaseDirectory)

@@ -46,7 +46,10 @@ let private planOf (program: Program) (model: Model) : Plan.Plan =
             else
                 budgets.Add(RunBudget.Restarts, Build.make Types.TInt (IntLiteral 2L))
     }
-    |> ResolvedModel.planOf ResolvedModel.Check.Runs (Set [ Plan.Deliver; Plan.Lies ]) (Lowering.observingAll program)
+    |> ResolvedModel.planOf
+        ResolvedModel.Check.Runs
+        (Set [ Plan.Deliver; Plan.Lies ])
+        (Lowering.observingAll (Lowering.numbered program))
 
 /// Walks through one MODEL. The machine adds the value of each expression to `computed`.
 [<Sealed>]
