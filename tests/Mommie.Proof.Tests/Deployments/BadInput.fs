@@ -44,11 +44,14 @@ let private resolve (text: string) =
         && span.StartLine <= lines.Length + 1
 
     // An error in the program, such as an empty quorum, points to the deployment's lines that cause it.
+    let hasPlace (d: Diagnostic) : bool =
+        if d.Span.File = "bad.deploy" then
+            isInText d.Span
+        else
+            d.Span.StartLine >= 1 && d.Related |> List.exists (_.Span >> isInText)
+
     for d in errors do
-        if
-            d.Message = ""
-            || not (isInText d.Span || d.Related |> List.exists (_.Span >> isInText))
-        then
+        if d.Message = "" || not (hasPlace d) then
             failtestf "an error without a place: %A\n%s" d text
 
     deployment, errors
