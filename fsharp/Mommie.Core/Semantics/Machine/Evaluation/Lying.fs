@@ -95,7 +95,8 @@ let compile
     let bits (mask: int64) =
         [ 0 .. Walk.maxFields - 1 ] |> List.filter (fun i -> (mask >>> i) &&& 1L = 1L)
 
-    // A KNOWN without the equalities that need the fields, where nothing else of it needs them.
+    // A KNOWN without the equalities that need the fields, where nothing else of it needs them. An equality that may fail must stay:
+    // it is evaluated even if no statement matches, so skipping it would hide the error.
     let relax (home: Home) name (p: Pattern) (missing: int64) : Code option =
         let needs e =
             Walk.fieldsRead name e &&& missing <> 0L
@@ -104,7 +105,7 @@ let compile
             p.Fields
             |> List.map (fun f ->
                 match f with
-                | Equals e when needs e -> Univalent
+                | Equals e when needs e && not (SkippedChecks.mayFail world.Program world.Plan.Model e) -> Univalent
                 | other -> other)
 
         let others =
@@ -315,6 +316,15 @@ type private Search
 
     let run (home: Home) (code: Code) : bool = isTrue (valueIn home code)
 
+    // None if the code is undefined.
+    let tryValueIn (home: Home) (code: Code) : Value option =
+        try
+            Some(valueIn home code)
+        with NoValue _ ->
+            ctx.Frame <- own
+            ctx.Issuer <- outerIssuer
+            None
+
     let lowest (mask: int64) =
         System.Numerics.BitOperations.TrailingZeroCount mask
 
@@ -346,7 +356,8 @@ type private Search
                 if run l.Home l.Code then 1 else 0
             else
                 match l.Relaxed |> List.tryFind (fun (m, _) -> m = missing) with
-                | Some(_, code) when not (run l.Home code) -> 0
+                // The relaxed KNOWN examines statements that perhaps no lie selects, so its errors do not count.
+                | Some(_, code) when tryValueIn l.Home code |> Option.exists (isTrue >> not) -> 0
                 | _ ->
                     need <- lowest missing
                     members <- None
@@ -410,15 +421,7 @@ type private Search
 
     // The elements that may satisfy the body of the FORALL. Those of `x IN S` come from `S`, since the others may be too many to list.
     let elementsFor (m: Members) : Value[] =
-        let among =
-            try
-                m.Among |> Option.map (valueIn m.Home)
-            with NoValue _ ->
-                ctx.Frame <- own
-                ctx.Issuer <- outerIssuer
-                None
-
-        match among with
+        match m.Among |> Option.bind (tryValueIn m.Home) with
         | Some set ->
             set.Items
             |> Array.filter (fun x -> liar.IsField(state, name, m.Field, sortedSet [| x |]))
