@@ -16,7 +16,8 @@ let limit = 4_000_000.0
 /// Raises `TooLarge` where `what` has too many values to go through them.
 let check what size =
     if size > limit then
-        raise (TooLarge(sprintf "%s has %.3g values, but the checker enumerates at most %.0f" what size limit))
+        let count = if size < 1e300 then sprintf "%.3g" size else "over 1e+300"
+        raise (TooLarge(sprintf "%s has %s values, but the checker enumerates at most %.0f" what count limit))
 
 /// Every way to choose one value of each, in order.
 let private products (world: World) (what: string) (choices: Value[][]) : Value[][] =
@@ -46,13 +47,12 @@ let private subsetsWith (proceed: unit -> unit) (what: string) (members: Value[]
     let n = members.Length
     let most = min most n
 
-    let rec binomial n k =
-        if k = 0 then
-            1.0
-        else
-            binomial (n - 1) (k - 1) * float n / float k
+    // The binomial coefficients, each from the one before.
+    seq { 1..most }
+    |> Seq.scan (fun ways k -> ways * float (n - k + 1) / float k) 1.0
+    |> Seq.sum
+    |> check what
 
-    check what (Seq.sumBy (fun k -> binomial n k) (seq { 0..most }))
     let result = ResizeArray<Value>()
 
     let rec go start (chosen: Value list) left =
