@@ -176,6 +176,13 @@ let private without (off: Set<Reduction>) (subject: Subject) : Outcome =
                 combine [ Outcome.Agrees; engine () ]
             | Outcome.Differs _ when subject.Space.Ending.IsExhausted && failsInLies subject space ->
                 Outcome.Excused "LIES is evaluated only on lies that a pattern examines"
+            // Without the reduction, a RETIRE examines only the lies that were published, and none is if no node reads its type.
+            | Outcome.Differs _ when
+                off.Contains Reduction.Lies
+                && space.Ending.IsExhausted
+                && failsInLies subject subject.Space
+                ->
+                Outcome.Excused "LIES is evaluated only on lies that a pattern examines"
             | Outcome.Differs _ when
                 off.Contains Reduction.Deliver
                 && subject.Space.Ending.IsExhausted
