@@ -372,6 +372,12 @@ let matchPattern (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p: Pat
             not (List.exists (fun w -> w <> v && isEvaluated s.Emission.Program [] v false w) values))
         |> List.choose (fun v -> evaluating s.Emission.Program [] v false following)
 
+    // A lie has any auditors, so nothing in its match makes TLC evaluate a slot that depends on it.
+    let auditors: Expr list =
+        Walk.auditorExprs p.Auditor
+        |> List.filter (fun e -> isPerStatement p e && mayFail s.Emission.Program e)
+        |> List.map (expr s >> fun v -> equal v v)
+
     { matched with
-        Clauses = List.map Guard strict @ matched.Clauses
+        Clauses = List.map Guard strict @ matched.Clauses @ List.map Guard auditors
     }

@@ -290,13 +290,15 @@ type private Search
     let rec frame (home: Home) : Value[] =
         if obj.ReferenceEquals(frames[home.Index], null) then
             let made: Value[] = Array.zeroCreate (max 1 home.Scope.Size)
-            frames[home.Index] <- made
             let calling = frame conditions.Homes[home.Call]
 
             for slot, code in home.Arguments do
                 ctx.Frame <- calling
                 ctx.Issuer <- issuer
                 made[slot] <- code ctx
+
+            // Only now: a caller may catch an argument's error, and the next use of the frame must raise it again.
+            frames[home.Index] <- made
 
         frames[home.Index]
 
@@ -316,11 +318,13 @@ type private Search
 
     let run (home: Home) (code: Code) : bool = isTrue (valueIn home code)
 
-    // None if the code is undefined.
+    // For tests that only save work. None if the code is undefined, or needs too many values.
     let tryValueIn (home: Home) (code: Code) : Value option =
         try
             Some(valueIn home code)
-        with NoValue _ ->
+        with
+        | NoValue _
+        | TooLarge _ ->
             ctx.Frame <- own
             ctx.Issuer <- outerIssuer
             None
@@ -501,11 +505,11 @@ type private Search
             let i = lowest missing
             tryEach i (valuesOf i) fill
 
-    // An undefined condition is an error only if LIES admits some record with the fields that are set.
+    // An undefined condition is an error only if some lie has the fields that are set.
     let decide (condition: Condition) : int =
         try
             eval true condition
-        with NoValue _ when restriction.IsSome ->
+        with NoValue _ ->
             ctx.Frame <- own
             ctx.Issuer <- outerIssuer
             if complete ignore then reraise () else 0

@@ -110,6 +110,15 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
     else
         Shortcut.None
 
+/// Whether evaluation may fail between finding a lie for the last pattern and testing the transition's WHERE: in an auditor slot that
+/// depends on the lie, or in a deferred equality. A lie that WHERE rejects must then be built, or its error would be missed.
+let private mayFailBeforeWhere (plan: Plan) (t: TransitionPlan) (p: Pattern) : bool =
+    let perLie = SkippedChecks.perStatement p
+
+    (Walk.auditorExprs p.Auditor |> List.filter (fun e -> List.contains e perLie))
+    @ ((List.last t.Steps).After |> List.map _.Value)
+    |> List.exists (SkippedChecks.mayFail plan.Program plan.Model)
+
 /// What the trigger asks of a lie that matches the pattern: the conjuncts of WHERE, where the pattern is the last to be matched, as far as none can fail (a
 /// failure is told, whichever record leads to it); and which of its names nothing reads.
 let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: int) : Demand =
@@ -128,7 +137,7 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
 
     let guard, rest =
         match p.Issuer, p.Binder with
-        | (AnyIssuer | ThePrincipal _ | OneOf _), Some b when isLast ->
+        | (AnyIssuer | ThePrincipal _ | OneOf _), Some b when isLast && not (mayFailBeforeWhere compiler.World.Plan t p) ->
             let guard =
                 conjuncts
                 |> List.takeWhile (fun c -> Totality.total c && not (Order.mayReadStatements c))
