@@ -68,6 +68,17 @@ type Condition =
 /// The conditions of a pattern.
 type Conditions = { All: Condition[]; Homes: Home[] }
 
+/// Whether the search may leave the expression unevaluated for some lies. Only if it cannot fail: otherwise the MODEL could hold although
+/// one of those lies causes an evaluation error.
+let maySkip (plan: Plan.Plan) (e: Expr) : bool =
+    let counts (inner: Expr) (_: ErrorKind) : bool =
+        match inner.Node with
+        | CallPure(name, _)
+        | CallReads(name, _) -> not (Learnable.isTotal plan.Program plan.Model name)
+        | _ -> true
+
+    not (Failures.exists plan.Program counts e)
+
 /// Compiles the conditions of a pattern: those given as code with the fields that it reads, and expressions, in the order of evaluation. `guard`: what is
 /// asked beside the pattern.
 let compile
@@ -105,7 +116,7 @@ let compile
             p.Fields
             |> List.map (fun f ->
                 match f with
-                | Equals e when needs e && not (SkippedChecks.mayFail world.Program world.Plan.Model e) -> Univalent
+                | Equals e when needs e && maySkip world.Plan e -> Univalent
                 | other -> other)
 
         let others =

@@ -117,7 +117,7 @@ let private mayFailBeforeWhere (plan: Plan) (t: TransitionPlan) (p: Pattern) : b
 
     (Walk.auditorExprs p.Auditor |> List.filter (fun e -> List.contains e perLie))
     @ ((List.last t.Steps).After |> List.map _.Value)
-    |> List.exists (SkippedChecks.mayFail plan.Program plan.Model)
+    |> List.exists (Lying.maySkip plan >> not)
 
 /// What the trigger asks of a lie that matches the pattern: the conjuncts of WHERE, where the pattern is the last to be matched, as far as none can fail (a
 /// failure is told, whichever record leads to it); and which of its names nothing reads.

@@ -53,8 +53,39 @@ let private shown (request: Request) (conditions: Conditions) =
             | Some b when isRead b -> -1L
             | _ -> bits (fun i _ -> request.IsLater i)
 
+/// The constraints on fields that depend on the candidate, split by when they are applied.
+type private Split =
+    {
+        /// those that need only the issuer, and fix their fields before the search
+        Fixed: Equality[]
+        FixedSame: struct (int * Code)[]
+        /// those that the search tests, in order
+        Tested: Equality[]
+        TestedSame: struct (int * Code)[]
+    }
+
+/// Fixing a field skips the earlier equalities for its other values, so nothing is fixed after one that reads the record and may fail.
+let private split (request: Request) (conditions: Conditions) : Split =
+    let readsRecord (e: Equality) : bool =
+        request.Pattern.Binder
+        |> Option.exists (fun b -> Walk.fieldsRead b.Name e.Expression <> 0L)
+
+    let leading =
+        conditions.PerCandidate
+        |> Array.takeWhile (fun e -> not (readsRecord e) || Lying.maySkip request.Compiler.World.Plan e.Expression)
+
+    let rest = Array.skip leading.Length conditions.PerCandidate
+    let tested, byIssuer = Array.partition readsRecord leading
+
+    {
+        Fixed = byIssuer
+        FixedSame = if rest.Length = 0 then conditions.Same else [||]
+        Tested = Array.append tested rest
+        TestedSame = if rest.Length = 0 then [||] else conditions.Same
+    }
+
 /// The conditions as the search for lies takes them: with the fields that each reads.
-let private searched (request: Request) (conditions: Conditions) =
+let private searched (request: Request) (conditions: Conditions) (split: Split) =
     let p = request.Pattern
     let binderSlot = request.SlotOf p.Binder
 
@@ -64,14 +95,22 @@ let private searched (request: Request) (conditions: Conditions) =
         | None -> 0L
 
     let fields =
-        conditions.PerCandidate
-        |> Array.filter (fun e -> fieldsRead e.Expression <> 0L)
+        split.Tested
         |> Array.map (fun e ->
             let isEqual (ctx: Context) (_: Value) : bool =
                 Watching.same ctx p.Span e.Expression.Type ctx.Frame[binderSlot].Items[e.Field] (e.Value ctx)
 
             isEqual, (1L <<< e.Field) ||| fieldsRead e.Expression)
         |> List.ofArray
+
+    let same: ((Context -> Value -> bool) * int64) list =
+        [
+            for struct (field, map) in split.TestedSame do
+                let isSame (ctx: Context) (liar: Value) : bool =
+                    Value.Same(ctx.Frame[binderSlot].Items[field], lookup (map ctx) liar)
+
+                isSame, 1L <<< field
+        ]
 
     let wholes =
         conditions.WholePerCandidate
@@ -101,7 +140,7 @@ let private searched (request: Request) (conditions: Conditions) =
         request.Compiler
         request.Scope
         (p.Binder |> Option.map (fun b -> b.Name, binderSlot))
-        (fields @ wholes)
+        (fields @ same @ wholes)
         p.Where
         issuer
         request.Demand.Guard
@@ -111,21 +150,14 @@ let private searched (request: Request) (conditions: Conditions) =
 type Lies(request: Request, conditions: Conditions) =
     let record = request.Pattern.Record
     let shown = shown request conditions
-    let searched = lazy (searched request conditions)
+    let split = split request conditions
+    let searched = lazy (searched request conditions split)
 
     let watch = Wanting.Watch.For request
 
     let isListed =
         (request.Source = Source.Available || request.Source = Source.Retirable)
         && request.Compiler.World.Plan.Reductions.Contains Reduction.Lies
-
-    // Equalities whose right side needs nothing but the issuer.
-    let byIssuer =
-        match request.Pattern.Binder with
-        | Some b ->
-            conditions.PerCandidate
-            |> Array.filter (fun e -> Walk.fieldsRead b.Name e.Expression = 0L)
-        | None -> conditions.PerCandidate
 
     // A value that depends on the issuer is needed only if the issuer has a statement, which LIES may rule out.
     let valueFor (ctx: Context) (liar: Value) (sought: struct (int * Value)[]) (code: Code) : Value =
@@ -207,9 +239,9 @@ type Lies(request: Request, conditions: Conditions) =
 
         let own =
             Array.append
-                (byIssuer
+                (split.Fixed
                  |> Array.map (fun e -> struct (e.Field, valueFor ctx liar wanted.Fields e.Value)))
-                (conditions.Same
+                (split.FixedSame
                  |> Array.map (fun (struct (i, m)) -> struct (i, lookup (m ctx) liar)))
 
         if own |> Array.exists (fun (struct (_, v)) -> isAbsent v) then
