@@ -412,7 +412,7 @@ type private Search
         let sets =
             match restriction |> Option.bind (fun r -> Map.tryFind i r.Fixed), extent with
             | Some v, _ ->
-                if subset v (sortedSet elements) && liar.IsField(state, name, i, v) then
+                if subset v (Value.set elements) && liar.IsField(state, name, i, v) then
                     [| v |]
                 else
                     [||]
