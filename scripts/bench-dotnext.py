@@ -21,7 +21,7 @@ from typing import Any
 
 from benchmarking import ROOT, cpu_seconds, fail, free_ports, percentile
 
-PEERS = "tests/Mommie.Peers/bin/Release/net10.0/Mommie.Peers.dll"
+PEERS = "tests/Mommie.Peers/bin/Release/net11.0/Mommie.Peers.dll"
 LOADS = {f"{kind}{count}": (kind, count) for kind in ("write", "read") for count in (1, 256)}
 DOTNEXT_LOGS = 4
 ATTEMPTS = 3  # A slice fails if its leader is deposed.

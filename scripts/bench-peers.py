@@ -78,7 +78,7 @@ def require(program: str) -> str:
 
 
 def built(options: argparse.Namespace, project: str) -> list[str]:
-    assembly = options.build / project / "bin/Release/net10.0" / f"{Path(project).name}.dll"
+    assembly = options.build / project / "bin/Release/net11.0" / f"{Path(project).name}.dll"
     if not assembly.exists():
         fail(f"{assembly} is missing: run `dotnet build {project} -c Release`")
     return [require("dotnet"), str(assembly.resolve())]

@@ -25,7 +25,7 @@ esac
 rm -rf "$source" "$site"
 mkdir -p "$source/assemblies"
 for library in "${libraries[@]}"; do
-    built=src/Mommie.$library/bin/Release/net10.0/Mommie.$library
+    built=src/Mommie.$library/bin/Release/net11.0/Mommie.$library
     [ -f "$built.dll" ] || { echo "build-site: $built.dll is missing; leave out --no-build" >&2; exit 2; }
     cp "$built.dll" "$built.xml" "$source/assemblies"
 done

@@ -32,7 +32,7 @@ restore_packages() {
     local log inputs
     inputs=$({ echo "$HOME ${NUGET_PACKAGES:-}" && cksum .config/dotnet-tools.json paket.lock ./*/*/paket.references; } | cksum)
     if [ "$inputs" != "$(cat paket-files/restored 2>/dev/null)" ] || ! dotnet paket --version >/dev/null 2>&1; then
-        log=$(restore_paket 2>&1 && dotnet paket restore 2>&1 && dotnet paket restore --target-framework net10.0 2>&1) ||
+        log=$(restore_paket 2>&1 && dotnet paket restore 2>&1 && dotnet paket restore --target-framework net11.0 2>&1) ||
             { printf '%s\n' "$log" >&2; return 1; }
         echo "$inputs" >paket-files/restored
     fi

@@ -28,7 +28,7 @@ runner() {
     echo "$BASHPID" >"$logs/$BASHPID.pid"
     # Two runners share the cores, so no thread may spin. A background job ignores interrupts, which tests must not inherit.
     DOTNET_gcServer=0 DOTNET_ThreadPool_UnfairSemaphoreSpinLimit=0 exec env --default-signal=INT,QUIT \
-        "tests/$1/bin/Release/net10.0/$1" --progress off --no-ansi "${@:2}" </dev/null 2>&1
+        "tests/$1/bin/Release/net11.0/$1" --progress off --no-ansi "${@:2}" </dev/null 2>&1
 }
 
 # execute KIND PROJECT LEVEL OPTION...: shows the output at that level, and sets `log` to the file that has all of it.

@@ -67,7 +67,7 @@ step dotnet test --project Tests
 # serve NAME ARGUMENTS...: starts the service in the background, and notes its process and address.
 serve() {
     local name=$1
-    dotnet bin/Debug/net10.0/Shop.dll "${@:2}" --urls http://127.0.0.1:0 >"$HOME/$name" 2>&1 </dev/null &
+    dotnet bin/Debug/net11.0/Shop.dll "${@:2}" --urls http://127.0.0.1:0 >"$HOME/$name" 2>&1 </dev/null &
     services[$name]=$!
     for _ in $(seq 300); do
         addresses[$name]=$(sed -n 's/.*Now listening on: //p' "$HOME/$name")

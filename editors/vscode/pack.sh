@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Tests the extension and packs it into artifacts/mommie-VERSION.vsix. Wants node 20 or newer, and npm.
+# Tests the extension and packs it into artifacts/mommie-VERSION.vsix. Wants Node.js 26 or newer, and npm.
 set -euo pipefail
 here=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 root=$here/../..

@@ -16,7 +16,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: sudo apt-get update && sudo apt-get install --yes libz3-4
       - run: dotnet tool install --global Mommie --version 0.7.0 --source ./packages
       - run: mommie gate specs --long --shard ${{ matrix.shard }}/4 --results results
@@ -35,7 +35,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
       - run: sudo apt-get update && sudo apt-get install --yes libz3-4
       - run: dotnet tool install --global Mommie --version 0.7.0 --source ./packages
       - uses: actions/download-artifact@v8

@@ -6,6 +6,7 @@ namespace Mommie.Deploying;
 /// <summary>An Aspire AppHost: all services as processes of a developer's machine, with new keys at each start.</summary>
 internal static class AspireHost
 {
+    // From version 17 on, an AppHost builds only where the Aspire CLI is installed.
     private const string Sdk = "13.6.5";
     private const string Loopback = "127.0.0.1";
     private const int FirstPort = 7101;
@@ -27,7 +28,7 @@ internal static class AspireHost
             <Project Sdk="Aspire.AppHost.Sdk/{Sdk}">
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>enable</Nullable>
                 <!-- The command line of Aspire is not needed here. -->

@@ -6,7 +6,10 @@ runs:
   steps:
     - uses: actions/setup-dotnet@v5
       with:
-        dotnet-version: 10.0.x
+        dotnet-version: 11.0.x
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 26
     # The scripts install these themselves only as root.
     - run: sudo apt-get update && sudo apt-get install --yes libz3-4 z3 cvc5 shellcheck pyflakes3
       shell: bash

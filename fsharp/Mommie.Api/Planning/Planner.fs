@@ -300,7 +300,7 @@ type Planner =
     static member internal OfProved
         (deployment: SourceText, program: Model.Tree.Program, hash: string, tree: Deployment, options: PlanOptions)
         : Result<ResolvedPlan, Diagnostic list> =
-        let name = IO.Path.GetFileNameWithoutExtension deployment.Path |> nonNull
+        let name = IO.Path.GetFileNameWithoutExtension deployment.Path
 
         plan deployment program (Planner.AsRun(deployment, program, tree, options)) options
         |> Result.map (resolved options.Simulated program hash (name, ProofVerdict.Proved))

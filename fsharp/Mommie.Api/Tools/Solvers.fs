@@ -36,9 +36,7 @@ type Solvers =
                 Seq.cast<ProcessModule> self.Modules
                 |> Seq.map _.FileName
                 |> Seq.tryFind (fun file ->
-                    match Path.GetFileName file with
-                    | null -> false
-                    | name -> name.StartsWith("libz3", StringComparison.OrdinalIgnoreCase))
+                    Path.GetFileName(file).StartsWith("libz3", StringComparison.OrdinalIgnoreCase))
 
             {
                 Found = true

@@ -134,7 +134,7 @@ let prove
     (program: Program)
     (source: SourceText, tree: DeploymentTree.Deployment)
     : DeploymentReport * Diagnostic list =
-    let ownName = Path.GetFileNameWithoutExtension source.Path |> nonNull
+    let ownName = Path.GetFileNameWithoutExtension source.Path
 
     let clock = Stopwatch.StartNew()
 

@@ -48,7 +48,13 @@ type private Fork<'n when 'n: null and 'n: not struct>(question: ReadKey) =
             at <- (at + 1) &&& mask
             key <- Volatile.Read(&b.Keys[at])
 
-        if key = 0 then null else Volatile.Read(&b.Nodes[at])
+        if key = 0 then
+            null
+        else
+            // The match only converts `'n | null` to `'n`, which admits null already.
+            match Volatile.Read(&b.Nodes[at]) with
+            | null -> null
+            | node -> node
 
     /// Puts a node there, instead of the one that is there if any is. One writer at a time.
     member this.Put(answer: int, node: 'n) =

@@ -78,7 +78,10 @@ type Common(request: Request) =
         )
 
     let mutable counted = 0L
+
+    [<VolatileField>]
     let mutable stopped: string option = None
+
     let mutable torn = false
     let mutable pausing = false
 
@@ -129,11 +132,11 @@ type Common(request: Request) =
     member _.Count(more: int64) = Interlocked.Add(&counted, more)
 
     /// Why the search ends before everything is explored. Each thread finishes the state that it is at.
-    member _.Stopped = Volatile.Read(&stopped)
+    member _.Stopped = stopped
 
     member _.Stop(reason: string) =
         if stopped.IsNone then
-            Volatile.Write(&stopped, Some reason)
+            stopped <- Some reason
 
     /// Whether the placements of faults that were skipped are not covered by those that were searched.
     member _.Uncovered

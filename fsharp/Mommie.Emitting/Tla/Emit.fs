@@ -136,7 +136,6 @@ let private machineOf (check: Check) (resolved: ResolvedModel) : Machine =
 
 let private fileName (program: Program) (sourceFile: string) : string =
     match Path.GetFileName sourceFile with
-    | null
     | "" -> program.Name + ".mommie"
     | name -> OneLine.oneLine name
 

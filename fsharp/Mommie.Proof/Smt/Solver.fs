@@ -332,7 +332,7 @@ let private asProcess (name: string) : Result<ISolver, string> =
     versionOf name
     |> Result.map (fun version ->
         let isCvc5 =
-            (IO.Path.GetFileName name |> nonNull).Contains("cvc5", StringComparison.OrdinalIgnoreCase)
+            IO.Path.GetFileName(name).Contains("cvc5", StringComparison.OrdinalIgnoreCase)
 
         let arguments (limit: uint32) =
             if isCvc5 then

@@ -124,7 +124,7 @@ public sealed class BuildItemTests : IDisposable
             <Project Sdk="Microsoft.NET.Sdk">
               <Import Project="{Repository.PathOf("src", "Mommie.Build", "build", "Mommie.Build.props")}" />
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <OutDir>out/</OutDir>
                 <SkipResolvePackageAssets>true</SkipResolvePackageAssets>
                 <MommieTool>{ToolAssembly.Location}</MommieTool>

@@ -70,7 +70,7 @@ public sealed partial class AssertionsPageTests : IDisposable
               <Import Project="{Repository.PathOf("src", "Mommie.Build", "build", "Mommie.Build.props")}" />
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <Nullable>enable</Nullable>
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>

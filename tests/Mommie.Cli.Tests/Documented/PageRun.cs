@@ -86,7 +86,7 @@ internal sealed class PageRun : IDisposable
             mommie() { command dotnet '{{ToolAssembly.Location}}' "$@"; }
             dotnet() {
                 [ "$1 $2" = "run --project" ] || { command dotnet "$@"; return; }
-                built=$3/bin/Release/net10.0/${3##*/}.dll
+                built=$3/bin/Release/net11.0/${3##*/}.dll
                 shift 3
                 [ "${1:-}" != -- ] || shift
                 command dotnet "$built" "$@"

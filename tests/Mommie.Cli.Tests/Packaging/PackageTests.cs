@@ -24,7 +24,7 @@ public sealed class PackageTests : IDisposable
               <Import Project="{Repository.PathOf("src", "Mommie.Build", "build", "Mommie.Build.props")}" />
               <PropertyGroup>
                 <OutputType>Exe</OutputType>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
                 <MommieTool>{ToolAssembly.Location}</MommieTool>
               </PropertyGroup>

@@ -66,7 +66,7 @@ let private refusedSpecs =
     lazy
         [
             for path in SpecsTests.files (Path.Combine(SpecsTests.specs, "refuted")) do
-                nonNull (Path.GetFileName path), SpecsTests.programOf path, File.ReadAllText path
+                Path.GetFileName path, SpecsTests.programOf path, File.ReadAllText path
         ]
 
 let private excessOf (programText: string) (text: string) =
@@ -105,7 +105,7 @@ let tests =
         "remedies"
         [
             for path in SpecsTests.files (Path.Combine(SpecsTests.specs, "refuted")) do
-                let name = nonNull (Path.GetFileName path)
+                let name = Path.GetFileName path
 
                 let isPicked =
                     List.contains

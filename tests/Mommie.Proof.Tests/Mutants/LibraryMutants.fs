@@ -194,7 +194,7 @@ let tests =
         "mutants of protocols"
         [
             for protocol, path in deployments do
-                let file = nonNull (Path.GetFileName path)
+                let file = Path.GetFileName path
 
                 testIn
                     (Sampled.caseIf (protocol = "TwoPhase" && file = "channels.deploy") Tier.integration)
@@ -230,7 +230,7 @@ let tests =
                             let program, text = read path
 
                             for m in mutants program text do
-                                protocol, nonNull (Path.GetFileName path), m
+                                protocol, Path.GetFileName path, m
                     ]
 
                 for reason, is in harmless do

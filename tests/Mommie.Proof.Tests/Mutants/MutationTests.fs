@@ -274,7 +274,7 @@ let private originals =
     lazy
         ([
             for path in SpecsTests.files SpecsTests.specs do
-                nonNull (Path.GetFileName path), SpecsTests.programOf path, File.ReadAllText path
+                Path.GetFileName path, SpecsTests.programOf path, File.ReadAllText path
 
             // In specs/ nobody lies where a group's key is shared; here clients do, and must not get it.
             "clients lie",
@@ -289,8 +289,7 @@ let tests =
         "mutants"
         [
             for name in
-                (SpecsTests.files SpecsTests.specs
-                 |> List.map (fun p -> nonNull (Path.GetFileName p)))
+                (SpecsTests.files SpecsTests.specs |> List.map (fun p -> Path.GetFileName p))
                 @ [ "clients lie" ] do
                 testIn (Sampled.caseIf (name = "clients lie") Tier.integration) name {
 

@@ -154,7 +154,9 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
         {
             while (!File.Exists(Path.Combine(keys, name, "host.json")))
             {
-                await await Task.WhenAny(change, Task.Delay(20));
+                await Task.Delay(20);
+                if (change.IsFaulted)
+                    await change;
                 Assert.False(change.IsCompleted);
             }
 

@@ -38,7 +38,7 @@ internal sealed class CountingLoad : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         isStopped = true;
-        await Task.WhenAny(running, Task.Delay(1000));
+        await running.WaitAsync(TimeSpan.FromSeconds(1)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task RunAsync(ReplicatedClient<TestCommand, string> client)

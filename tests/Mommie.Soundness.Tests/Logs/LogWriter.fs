@@ -32,8 +32,7 @@ type Json =
     | Bag of Json list
     | Object of (string * Json) list
 
-let private quoted (text: string) : string =
-    (nonNull (JsonValue.Create text)).ToJsonString()
+let private quoted (text: string) : string = JsonValue.Create(text).ToJsonString()
 
 let private str: string -> Json = quoted >> Json.Leaf
 

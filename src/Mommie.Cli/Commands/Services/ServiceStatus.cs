@@ -38,13 +38,9 @@ internal sealed record ServiceStatus(Survey Survey)
 
     /// <summary>Whether a directory holds credentials and nothing that runs here, so that only the service can be meant.</summary>
     internal static bool IsOnlyCallers(string root) =>
-        Reading(
-            root,
-            () =>
-                CallerDirectory.All(root) is { Count: > 0 } all
-                && all.TrueForAll(caller =>
-                    !caller.IsHost && !File.Exists(Path.Combine(caller.Location, KeyFiles.Started))
-                )
+        Reading(root, () =>
+            CallerDirectory.All(root) is { Count: > 0 } all
+            && all.TrueForAll(caller => !caller.IsHost && !File.Exists(Path.Combine(caller.Location, KeyFiles.Started)))
         );
 
     /// <summary>Whether a directory holds a credential. It does not read the key.</summary>
@@ -53,23 +49,18 @@ internal sealed record ServiceStatus(Survey Survey)
         || File.Exists(Path.Combine(directory, KeyFiles.Secrets, Credential.FileName));
 
     /// <summary>Asks with an operator's credential if there is one, since that is never revoked.</summary>
-    internal static ServiceStatus Take(string root, TextWriter progress, CancellationToken stop) =>
-        Reading(
-            root,
-            () =>
-            {
-                var caller =
-                    CallerDirectory.OfOperator(root)
-                    ?? CallerDirectory.For(new() { Keys = root })
-                    ?? throw new InputException(
-                        "MOM8002",
-                        root,
-                        "this directory contains no service credential",
-                        "Name a caller's or a replica's directory. Credentials exist in service format 3 and later."
-                    );
-                return TakeAsync(caller, progress, stop).GetAwaiter().GetResult();
-            }
-        );
+    internal static ServiceStatus Take(string root, TextWriter progress, CancellationToken stop) => Reading(root, () =>
+        {
+            var caller = CallerDirectory.OfOperator(root)
+                ?? CallerDirectory.For(new() { Keys = root })
+                ?? throw new InputException(
+                    "MOM8002",
+                    root,
+                    "this directory contains no service credential",
+                    "Name a caller's or a replica's directory. Credentials exist in service format 3 and later."
+                );
+            return TakeAsync(caller, progress, stop).GetAwaiter().GetResult();
+        });
 
     // On a busy machine healthy members can miss one deadline, and "no quorum" invites drastic repairs.
     private static async Task<ServiceStatus> TakeAsync(
@@ -82,7 +73,8 @@ internal sealed record ServiceStatus(Survey Survey)
         if (first.Spare >= 0)
             return first;
         await progress.WriteLineAsync(
-            $"mommie: found no quorum; asking once more, and waiting up to {SecondPatience.TotalSeconds} s"
+            $"mommie: found no quorum; asking once more, and waiting up to {SecondPatience.TotalSeconds} s",
+            CancellationToken.None
         );
         return new(await Survey.TakeAsync(caller, first.Survey.Chain, SecondPatience, stop));
     }

@@ -70,15 +70,14 @@ internal sealed class RandomEnvironment(DrivenModel model, DriveFaults faults, D
         // One node stands for all, so the share of deliveries does not depend on their number.
         var node = dice.Of(run.Nodes);
         var name = node.NodeName;
-        hasSeenTimer |= run.TimersOf(name).Any();
+        hasSeenTimer |= run.TimersOf(name).Count > 0;
         yield return (hasSeenTimer && avoidsTicks ? 1 : ticks, () => run.TryMake(new(MoveKind.Tick, name)));
         yield return (restarts, () => run.TryMake(new(MoveKind.Restart, name)));
         foreach (var timer in run.TimersOf(name))
             yield return (swarm.Weight($"timer {timer}", 4), () => run.TryMake(new(MoveKind.Timeout, name, timer)));
         foreach (var input in node.InputNames)
-            yield return (
-                swarm.Weight($"call {input}", 5),
-                () => run.TryMake(new(MoveKind.Call, name, input, model.Arguments(name, input, dice.Next)))
+            yield return (swarm.Weight($"call {input}", 5), () =>
+                run.TryMake(new(MoveKind.Call, name, input, model.Arguments(name, input, dice.Next)))
             );
     }
 

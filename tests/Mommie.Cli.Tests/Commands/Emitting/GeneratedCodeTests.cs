@@ -12,7 +12,7 @@ public sealed class GeneratedCodeTests : IDisposable
     private const string Project = """
         <Project Sdk="Microsoft.NET.Sdk">
           <PropertyGroup>
-            <TargetFramework>net10.0</TargetFramework>
+            <TargetFramework>net11.0</TargetFramework>
             <Nullable>enable</Nullable>
             <AnalysisLevel>latest-all</AnalysisLevel>
             <GenerateDocumentationFile>true</GenerateDocumentationFile>
@@ -71,17 +71,12 @@ public sealed class GeneratedCodeTests : IDisposable
     [Fact]
     [Long]
     [Campaign(Campaigns.Commands)]
-    public void Nor_has_it_of_the_nodes_of_specs() =>
-        Seeded.Sample(
-            SpecCorpus.All,
-            count: 1,
-            path =>
-            {
-                Write(path, "Whole");
-                BuildStrictly();
-                Directory.Delete(scratch.PathOf("Whole"), recursive: true);
-            }
-        );
+    public void Nor_has_it_of_the_nodes_of_specs() => Seeded.Sample(SpecCorpus.All, count: 1, path =>
+        {
+            Write(path, "Whole");
+            BuildStrictly();
+            Directory.Delete(scratch.PathOf("Whole"), recursive: true);
+        });
 
     [Theory]
     [InlineData("V v <- f(m.n); seen[m.n] <- v;", "")]

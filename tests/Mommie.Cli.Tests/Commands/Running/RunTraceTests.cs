@@ -52,7 +52,7 @@ public sealed class RunTraceTests : IDisposable
 
     private string Record(params string[] more)
     {
-        var sample = Repository.PathOf("samples", "PrimaryBackup", "bin", "Release", "net10.0", "PrimaryBackup.dll");
+        var sample = Repository.PathOf("samples", "PrimaryBackup", "bin", "Release", "net11.0", "PrimaryBackup.dll");
         var trace = scratch.PathOf("run.trace");
         var start = new ProcessStartInfo("dotnet", [sample, "--record", trace, .. more])
         {

@@ -84,7 +84,7 @@ let tests: Test =
         "liveness proofs"
         [
             for file in Directory.GetFiles(directory, "*.mommie") |> Array.sort do
-                case (nonNull (Path.GetFileNameWithoutExtension file))
+                case (Path.GetFileNameWithoutExtension file)
 
             test "a proof needs that nothing is lost, and only those other assumptions that apply" {
                 let plain =

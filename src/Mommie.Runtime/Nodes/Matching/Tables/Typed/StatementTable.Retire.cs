@@ -135,7 +135,7 @@ public sealed partial class StatementTable<TRecord>
 
     // A scan visits statements that have long left the processor's cache.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
-    private static void PrefetchAhead(Span<ArrivalOrder.Slot> slots, int index)
+    private static void PrefetchAhead(ReadOnlySpan<ArrivalOrder.Slot> slots, int index)
     {
         const int Distance = 8;
         if (index + Distance < slots.Length)
