@@ -91,10 +91,16 @@ public sealed class NameCollisionTests
     [Long]
     [Campaign(Campaigns.Fuzz)]
     public void They_may_have_every_name_of_it() =>
-        Seeded.Sample(
-            Positions.Select(row => row.Data),
-            count: 13,
-            row => Declare(row.Item1.Split(' ').Union(EmittedNames()), row.Item2, row.Item3)
+        Seeded.Sample(Positions.Select(row => row.Data), count: 13, row =>
+            Declare(row.Item1.Split(' ').Union(EmittedNames()), row.Item2, row.Item3)
+        );
+
+    [Fact]
+    public void A_type_may_have_the_name_of_any_contextual_keyword() =>
+        Declare(
+            SyntaxFacts.GetContextualKeywordKinds().Select(SyntaxFacts.GetText).Where(word => word != "_"),
+            "RECORD $ { Int aa; }",
+            "VAR $ v# <- $(0); INPUT i#($ x#);"
         );
 
     [Fact]

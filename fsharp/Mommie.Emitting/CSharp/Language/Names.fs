@@ -14,7 +14,7 @@ let private keywords =
                     .Split
                     ' '
             yield!
-                "add alias allows and ascending async await by descending dynamic equals extension field file from get global group init into join let managed nameof nint not notnull nuint on or orderby partial record remove required scoped select set unmanaged value var when where with yield"
+                "add alias allows and ascending async await by closed descending dynamic equals extension field file from get global group init into join let managed nameof nint not notnull nuint on or orderby partial record remove required safe scoped select set union unmanaged value var when where with yield"
                     .Split
                     ' '
         ]
