@@ -12,7 +12,7 @@ from pathlib import Path
 from benchmarking import ROOT, fail
 
 LIBRARY = ROOT / "src/Mommie.Replication"
-TESTS = ROOT / "tests/Mommie.Replication.Tests/bin/Release/net10.0"
+TESTS = ROOT / "tests/Mommie.Replication.Tests/bin/Release/net11.0"
 STEPS = "Handovers/EpochState.cs"
 
 # A file of the library, a text that occurs once in it, and what replaces that.
@@ -32,8 +32,8 @@ BUGS: dict[str, list[Edit]] = {
     "drops-sessions": [
         (
             "Execution/ReplicatedState.cs",
-            "(Position, rehearsed) = (Position + staged, null);",
-            "(Position, rehearsed, Sessions) = (Position + staged, null, SessionTable.Restore([parts.Sessions![0]]));",
+            "Position += staged;",
+            "(Position, Sessions) = (Position + staged, SessionTable.Restore([parts.Sessions![0]]));",
         )
     ],
     "ignores-evictions": [("Sessions/SessionTable.cs", "envelope.Since < HorizonOf(envelope.Caller)", "false")],
