@@ -149,8 +149,7 @@ internal sealed class Gateway(IStoreClient client)
             return;
         }
 
-        var (status, body) =
-            (isPut ? Unsupported(request.Headers) : null)
+        var (status, body) = (isPut ? Unsupported(request.Headers) : null)
             ?? await AnswerAsync(KeyOf(request), isPut ? await BodyOfAsync(request) : null);
         response.StatusCode = status;
         response.ContentType = "text/plain; charset=utf-8";

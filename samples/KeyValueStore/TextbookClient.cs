@@ -22,10 +22,7 @@ internal sealed class TextbookClient : IStoreClient, IHostedService, IAsyncDispo
         var setups = names.Select(name => Open(keys.Root, name)).ToList();
 
         // All clients see the same replicas come and go, so one reports it.
-        setups[0] = setups[0] with
-        {
-            Logger = logger,
-        };
+        setups[0] = setups[0] with { Logger = logger };
         (gateway, timeout, ReplicaCount) = (new(setups), options.Timeout, keys.Members("R").Count);
     }
 

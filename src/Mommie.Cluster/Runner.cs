@@ -34,9 +34,8 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         string scratch
     )
     {
-        var (assembly, loaded) = Work.Until(
-            context.Cancel,
-            () => ProgramLoader.Load(program, options.Application, context.Variable, scratch)
+        var (assembly, loaded) = Work.Until(context.Cancel, () =>
+            ProgramLoader.Load(program, options.Application, context.Variable, scratch)
         );
         var casting = Casting.Of(loaded, options, CallSheet.Find(context.Files, options.Calls, program));
         preparation.Plan.Members = casting.Members(preparation.Plan.Members, options.Clients);

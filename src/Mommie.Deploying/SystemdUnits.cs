@@ -43,11 +43,8 @@ internal static class SystemdUnits
     {
         var user = UserOf(estate, member);
         var state = $"mommie/{estate.Name}/{member.Label}";
-        var words = estate.Words(
-            member,
-            $"/etc/mommie/{estate.ProgramFile}",
-            $"/var/lib/{state}",
-            s => s.Address.ToString()
+        var words = estate.Words(member, $"/etc/mommie/{estate.ProgramFile}", $"/var/lib/{state}", s =>
+            s.Address.ToString()
         );
         // A host may know its own name as one of the loopback interface.
         string[] listen = IPAddress.TryParse(member.Address.Host, out _)

@@ -33,21 +33,18 @@ internal sealed class GateUpdate(GateRun run, bool toHashes)
         // A new manifest follows the others if they all keep hashes.
         var existing = manifests.Values.OfType<Manifest>().ToList();
         var isCustomary = existing.Count > 0 && existing.TrueForAll(m => m.KeepsHashes);
-        run.UntilInterrupted(
-            manifests,
-            one =>
-            {
-                var proofs = one.Value?.Proofs is { Length: > 0 } kept ? kept : proofFolders.Choose(one.Key);
-                var manifest = new Manifest(
-                    Path.Combine(one.Key, Manifest.FileName),
-                    proofs,
-                    [],
-                    Manifest.Present,
-                    toHashes || (one.Value?.KeepsHashes ?? isCustomary)
-                );
-                new ManifestUpdate(run, AfterRenames(one.Value, programs[one.Key]), manifest).Apply(programs[one.Key]);
-            }
-        );
+        run.UntilInterrupted(manifests, one =>
+        {
+            var proofs = one.Value?.Proofs is { Length: > 0 } kept ? kept : proofFolders.Choose(one.Key);
+            var manifest = new Manifest(
+                Path.Combine(one.Key, Manifest.FileName),
+                proofs,
+                [],
+                Manifest.Present,
+                toHashes || (one.Value?.KeepsHashes ?? isCustomary)
+            );
+            new ManifestUpdate(run, AfterRenames(one.Value, programs[one.Key]), manifest).Apply(programs[one.Key]);
+        });
         files.FindUnimportedModules();
         return run.Report();
     }

@@ -276,19 +276,13 @@ internal sealed class ManifestReader
         return null;
     }
 
-    private IReadOnlyList<string> Strings(JsonElement e, string key, string what) =>
-        List(
-            e,
-            key,
-            what,
-            item =>
-            {
-                if (item.ValueKind == JsonValueKind.String)
-                    return item.GetString()!;
-                Error($"{what}: expected strings under \"{key}\", found {Kind(item)}");
-                return "";
-            }
-        );
+    private IReadOnlyList<string> Strings(JsonElement e, string key, string what) => List(e, key, what, item =>
+        {
+            if (item.ValueKind == JsonValueKind.String)
+                return item.GetString()!;
+            Error($"{what}: expected strings under \"{key}\", found {Kind(item)}");
+            return "";
+        });
 
     private IReadOnlyList<T> List<T>(JsonElement e, string key, string what, Func<JsonElement, T> read)
     {

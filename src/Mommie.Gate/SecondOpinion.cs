@@ -90,7 +90,7 @@ internal static class SecondOpinion
             ]
             : ["-in", "-smt2", $"-t:{(int)Patience.TotalMilliseconds / 2}"];
         return Start(solver, arguments, text, interrupted)
-                ?.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+            ?.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
             ?? [];
     }
 

@@ -74,20 +74,18 @@ internal sealed class StoredProofs(
             return;
         var report = Prove(lemmas, infers: false);
         Remember(report, lemmas);
-        Record(
-            report,
-            claim =>
-                written is null
-                    ? (
-                        "MOM8114",
-                        $"the stored lemmas no longer prove {claim.Invariant}",
-                        $"{Command(claim)} looks for {(claim.IsProperty ? "" : "a run that violates it, and for ")}other lemmas. If it finds those, `mommie gate --update` stores them."
-                    )
-                    : (
-                        "MOM8114",
-                        $"the proof file no longer proves {claim.Invariant}",
-                        $"Fix the program or its proof; {Command(claim)} {(claim.IsProperty ? "shows why" : "also looks for a run that violates it")}."
-                    )
+        Record(report, claim =>
+            written is null
+                ? (
+                    "MOM8114",
+                    $"the stored lemmas no longer prove {claim.Invariant}",
+                    $"{Command(claim)} looks for {(claim.IsProperty ? "" : "a run that violates it, and for ")}other lemmas. If it finds those, `mommie gate --update` stores them."
+                )
+                : (
+                    "MOM8114",
+                    $"the proof file no longer proves {claim.Invariant}",
+                    $"Fix the program or its proof; {Command(claim)} {(claim.IsProperty ? "shows why" : "also looks for a run that violates it")}."
+                )
         );
         if (IsProved(report) && keepsScript && File.Exists(ScriptPath) && !IsScriptCurrent(lemmas))
             Fail(
@@ -115,14 +113,12 @@ internal sealed class StoredProofs(
                 report = Prove(lemmas, infers: false);
         }
 
-        Record(
-            report,
-            claim =>
-                (
-                    "MOM8103",
-                    $"the manifest lists {claim.Invariant} as proved, but it is {Words.Of(claim.Verdict)}",
-                    "`mommie prove` shows why. To stop guarding it, remove it from \"proved\"."
-                )
+        Record(report, claim =>
+            (
+                "MOM8103",
+                $"the manifest lists {claim.Invariant} as proved, but it is {Words.Of(claim.Verdict)}",
+                "`mommie prove` shows why. To stop guarding it, remove it from \"proved\"."
+            )
         );
         if (!IsProved(report) || lemmas is null)
             return null;

@@ -25,9 +25,8 @@ internal static class WarmUp
     {
         if (!Simulated.IsRunning)
         {
-            Once(
-                owner,
-                () => Task.Factory.StartNew(work, default, TaskCreationOptions.LongRunning, TaskScheduler.Default)
+            Once(owner, () =>
+                Task.Factory.StartNew(work, default, TaskCreationOptions.LongRunning, TaskScheduler.Default)
             );
         }
     }

@@ -44,10 +44,9 @@ public sealed class SimulatedSystem
         Scale = ClusterScale.Of(Everybody.Count());
         Keys = KeySet.Simulate(plan);
         var generated = program.GetType();
-        judge =
-            generated
-                .Assembly.GetTypes()
-                .FirstOrDefault(t => t.Namespace == generated.Namespace && t.IsSubclassOf(typeof(Judge)))
+        judge = generated
+            .Assembly.GetTypes()
+            .FirstOrDefault(t => t.Namespace == generated.Namespace && t.IsSubclassOf(typeof(Judge)))
             ?? throw new SettingException($"{program.Name} was not generated for the simulator");
         Setting = SettingOf(default, null);
         Asked = asked;

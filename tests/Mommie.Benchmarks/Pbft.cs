@@ -29,14 +29,10 @@ internal sealed class Pbft
                 stores.Add(store);
             }
 
-            network.Add(
-                me,
-                hasTokens ? deployment.NotaryOf(me, program.RecordTypes) : null,
-                port =>
-                    isGenerated ? new GeneratedNode(program, setting, me, store, port)
-                    : set == "R" ? new DirectReplica(new(setting, store), me, store, port)
-                    : new DirectClient(new(setting, store), me, port)
-            );
+            network.Add(me, hasTokens ? deployment.NotaryOf(me, program.RecordTypes) : null, port => isGenerated
+                    ? new GeneratedNode(program, setting, me, store, port)
+                : set == "R" ? new DirectReplica(new(setting, store), me, store, port)
+                : new DirectClient(new(setting, store), me, port));
         }
     }
 

@@ -40,16 +40,12 @@ internal static class ValueCosts
         Measure("a set is written, each member", size, () => writer.CopyOf(format, set));
         Measure("a set is read, each member", size, () => format.TryReadWhole(bytes, Shop.Principals, out _, out _));
         bytes = writer.CopyOf(Shop.Types.Request, last);
-        Measure(
-            "a record is written",
-            1,
-            () =>
-            {
-                writer.Reset();
-                Shop.Types.Request.Write(writer, last);
-                return writer;
-            }
-        );
+        Measure("a record is written", 1, () =>
+        {
+            writer.Reset();
+            Shop.Types.Request.Write(writer, last);
+            return writer;
+        });
         Measure("a record is read", 1, () => Shop.Types.Request.TryReadWhole(bytes, Shop.Principals, out _, out _));
     }
 

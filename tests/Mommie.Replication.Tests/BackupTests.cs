@@ -101,9 +101,8 @@ public sealed class BackupTests : IDisposable
 
         await service.StartAsync<TestMachine>();
         await using var moved = service.Connect();
-        await ForEachAsync(
-            keys,
-            async key => Assert.True(ValueOf(key) == await moved.InvokeAsync(new("get", $"{key}"), Cancel))
+        await ForEachAsync(keys, async key =>
+            Assert.True(ValueOf(key) == await moved.InvokeAsync(new("get", $"{key}"), Cancel))
         );
 
         // A restart continues from the log, not from the backup.

@@ -73,9 +73,8 @@ public sealed class Format4ServiceTests
         {
             Call call = new(CallKind.VerifiedCommand, Codec.Json<int>().Encode(command));
             var expected = $"{total += command}";
-            Assert.All(
-                [steady, restarted],
-                replica => Assert.Equal(expected, Text(DirectReplica.Execute(replica, "c1", call)[0]))
+            Assert.All([steady, restarted], replica =>
+                Assert.Equal(expected, Text(DirectReplica.Execute(replica, "c1", call)[0]))
             );
             var snapshot = restarted.Snapshot();
 

@@ -83,14 +83,12 @@ public sealed class Format5ServiceTests
         var machine = DirectReplica.Of(() => new Tagging(), log, ServiceFormat.Exact).Machine;
         Assert.Contains(
             "Tag.Seen holds a HashCode",
-            Assert.Single(
-                machine.Inspect(ServiceFormat.Portable, 1).Obstacles,
-                text => text.Contains("AllowInCommands(typeof(HashCode))", StringComparison.Ordinal)
+            Assert.Single(machine.Inspect(ServiceFormat.Portable, 1).Obstacles, text =>
+                text.Contains("AllowInCommands(typeof(HashCode))", StringComparison.Ordinal)
             )
         );
-        Assert.Contains(
-            Start(ServiceFormat.Exact).Inspect(ServiceFormat.Verified, 1).Notes,
-            note => note.Contains("Role.Admin", StringComparison.Ordinal)
+        Assert.Contains(Start(ServiceFormat.Exact).Inspect(ServiceFormat.Verified, 1).Notes, note =>
+            note.Contains("Role.Admin", StringComparison.Ordinal)
         );
     }
 

@@ -64,14 +64,11 @@ public sealed class StatusTests : IDisposable
     private static FaultyProxy SlowDown(string caller, string replica)
     {
         var address = ServiceDirectory.Read(caller).Addresses[replica];
-        var proxy = new FaultyProxy(
-            IPEndPoint.Parse(address).Port,
-            (bytes, offset) =>
-            {
-                Thread.Sleep(offset == 0 ? 2600 : 0);
-                return bytes;
-            }
-        );
+        var proxy = new FaultyProxy(IPEndPoint.Parse(address).Port, (bytes, offset) =>
+        {
+            Thread.Sleep(offset == 0 ? 2600 : 0);
+            return bytes;
+        });
         var plan = Path.Combine(caller, KeyFiles.Plan);
         File.WriteAllText(plan, File.ReadAllText(plan).Replace(address, proxy.Address, StringComparison.Ordinal));
         return proxy;

@@ -118,24 +118,19 @@ public sealed class ValueSharingTests
     {
         var start = Integers.Range(0, 99);
         var ends = new ValueSet<long>[4];
-        Parallel.For(
-            0,
-            ends.Length,
-            new ParallelOptions { MaxDegreeOfParallelism = ends.Length },
-            thread =>
+        Parallel.For(0, ends.Length, new ParallelOptions { MaxDegreeOfParallelism = ends.Length }, thread =>
+        {
+            for (var round = 0; round < 50; round++)
             {
-                for (var round = 0; round < 50; round++)
+                var set = start;
+                for (var i = 0; i < 200; i++)
                 {
-                    var set = start;
-                    for (var i = 0; i < 200; i++)
-                    {
-                        set = set.Add(1_000 + (i * ends.Length) + thread);
-                    }
-
-                    ends[thread] = set;
+                    set = set.Add(1_000 + (i * ends.Length) + thread);
                 }
+
+                ends[thread] = set;
             }
-        );
+        });
 
         Assert.Equal(Integers.Range(0, 99), start);
         for (var thread = 0; thread < ends.Length; thread++)

@@ -16,10 +16,8 @@ internal sealed class PlanArguments
     {
         Arguments.CheckItems(Members, "sizes such as R=4,C=2", w => Assignments.Size(w) is not null);
         Arguments.CheckItems(Timeouts, "times such as requestTimeout=500ms", w => Time(w) is not null);
-        Arguments.CheckItems(
-            Timeouts,
-            "times of at most about 29,000 years",
-            w => Time(w) is not { } time || time.Microseconds <= Quantities.MaxMicroseconds
+        Arguments.CheckItems(Timeouts, "times of at most about 29,000 years", w =>
+            Time(w) is not { } time || time.Microseconds <= Quantities.MaxMicroseconds
         );
         Addresses.Validators.Add(result =>
         {

@@ -140,12 +140,8 @@ internal sealed class Driver(
         show($"seed {found.Run.Schedule.Seed} fails; repeating it");
         if (!IsRepeatable(found.Run))
             return;
-        var shrinker = new Shrinker(
-            subject,
-            judge,
-            found,
-            options.ShrinkRuns,
-            s => show($"shrinking {originalMoves} moves: {s.Best.Run.Schedule.Moves.Count} left, attempt {s.Attempts}")
+        var shrinker = new Shrinker(subject, judge, found, options.ShrinkRuns, s =>
+            show($"shrinking {originalMoves} moves: {s.Best.Run.Schedule.Moves.Count} left, attempt {s.Attempts}")
         );
         try
         {

@@ -46,9 +46,8 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
     internal (OptimizationReport? Report, IReadOnlyList<Diagnostic> Diagnostics, ExitCode Code) Run()
     {
         context.Progress.Show("compiling the program");
-        var (_, loaded) = Work.Until(
-            context.Cancel,
-            () => ProgramLoader.Load(task.Program, task.Workload.Application, context.Variable, scratch)
+        var (_, loaded) = Work.Until(context.Cancel, () =>
+            ProgramLoader.Load(task.Program, task.Workload.Application, context.Variable, scratch)
         );
         AssemblyContext.LoadMechanisms(task.Preparation.Mechanisms);
         var casting = Cast(loaded);

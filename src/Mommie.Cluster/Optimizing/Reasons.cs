@@ -24,8 +24,8 @@ internal sealed class Reasons(IReadOnlyList<OpenChoice> choices, Search search, 
         var purpose = candidates[pick].Purpose;
         var others = rivals.Where(t => t.Picks[index] != pick).ToList();
         var priced = others.Where(t => t is { Obstacle: null, Figures: not null }).ToList();
-        var rival =
-            priced.Find(t => candidates[t.Picks[index]].Value is null) ?? priced.MinBy(t => t.Figures!.For(objective));
+        var rival = priced.Find(t => candidates[t.Picks[index]].Value is null)
+            ?? priced.MinBy(t => t.Figures!.For(objective));
         var parts = new List<string> { purpose };
         if (rival is not null && rivals.FirstOrDefault(t => t.Picks[index] == pick)?.Figures is { } own)
             parts.Add(Comparison(candidates[rival.Picks[index]], rival.Figures!, own));

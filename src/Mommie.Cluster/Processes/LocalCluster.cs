@@ -63,8 +63,7 @@ internal sealed class LocalCluster : IAsyncDisposable
         var cluster = new LocalCluster(start with { Keys = keys }, namespaces);
         try
         {
-            var placed =
-                namespaces?.Assign(plan, p => casting.Serves(plan, p))
+            var placed = namespaces?.Assign(plan, p => casting.Serves(plan, p))
                 ?? Ports.Assign(plan, p => casting.Serves(plan, p));
             if ((KeyDirectories.Create(placed, keys) ?? HandshakeKeys.FindMissing(placed)) is { } refusal)
                 throw new SettingException(refusal);

@@ -51,8 +51,7 @@ internal sealed class AssemblyContext : AssemblyLoadContext
     {
         if (assemblyName.Name?.StartsWith("Mommie.Runtime", StringComparison.Ordinal) == true)
             return null;
-        var file =
-            resolver?.ResolveAssemblyToPath(assemblyName)
+        var file = resolver?.ResolveAssemblyToPath(assemblyName)
             ?? Path.Combine(Path.GetDirectoryName(path) ?? "", assemblyName.Name + ".dll");
         return File.Exists(file) ? LoadFromAssemblyPath(file) : null;
     }

@@ -62,33 +62,29 @@ internal sealed class SimulationRunner(RunContext context)
 
     /// <summary>Compiles the program with its INVARIANTs.</summary>
     /// <exception cref="InputException">The program has errors.</exception>
-    private NodeProgram Load(SourceText source) =>
-        Work.Until(
-            context.Cancel,
-            () =>
+    private NodeProgram Load(SourceText source) => Work.Until(context.Cancel, () =>
+        {
+            var generated = NodeGenerator.GenerateSimulated(source);
+            if (generated.Files.Count == 0)
+                throw new InputException(generated.Diagnostics);
+            var scratch = Directory.CreateTempSubdirectory("mommie-simulate-").FullName;
+            try
             {
-                var generated = NodeGenerator.GenerateSimulated(source);
-                if (generated.Files.Count == 0)
-                    throw new InputException(generated.Diagnostics);
-                var scratch = Directory.CreateTempSubdirectory("mommie-simulate-").FullName;
-                try
-                {
-                    var name = Verifier.ProgramName(source)!;
-                    var path = ProgramCompiler.Compile(
-                        name,
-                        generated.Files,
-                        context.Variable,
-                        scratch,
-                        typeof(Judge).Assembly
-                    );
-                    return LoadedProgram.Load(path, false).Program;
-                }
-                finally
-                {
-                    Directory.Delete(scratch, recursive: true);
-                }
+                var name = Verifier.ProgramName(source)!;
+                var path = ProgramCompiler.Compile(
+                    name,
+                    generated.Files,
+                    context.Variable,
+                    scratch,
+                    typeof(Judge).Assembly
+                );
+                return LoadedProgram.Load(path, false).Program;
             }
-        );
+            finally
+            {
+                Directory.Delete(scratch, recursive: true);
+            }
+        });
 
     /// <summary>How many members roles have where the command line does not say.</summary>
     private static Dictionary<string, int> Members(
@@ -175,14 +171,11 @@ internal sealed class SimulationRunner(RunContext context)
     {
         using var abandon = new CancellationTokenSource();
         using var registration = context.Cancel.Register(() => abandon.CancelAfter(GracePeriod));
-        return Work.Until(
-            abandon.Token,
-            () =>
-            {
-                var result = RunSeeds(system, options, source);
-                return (result, result.Failure?.Trace(source.Path, source.WholeText));
-            }
-        );
+        return Work.Until(abandon.Token, () =>
+        {
+            var result = RunSeeds(system, options, source);
+            return (result, result.Failure?.Trace(source.Path, source.WholeText));
+        });
     }
 
     private SimulationResult RunSeeds(SimulatedSystem system, SimulationOptions options, SourceText source)

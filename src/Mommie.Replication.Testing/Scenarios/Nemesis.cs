@@ -170,14 +170,11 @@ internal sealed class Nemesis
         var cuts = side.SelectMany(_ => others, (from, to) => (from, to)).ToList();
         cuts.AddRange(dice.Chance(0.8) ? cuts.ConvertAll(cut => (cut.to, cut.from)) : []);
         world.Network.Cuts.UnionWith(cuts);
-        Lasting(
-            $"{string.Join(", ", side)} cannot reach {string.Join(", ", others)}",
-            () =>
-            {
-                world.Network.Cuts.ExceptWith(cuts);
-                world.Network.Retransmit();
-            }
-        );
+        Lasting($"{string.Join(", ", side)} cannot reach {string.Join(", ", others)}", () =>
+        {
+            world.Network.Cuts.ExceptWith(cuts);
+            world.Network.Retransmit();
+        });
     }
 
     private void Jitter()

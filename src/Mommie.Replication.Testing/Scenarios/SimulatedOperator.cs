@@ -36,11 +36,8 @@ internal sealed class SimulatedOperator(Cluster cluster)
             .Concat(request.Absent.Select(word => $"--absent {word}"))
             .Concat(request.RotatesCredentials ? ["--rotate-keys"] : [])
             .Concat(protocol is null ? [] : [$"--protocol {protocol}"]);
-        return RunAsync(
-            string.Join(' ', words),
-            protocol,
-            interruptsAfter,
-            change => change.RunAsync(request with { ChangesDeployment = protocol is not null }, default)
+        return RunAsync(string.Join(' ', words), protocol, interruptsAfter, change =>
+            change.RunAsync(request with { ChangesDeployment = protocol is not null }, default)
         );
     }
 

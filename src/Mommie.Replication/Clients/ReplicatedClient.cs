@@ -221,12 +221,10 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     {
         int[] encodings = [ServiceFormat.Exact, ServiceFormat.Verified, ServiceFormat.Portable];
         return
-            Array.Exists(
-                encodings,
-                other =>
-                    other >= confirmed
-                    && other != refusing.Format
-                    && TryEncode(command, new CodecContext(other).ForCall(other, isInput: false), out _, out _)
+            Array.Exists(encodings, other =>
+                other >= confirmed
+                && other != refusing.Format
+                && TryEncode(command, new CodecContext(other).ForCall(other, isInput: false), out _, out _)
             )
             && await AskFormatAsync(cancellation).NoContext() is var actual
             && actual.Format != refusing.Format

@@ -398,8 +398,7 @@ internal sealed class SessionClient : IDisposable
             var key = credential.KeyFor(current.Epoch.Configuration.Operator.Key) ?? credential.Keys[0];
             var envelope = delivery.SealFor(current.Epoch, key, namesEpoch: false).ToArray();
             Envelope.Stamp(envelope, ServiceClock.Local);
-            var own =
-                lanes
+            var own = lanes
                 ?? throw new SettingException(
                     $"{Directory.Location} lacks the keys of the protocol's client {Directory.Name}"
                 );
@@ -428,10 +427,8 @@ internal sealed class SessionClient : IDisposable
     {
         var statuses = await Task.WhenAll(current.Epoch.Members.Select(StatusAsync)).NoContext();
         foreach (
-            var stalled in Certificate.Collect(
-                statuses.SelectMany(facts => facts),
-                current.Epoch,
-                fact => fact.Kind == FactKind.Stalled
+            var stalled in Certificate.Collect(statuses.SelectMany(facts => facts), current.Epoch, fact =>
+                fact.Kind == FactKind.Stalled
             )
         )
         {

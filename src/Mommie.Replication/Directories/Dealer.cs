@@ -28,11 +28,8 @@ internal static class Dealer
     public static string? Create(Plan plan, string directory, bool isHosted) =>
         !HasSessions(plan) ? KeyDirectories.Create(plan, directory)
         : HasTooFewClients(plan) ? KeyDirectories.Create(plan with { ServiceFormat = ServiceFormat.Exact }, directory)
-        : KeyDirectories.CreateWith(
-            plan,
-            directory,
-            overwrite: false,
-            (named, root) => Complete(named, root, isHosted)
+        : KeyDirectories.CreateWith(plan, directory, overwrite: false, (named, root) =>
+            Complete(named, root, isHosted)
         );
 
     private static bool HasSessions(Plan plan) =>

@@ -37,9 +37,8 @@ internal sealed record Chain(Epoch First, IReadOnlyList<ChainLink> Links)
 
     /// <summary>Appends the links that follow, and ignores all others. Returns this object if none does.</summary>
     public Chain Extend(IEnumerable<ChainLink?> links) =>
-        links.Aggregate(
-            this,
-            (chain, link) => link?.Follows(chain.Head) == true ? new(First, [.. chain.Links, link]) : chain
+        links.Aggregate(this, (chain, link) =>
+            link?.Follows(chain.Head) == true ? new(First, [.. chain.Links, link]) : chain
         );
 
     public void Save(string directory) => ServiceJson.Save(Path.Combine(directory, FileName), this);

@@ -324,13 +324,11 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         return (Epoch?.Record.Phase, isSkipped) switch
         {
             (Phase.Frozen, _) => [],
-            (Phase.Sealed, _) => RunCalls(
-                batch.Calls,
-                _ =>
-                    Answer.Error(
-                        AnswerStatus.Closed,
-                        "the service has been reconfigured, and this client is too old to follow it"
-                    )
+            (Phase.Sealed, _) => RunCalls(batch.Calls, _ =>
+                Answer.Error(
+                    AnswerStatus.Closed,
+                    "the service has been reconfigured, and this client is too old to follow it"
+                )
             ),
             (_, true) => RunCalls(batch.Calls, _ => Answer.Skipped),
             _ => RunChecked(isOperator, batch.Calls, call => Execute(isOperator, batch.KnowsFormat2, call)),
@@ -385,17 +383,15 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             (CallKind.Ping, _) => Answer.Ok(),
             (CallKind.Upgrade, [var target]) => Upgrade(target),
-            (CallKind.RaiseFormat, [ServiceFormat.Exact]) => Attempt(
-                "the format stays 1",
-                () => RaiseFormat(ServiceFormat.Exact)
+            (CallKind.RaiseFormat, [ServiceFormat.Exact]) => Attempt("the format stays 1", () =>
+                RaiseFormat(ServiceFormat.Exact)
             ),
             (CallKind.RaiseFormat, [ServiceFormat.Verified]) when Epoch is not null => Attempt(
                 "the format stays 3",
                 () => RaiseFormat(ServiceFormat.Verified)
             ),
-            _ when call.RaisesToPortable && Epoch is not null => Attempt(
-                $"the format stays {Format}",
-                () => RaiseFormat(ServiceFormat.Portable, StaticTable.Decode(call.Payload[sizeof(long)..]))
+            _ when call.RaisesToPortable && Epoch is not null => Attempt($"the format stays {Format}", () =>
+                RaiseFormat(ServiceFormat.Portable, StaticTable.Decode(call.Payload[sizeof(long)..]))
             ),
             (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
             (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),

@@ -108,9 +108,8 @@ internal sealed class SessionExecutor(
         }
 
         Tick(encoded.Span);
-        var answer = Sessions.Execute(
-            envelope,
-            () => application.Run(isOperator, envelope.Calls, inner => Intercept(isOperator, envelope, inner))
+        var answer = Sessions.Execute(envelope, () =>
+            application.Run(isOperator, envelope.Calls, inner => Intercept(isOperator, envelope, inner))
         );
         if (digest is not null)
         {

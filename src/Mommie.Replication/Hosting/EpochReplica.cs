@@ -89,11 +89,8 @@ internal sealed class EpochReplica : IAsyncDisposable
         {
             if (initial?.Own.Configuration.Find(name)?.Lanes is { Count: > 0 } lanes)
             {
-                Lanes = new(
-                    directory,
-                    lanes,
-                    application.Logger,
-                    (lane, externs) => Joined(Placed(directory.OpenLane(lane, externs, application.Options)))
+                Lanes = new(directory, lanes, application.Logger, (lane, externs) =>
+                    Joined(Placed(directory.OpenLane(lane, externs, application.Options)))
                 );
                 View.Answers.Added = TickIfDue;
             }

@@ -38,9 +38,8 @@ internal static class MemberSearch
 
     // This includes the library's wrappers around the application's.
     private static bool IsStateMachine(Type type) =>
-        Array.Exists(
-            type.GetInterfaces(),
-            one => one.IsGenericType && one.GetGenericTypeDefinition() == typeof(IStateMachine<,>)
+        Array.Exists(type.GetInterfaces(), one =>
+            one.IsGenericType && one.GetGenericTypeDefinition() == typeof(IStateMachine<,>)
         );
 
     // The parts of a collection go by the name of the member that holds it.

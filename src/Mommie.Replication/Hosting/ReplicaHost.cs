@@ -95,8 +95,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
                 ? ServiceDirectory.Read(directory.Location)
                 : null;
         firstAddresses = (null, first?.Addresses ?? []);
-        Address =
-            first?.Addresses.GetValueOrDefault(Name)
+        Address = first?.Addresses.GetValueOrDefault(Name)
             ?? directory.Address
             ?? throw new SettingException($"the plan has no address for {Name}");
         try
@@ -110,9 +109,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             throw;
         }
 
-        probe = new(
-            directory.Location,
-            () => Current is null ? new($"{Name} is not a member of the service", []) : null
+        probe = new(directory.Location, () =>
+            Current is null ? new($"{Name} is not a member of the service", []) : null
         );
     }
 

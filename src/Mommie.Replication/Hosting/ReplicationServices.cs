@@ -46,13 +46,11 @@ public static class ReplicationServices
                 Host(provider).Current?.Node
                 ?? throw new SettingException($"{directory.Name} is not a member of the service");
             services
-                .AddKeyedSingleton(
-                    key,
-                    (provider, _) =>
-                        new ReplicaHost(
-                            directory,
-                            Application<TMachine, TCommand, TResult>(provider, directory.Name, options)
-                        )
+                .AddKeyedSingleton(key, (provider, _) =>
+                    new ReplicaHost(
+                        directory,
+                        Application<TMachine, TCommand, TResult>(provider, directory.Name, options)
+                    )
                 )
                 .AddKeyedSingleton(directory.Name, (provider, _) => Node(provider))
                 .AddSingleton(Node)
@@ -91,15 +89,13 @@ public static class ReplicationServices
         ReplicatedClient<TCommand, TResult> Client(IServiceProvider provider) =>
             provider.GetRequiredKeyedService<ReplicatedClient<TCommand, TResult>>(key);
         return services
-            .AddKeyedSingleton(
-                key,
-                (provider, _) =>
-                    new ReplicatedClient<TCommand, TResult>(
-                        options,
-                        provider.Logger(),
-                        provider.GetService<ICodec<TCommand>>(),
-                        provider.GetService<ICodec<TResult>>()
-                    )
+            .AddKeyedSingleton(key, (provider, _) =>
+                new ReplicatedClient<TCommand, TResult>(
+                    options,
+                    provider.Logger(),
+                    provider.GetService<ICodec<TCommand>>(),
+                    provider.GetService<ICodec<TResult>>()
+                )
             )
             .AddKeyedSingleton(options.Keys, (provider, _) => Client(provider))
             .AddSingleton(Client)

@@ -41,8 +41,7 @@ internal sealed class FrontDoor(HostLimits limits, Action<IDisposable> serve, Fu
 
     /// <exception cref="SocketException">The address is taken, or not one of this machine.</exception>
     public void Open(string address) =>
-        listener =
-            Simulated.Process?.Listen(address, (stream, head) => Dispatch(stream, stream, head))
+        listener = Simulated.Process?.Listen(address, (stream, head) => Dispatch(stream, stream, head))
             ?? new SocketListener(address, this, limits);
 
     /// <summary>Whether the first bytes of a connection suffice for <see cref="Dispatch"/>.</summary>

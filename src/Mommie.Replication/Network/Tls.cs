@@ -50,9 +50,8 @@ internal sealed class Tls : ITls
     {
         SslServerAuthenticationOptions OptionsFor(SslClientHelloInfo hello) =>
             new() { ServerCertificateContext = select(hello.ServerName).Server, AllowTlsResume = false };
-        return SecureAsync(
-            stream,
-            tls => tls.AuthenticateAsServerAsync((_, hello, _, _) => new(OptionsFor(hello)), null, cancellation)
+        return SecureAsync(stream, tls =>
+            tls.AuthenticateAsServerAsync((_, hello, _, _) => new(OptionsFor(hello)), null, cancellation)
         );
     }
 

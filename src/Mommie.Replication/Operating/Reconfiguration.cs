@@ -126,8 +126,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
     public async Task<Epoch> ProposeAsync(NextEpoch next, int format, CancellationToken cancellation)
     {
         await CurrentAsync(cancellation).NoContext();
-        var key =
-            Client.ReadCredential().KeyFor(Head.Configuration.FindOperator(Client.Directory.Name)?.Key)
+        var key = Client.ReadCredential().KeyFor(Head.Configuration.FindOperator(Client.Directory.Name)?.Key)
             ?? throw ReconfigurationException.Overtaken();
         var plan = next.Plan with { Epoch = "", ServiceFormat = format, Backup = null, Revision = null };
         plan = plan with { DeploymentHash = PlanText.HashOf(plan) };
@@ -136,9 +135,8 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
             .NoContext();
 
         // The protocol needs public keys for a vacant seat too. Their secrets are dropped here.
-        var all = next.Members.Zip(
-            cards,
-            (member, card) => card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card
+        var all = next.Members.Zip(cards, (member, card) =>
+            card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card
         );
         var blueprint = ServiceJson.Write(
             new Blueprint(
@@ -158,9 +156,8 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
             MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(cards.Length),
             Members =
             [
-                .. next.Members.Zip(
-                    cards,
-                    (m, card) => new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes)
+                .. next.Members.Zip(cards, (m, card) =>
+                    new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes)
                 ),
             ],
             Operator = next.Operators[0],

@@ -66,9 +66,8 @@ internal sealed record CallerRegistry(
     public CallerRegistry Ordered(IReadOnlyList<Caller> callers) =>
         With(callers).Pruned() with
         {
-            Revoked = callers.Aggregate(
-                Revoked,
-                (names, caller) => caller.IsRevocation ? names.Add(caller.Name) : names.Remove(caller.Name)
+            Revoked = callers.Aggregate(Revoked, (names, caller) =>
+                caller.IsRevocation ? names.Add(caller.Name) : names.Remove(caller.Name)
             ),
         };
 
@@ -104,9 +103,8 @@ internal sealed record CallerRegistry(
         ImmutableSortedDictionary<string, byte[]> keys,
         IEnumerable<Caller> callers
     ) =>
-        callers.Aggregate(
-            keys,
-            (all, caller) => caller.Key is null ? all.Remove(caller.Name) : all.SetItem(caller.Name, caller.Key)
+        callers.Aggregate(keys, (all, caller) =>
+            caller.Key is null ? all.Remove(caller.Name) : all.SetItem(caller.Name, caller.Key)
         );
 
     private static ImmutableSortedDictionary<string, byte[]> Prune(ImmutableSortedDictionary<string, byte[]> keys) =>

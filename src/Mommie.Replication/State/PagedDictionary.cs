@@ -224,9 +224,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         if (MayChange(keys, migration) || MayChange(values, migration))
         {
             using var scope = migration.Enter();
-            Rewrite(
-                pages,
-                entry => new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration))
+            Rewrite(pages, entry =>
+                new(Reencode(keys, entry.Key, migration), Reencode(values, entry.Value, migration))
             );
         }
     }

@@ -86,18 +86,15 @@ internal sealed class AttestationHost
     /// helps: a batch may never be retransmitted in the same composition.
     /// </summary>
     public void AskLater(Link link, UnattestedMessage message, int lackedBefore = int.MaxValue) =>
-        loop.After(
-            DelayedReceipts.MaxDelay,
-            () =>
+        loop.After(DelayedReceipts.MaxDelay, () =>
+        {
+            if (message.Awaited.Count > 0 && message.Awaited.Count < lackedBefore)
             {
-                if (message.Awaited.Count > 0 && message.Awaited.Count < lackedBefore)
-                {
-                    Reattesting.Ask(link, message);
-                    AskLater(link, message, message.Awaited.Count);
-                    loop.Ready(node);
-                }
+                Reattesting.Ask(link, message);
+                AskLater(link, message, message.Awaited.Count);
+                loop.Ready(node);
             }
-        );
+        });
 
     /// <summary>Opens again the messages that are attested by now, and publishes what the node has to attest.</summary>
     /// <param name="open">Opens a message, and tells whether that is in time to acknowledge it.</param>

@@ -69,16 +69,12 @@ internal sealed class AttestationLog(NodeSetup setup, Attestations attestations,
     }
 
     /// <inheritdoc/>
-    public void Save(SnapshotWriter writer) =>
-        writer.List(
-            attestations.Tickets.ToList(),
-            each =>
-            {
-                writer.Number(each.Attester);
-                writer.Bytes(Convert.FromHexString(each.Name));
-                writer.Bytes(each.Ticket);
-            }
-        );
+    public void Save(SnapshotWriter writer) => writer.List(attestations.Tickets.ToList(), each =>
+        {
+            writer.Number(each.Attester);
+            writer.Bytes(Convert.FromHexString(each.Name));
+            writer.Bytes(each.Ticket);
+        });
 
     /// <inheritdoc/>
     public void Load(SnapshotReader reader)

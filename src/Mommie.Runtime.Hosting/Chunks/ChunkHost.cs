@@ -356,17 +356,14 @@ internal sealed class ChunkHost : IDisposable
         }
 
         isTicking = true;
-        loop.After(
-            TickTime,
-            () =>
-            {
-                waiting.Evict(IsStale);
-                fetcher.Sweep(waiting.Awaits);
-                fetcher.Request();
-                isTicking = false;
-                Tick();
-            }
-        );
+        loop.After(TickTime, () =>
+        {
+            waiting.Evict(IsStale);
+            fetcher.Sweep(waiting.Awaits);
+            fetcher.Request();
+            isTicking = false;
+            Tick();
+        });
     }
 
     // A sender retransmits every few seconds until it retires the statement.

@@ -155,8 +155,7 @@ internal sealed class Handshake(
         }
 
         var sender = new Principal(other.Sender);
-        var difference =
-            mine.Difference(other)
+        var difference = mine.Difference(other)
             ?? (
                 mine.Receiver.Length > 0 && mine.Receiver != other.Sender
                     ? $"the node at this address is not {mine.Receiver}"

@@ -54,8 +54,7 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
         var me = principals.FindIndex(p => p.Name == setup.Self.Name);
         if (setup.Socket is not null || principals[me].Address is not null)
         {
-            var acceptor =
-                setup.Acceptor
+            var acceptor = setup.Acceptor
                 ?? new SocketAcceptor(
                     setup.Socket ?? Transport.Listen(principals[me].Address!),
                     setup.Limits.UnauthenticatedConnections

@@ -314,14 +314,11 @@ internal sealed class Journal
         var watched = live.Values.Where(p => p.Unwatched == 0).OrderBy(p => p.Number).ToList();
         if (watched.Count > 0)
         {
-            writer.List(
-                watched,
-                publication =>
-                {
-                    writer.Statement(publication.Statement);
-                    writer.Flag(publication.HasEnded);
-                }
-            );
+            writer.List(watched, publication =>
+            {
+                writer.Statement(publication.Statement);
+                writer.Flag(publication.HasEnded);
+            });
         }
     }
 

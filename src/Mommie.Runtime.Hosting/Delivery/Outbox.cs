@@ -500,11 +500,8 @@ internal sealed partial class Outbox(
     private bool CanSplit(Publication publication) => publication.Citing.Count > 0 && !citations.Has(publication);
 
     private bool ReachesAnother(Publication publication) =>
-        Array.Exists(
-            publication.Verifiers,
-            other =>
-                other is { Link: not null, IsFarBehind: false }
-                && publication.Statement.Verifiers.Contains(other.Verifier)
+        Array.Exists(publication.Verifiers, other =>
+            other is { Link: not null, IsFarBehind: false } && publication.Statement.Verifiers.Contains(other.Verifier)
         );
 
     private void Finish(Publication publication)

@@ -133,16 +133,12 @@ internal sealed class Outbound(INodeHost node, GroupCommit commit) : INodeHost
         Emitted = undelivered.Count;
     }
 
-    public void SaveEffects(SnapshotWriter writer) =>
-        writer.List(
-            pending,
-            effect =>
-            {
-                writer.Number((int)effect.Kind);
-                writer.Statement(effect.Statement);
-                writer.StatementList(effect.Citing);
-            }
-        );
+    public void SaveEffects(SnapshotWriter writer) => writer.List(pending, effect =>
+        {
+            writer.Number((int)effect.Kind);
+            writer.Statement(effect.Statement);
+            writer.StatementList(effect.Citing);
+        });
 
     /// <summary>Carries out the effects that waited for the disk when a snapshot was taken. Their causes are durable with it.</summary>
     public void LoadEffects(SnapshotReader reader, Principal me)

@@ -42,48 +42,27 @@ internal sealed class NodeGauges
             null,
             "Revision of the running plan"
         );
-        Gauge(
-            "mommie.progress",
-            null,
-            "Term, view and last applied position",
-            f => f.Progress.Select(v => Tagged(v.Value, "variable", v.Key))
+        Gauge("mommie.progress", null, "Term, view and last applied position", f =>
+            f.Progress.Select(v => Tagged(v.Value, "variable", v.Key))
         );
-        Gauge(
-            "mommie.leader",
-            null,
-            "1, labelled with the current leader as this replica sees it",
-            f => f.Leader is null ? [] : [Tagged(1, "leader", f.Leader)]
+        Gauge("mommie.leader", null, "1, labelled with the current leader as this replica sees it", f =>
+            f.Leader is null ? [] : [Tagged(1, "leader", f.Leader)]
         );
         Gauge("mommie.log.flush.age", "s", "Age of the write-ahead log flush in progress", f => [new(f.FlushSeconds)]);
-        Gauge(
-            "mommie.peer.connected",
-            null,
-            "1 if the peer is connected",
-            f => Servers(f, peer => peer.IsConnected ? 1 : 0)
+        Gauge("mommie.peer.connected", null, "1 if the peer is connected", f =>
+            Servers(f, peer => peer.IsConnected ? 1 : 0)
         );
-        Gauge(
-            "mommie.peer.pending",
-            "{statement}",
-            "Statements that the peer has not acknowledged",
-            f => Servers(f, peer => peer.Pending)
+        Gauge("mommie.peer.pending", "{statement}", "Statements that the peer has not acknowledged", f =>
+            Servers(f, peer => peer.Pending)
         );
-        Gauge(
-            "mommie.peer.lag",
-            "s",
-            "Age of the oldest unacknowledged statement",
-            f => Servers(f, peer => peer.LagSeconds)
+        Gauge("mommie.peer.lag", "s", "Age of the oldest unacknowledged statement", f =>
+            Servers(f, peer => peer.LagSeconds)
         );
-        Gauge(
-            "mommie.quota.used",
-            "By",
-            "Bytes used of the fullest statement quota",
-            f => [new(f.QuotaUsed.Values.DefaultIfEmpty().Max())]
+        Gauge("mommie.quota.used", "By", "Bytes used of the fullest statement quota", f =>
+            [new(f.QuotaUsed.Values.DefaultIfEmpty().Max())]
         );
-        Gauge(
-            "mommie.quota.utilization",
-            null,
-            "Utilization of the fullest quota, from 0 to 1",
-            f => [new(f.Quotas().Select(q => q.Share()).DefaultIfEmpty().Max())]
+        Gauge("mommie.quota.utilization", null, "Utilization of the fullest quota, from 0 to 1", f =>
+            [new(f.Quotas().Select(q => q.Share()).DefaultIfEmpty().Max())]
         );
         Gauge("mommie.quota.limit", "By", "Statement quota of each issuer", f => [new(f.QuotaBytes)]);
 

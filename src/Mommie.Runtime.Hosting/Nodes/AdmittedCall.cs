@@ -10,10 +10,9 @@ internal readonly record struct AdmittedCall(NodeCall Call, ReadOnlyMemory<byte>
     /// <exception cref="CallRefusedException">It is not valid.</exception>
     public static AdmittedCall Of(NodeCall call, INodeCore core, NodeSetup setup)
     {
-        var input =
-            setup
-                .Program.Roles.FirstOrDefault(r => r.Name == core.Role)
-                ?.Inputs.FirstOrDefault(i => i.Name == call.Port)
+        var input = setup
+            .Program.Roles.FirstOrDefault(r => r.Name == core.Role)
+            ?.Inputs.FirstOrDefault(i => i.Name == call.Port)
             ?? throw Refused($"{core.Role} has no such INPUT");
         if (input.Parameters.Count != call.Arguments?.Count)
         {

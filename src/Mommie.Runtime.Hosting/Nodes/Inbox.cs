@@ -180,8 +180,7 @@ internal sealed class Inbox(
             opened.Clear();
             answers.Clear();
             admission = null;
-            var (refusal, isAttested) =
-                attesting?.Open(peer, channel, content, opened)
+            var (refusal, isAttested) = attesting?.Open(peer, channel, content, opened)
                 ?? (NotaryRefusal.Open(setup.Notary, content, channel, opened), false);
             if (refusal is var (cause, reason))
             {

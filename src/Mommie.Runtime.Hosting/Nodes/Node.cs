@@ -237,19 +237,16 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
         {
             isWriteTimed = true;
             var flushes = Counters.Flushes;
-            loop.After(
-                setup.Limits.AcknowledgementTime,
-                () =>
+            loop.After(setup.Limits.AcknowledgementTime, () =>
+            {
+                isWriteTimed = false;
+                if (flushes == Counters.Flushes)
                 {
-                    isWriteTimed = false;
-                    if (flushes == Counters.Flushes)
-                    {
-                        durable.Hurry();
-                    }
-
-                    loop.Ready(this);
+                    durable.Hurry();
                 }
-            );
+
+                loop.Ready(this);
+            });
         }
     }
 

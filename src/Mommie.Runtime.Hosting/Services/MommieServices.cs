@@ -26,9 +26,8 @@ public static class MommieServices
         Func<IServiceProvider, object>? application = null
     )
         where TProgram : NodeProgram, new() =>
-        services.AddMommieNode(
-            options.Self,
-            provider => NodeSetup.Open(new TProgram(), options, application?.Invoke(provider))
+        services.AddMommieNode(options.Self, provider =>
+            NodeSetup.Open(new TProgram(), options, application?.Invoke(provider))
         );
 
     /// <summary>Runs a node whose parts the application puts together itself.</summary>

@@ -37,12 +37,10 @@ public sealed class KeySet
     /// of the time.
     /// </summary>
     internal static KeySet Simulate(Plan plan) =>
-        Create(
-            plan,
-            mechanism =>
-                mechanism.Keys == PlanKeys.Issuer
-                    ? new KeyMaterial([], []) { Simulated = RandomNumberGenerator.GetBytes(SimulatedKey.Size) }
-                    : mechanism.NewKey()
+        Create(plan, mechanism =>
+            mechanism.Keys == PlanKeys.Issuer
+                ? new KeyMaterial([], []) { Simulated = RandomNumberGenerator.GetBytes(SimulatedKey.Size) }
+                : mechanism.NewKey()
         );
 
     /// <summary>What one principal holds.</summary>

@@ -68,12 +68,10 @@ internal sealed class HandshakeRules
         !rule.IsConnectionKey && rule.Provers[prover] && (rule.Checkers is null || rule.Checkers == checkers);
 
     private Rule? RuleFor(int prover, int checker) =>
-        Array.Find(
-            rules,
-            rule =>
-                rule.Provers[prover]
-                && rule.Checkers?[checker] != false
-                && !(rule.IsConnectionKey && IsServedByChannel(rule, prover, checker))
+        Array.Find(rules, rule =>
+            rule.Provers[prover]
+            && rule.Checkers?[checker] != false
+            && !(rule.IsConnectionKey && IsServedByChannel(rule, prover, checker))
         );
 
     // TLS authenticates both ends of a handshake. But an issuer needs a key anyway, to answer for citations that are relayed.

@@ -30,10 +30,8 @@ internal static class TrustTable
     {
         return
         [
-            .. Entries(
-                TrustPurpose.Handshake,
-                TrustDirection.Forward,
-                m => m.Keys is not (PlanKeys.Channel or PlanKeys.Attested)
+            .. Entries(TrustPurpose.Handshake, TrustDirection.Forward, m =>
+                m.Keys is not (PlanKeys.Channel or PlanKeys.Attested)
             ),
             .. Entries(TrustPurpose.Handshake, TrustDirection.Backward, m => m.Keys is PlanKeys.Pair or PlanKeys.Group),
             .. Entries(
@@ -42,10 +40,8 @@ internal static class TrustTable
                 m => m.Keys is PlanKeys.Issuer,
                 inBothSections: true
             ),
-            .. Entries(
-                TrustPurpose.Evidence,
-                TrustDirection.Forward,
-                m => m.Keys is PlanKeys.Group or PlanKeys.Issuer or PlanKeys.Attested
+            .. Entries(TrustPurpose.Evidence, TrustDirection.Forward, m =>
+                m.Keys is PlanKeys.Group or PlanKeys.Issuer or PlanKeys.Attested
             ),
             .. Entries(
                 TrustPurpose.Echo,

@@ -110,8 +110,7 @@ internal sealed class Authenticator : IDisposable
     /// <exception cref="InvalidOperationException">The node has no such key.</exception>
     public void Make(int scheme, TokenKind kind, int receiver, ReadOnlySpan<byte> text, Span<byte> token)
     {
-        var key =
-            KeyFor(scheme, me, receiver)
+        var key = KeyFor(scheme, me, receiver)
             ?? throw new InvalidOperationException(
                 $"{principals[me]} has no {schemes[scheme].Mechanism.Name} key for {principals[receiver]}"
             );

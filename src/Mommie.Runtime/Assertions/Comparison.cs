@@ -86,8 +86,7 @@ internal static class Comparison
         foreach (var lost in missing)
         {
             // The nearest extra statement, if any, is most likely what was meant.
-            var instead =
-                extra.Find(e => e.What.Record.Equals(lost.What.Record))
+            var instead = extra.Find(e => e.What.Record.Equals(lost.What.Record))
                 ?? extra.Find(e => e.What.Record.RecordName == lost.What.Record.RecordName);
             if (instead is not null)
             {

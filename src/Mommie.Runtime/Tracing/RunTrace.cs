@@ -67,11 +67,8 @@ public sealed class RunTrace : ITraceSink, IDisposable
         {
             if (nodes.Contains(node))
             {
-                Add(
-                    "deliver",
-                    node,
-                    (statement.Record as IMessage)?.LinkName ?? "",
-                    json => lines.WriteStatements(json, "used", [statement])
+                Add("deliver", node, (statement.Record as IMessage)?.LinkName ?? "", json =>
+                    lines.WriteStatements(json, "used", [statement])
                 );
             }
         }

@@ -77,19 +77,14 @@ internal sealed class TraceLines(Func<object?, string> text)
             }
 
             json.WriteEndObject();
-            WriteList(
-                json,
-                "initial",
-                initial,
-                (j, variable) =>
-                {
-                    j.WriteStartObject();
-                    j.WriteString("node", variable.Node.Name);
-                    j.WriteString("name", variable.Name);
-                    WriteValue(j, "value", variable.Value);
-                    j.WriteEndObject();
-                }
-            );
+            WriteList(json, "initial", initial, (j, variable) =>
+            {
+                j.WriteStartObject();
+                j.WriteString("node", variable.Node.Name);
+                j.WriteString("name", variable.Name);
+                WriteValue(j, "value", variable.Value);
+                j.WriteEndObject();
+            });
         });
 
     /// <summary>The line of a step.</summary>
@@ -124,18 +119,13 @@ internal sealed class TraceLines(Func<object?, string> text)
     /// <summary>What a transition did; <paramref name="published"/> collects the statements that the trace has shown.</summary>
     internal void WriteFiring(Utf8JsonWriter json, NodeFiring firing, HashSet<Statement> published)
     {
-        WriteList(
-            json,
-            "bindings",
-            firing.Bindings,
-            (j, binding) =>
-            {
-                j.WriteStartObject();
-                j.WriteString("name", binding.Name);
-                WriteValue(j, "value", binding.Value);
-                j.WriteEndObject();
-            }
-        );
+        WriteList(json, "bindings", firing.Bindings, (j, binding) =>
+        {
+            j.WriteStartObject();
+            j.WriteString("name", binding.Name);
+            WriteValue(j, "value", binding.Value);
+            j.WriteEndObject();
+        });
         WriteList(
             json,
             "changed",
@@ -158,40 +148,28 @@ internal sealed class TraceLines(Func<object?, string> text)
 
     /// <summary>Statements, as they were published.</summary>
     internal void WriteStatements(Utf8JsonWriter json, string name, IEnumerable<Statement> statements) =>
-        WriteList(
-            json,
-            name,
-            statements,
-            (j, statement) =>
-            {
-                j.WriteStartObject();
-                j.WriteString("issuer", statement.Issuer.Name);
-                WriteList(j, "verifiers", statement.Verifiers, static (names, p) => names.WriteStringValue(p.Name));
-                var auditors = statement.Auditors.IsAnyone
-                    ? ["ANYONE"]
-                    : statement.Auditors.Members.Select(p => p.Name);
-                WriteList(j, "auditors", auditors, static (names, auditor) => names.WriteStringValue(auditor));
-                j.WriteString("record", statement.Record.RecordName);
-                WriteValue(j, "value", statement.Record);
-                j.WriteEndObject();
-            }
-        );
+        WriteList(json, name, statements, (j, statement) =>
+        {
+            j.WriteStartObject();
+            j.WriteString("issuer", statement.Issuer.Name);
+            WriteList(j, "verifiers", statement.Verifiers, static (names, p) => names.WriteStringValue(p.Name));
+            var auditors = statement.Auditors.IsAnyone ? ["ANYONE"] : statement.Auditors.Members.Select(p => p.Name);
+            WriteList(j, "auditors", auditors, static (names, auditor) => names.WriteStringValue(auditor));
+            j.WriteString("record", statement.Record.RecordName);
+            WriteValue(j, "value", statement.Record);
+            j.WriteEndObject();
+        });
 
     /// <summary>What the application answered.</summary>
     internal void WriteAnswers(Utf8JsonWriter json, IEnumerable<ExternCall> answers) =>
-        WriteList(
-            json,
-            "answers",
-            answers,
-            (j, answer) =>
-            {
-                j.WriteStartObject();
-                j.WriteString("call", answer.Name);
-                WriteValues(j, "arguments", answer.Arguments);
-                WriteValue(j, "value", answer.Result);
-                j.WriteEndObject();
-            }
-        );
+        WriteList(json, "answers", answers, (j, answer) =>
+        {
+            j.WriteStartObject();
+            j.WriteString("call", answer.Name);
+            WriteValues(j, "arguments", answer.Arguments);
+            WriteValue(j, "value", answer.Result);
+            j.WriteEndObject();
+        });
 
     /// <summary>A list of values.</summary>
     internal void WriteValues(Utf8JsonWriter json, string name, IEnumerable<object?> values) =>
@@ -201,33 +179,23 @@ internal sealed class TraceLines(Func<object?, string> text)
     {
         json.WriteString("programHash", cluster.ProgramHash);
         json.WriteString("epoch", cluster.Epoch);
-        WriteList(
-            json,
-            "principals",
-            cluster.Roles,
-            static (j, role) =>
-            {
-                j.WriteStartObject();
-                j.WriteString("role", role.Name);
-                WriteList(j, "members", role.Members, static (names, p) => names.WriteStringValue(p.Name));
-                j.WriteEndObject();
-            }
-        );
+        WriteList(json, "principals", cluster.Roles, static (j, role) =>
+        {
+            j.WriteStartObject();
+            j.WriteString("role", role.Name);
+            WriteList(j, "members", role.Members, static (names, p) => names.WriteStringValue(p.Name));
+            j.WriteEndObject();
+        });
     }
 
     private void WriteCalls(Utf8JsonWriter json, string name, IEnumerable<NodeCall> calls) =>
-        WriteList(
-            json,
-            name,
-            calls,
-            (j, call) =>
-            {
-                j.WriteStartObject();
-                j.WriteString("name", call.Port);
-                WriteValues(j, "arguments", call.Arguments);
-                j.WriteEndObject();
-            }
-        );
+        WriteList(json, name, calls, (j, call) =>
+        {
+            j.WriteStartObject();
+            j.WriteString("name", call.Port);
+            WriteValues(j, "arguments", call.Arguments);
+            j.WriteEndObject();
+        });
 
     private void WriteValue(Utf8JsonWriter json, string name, object? value)
     {

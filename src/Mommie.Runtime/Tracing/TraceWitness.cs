@@ -31,24 +31,19 @@ public abstract class TraceWitness : INodeWitness
                 Begin([.. firing.Before.Select(v => (firing.Node, v.Name, v.Value))]);
             }
 
-            Add(
-                isInit ? "init" : "transition",
-                firing.Node,
-                firing.Transition,
-                json =>
+            Add(isInit ? "init" : "transition", firing.Node, firing.Transition, json =>
+            {
+                if (TakeAnswers() is { Count: > 0 } answers)
                 {
-                    if (TakeAnswers() is { Count: > 0 } answers)
-                    {
-                        Lines.WriteAnswers(json, answers);
-                    }
-
-                    Lines.WriteFiring(json, firing, published);
-                    if (taken.Remove(firing.Node, out var message))
-                    {
-                        Lines.WriteStatements(json, "used", [message]);
-                    }
+                    Lines.WriteAnswers(json, answers);
                 }
-            );
+
+                Lines.WriteFiring(json, firing, published);
+                if (taken.Remove(firing.Node, out var message))
+                {
+                    Lines.WriteStatements(json, "used", [message]);
+                }
+            });
         }
     }
 
@@ -64,11 +59,8 @@ public abstract class TraceWitness : INodeWitness
             }
         }
 
-        Add(
-            "deliver",
-            node,
-            (statement.Record as IMessage)?.LinkName ?? "",
-            json => Lines.WriteStatements(json, "used", [statement])
+        Add("deliver", node, (statement.Record as IMessage)?.LinkName ?? "", json =>
+            Lines.WriteStatements(json, "used", [statement])
         );
     }
 

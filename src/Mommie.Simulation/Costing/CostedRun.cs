@@ -103,8 +103,7 @@ internal sealed class CostedRun : IDisposable
 
         foreach (var step in script)
         {
-            var node =
-                nodes.GetValueOrDefault(step.Principal)
+            var node = nodes.GetValueOrDefault(step.Principal)
                 ?? throw new WorkloadException($"there is no principal {step.Principal}", isBadCall: true);
             if (step.Action == ScriptAction.Call)
             {

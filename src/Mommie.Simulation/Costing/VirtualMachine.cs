@@ -29,15 +29,12 @@ internal sealed class VirtualMachine(Prices prices)
             idleCores--;
             var cost = process.Iterate();
             Usage.Cpu += cost;
-            Scheduler.After(
-                TimeSpan.FromMicroseconds(Math.Max(cost, 1)),
-                () =>
-                {
-                    idleCores++;
-                    process.Finish();
-                    Dispatch();
-                }
-            );
+            Scheduler.After(TimeSpan.FromMicroseconds(Math.Max(cost, 1)), () =>
+            {
+                idleCores++;
+                process.Finish();
+                Dispatch();
+            });
         }
     }
 }

@@ -146,14 +146,11 @@ internal sealed class Intruder : IDisposable
     {
         if (known.Count > 0 && left-- > 0)
         {
-            scheduler.After(
-                dice.Between(ShortestPause, LongestPause),
-                () =>
-                {
-                    Attack();
-                    Later();
-                }
-            );
+            scheduler.After(dice.Between(ShortestPause, LongestPause), () =>
+            {
+                Attack();
+                Later();
+            });
         }
     }
 

@@ -113,8 +113,7 @@ internal sealed class HistoryMonitor(Func<object> initial)
     /// </summary>
     private void Dismiss(Principal node, NodeCall output, Dismissal dismissal)
     {
-        var call =
-            Open(node, output.Arguments.ElementAtOrDefault(dismissal.Key))
+        var call = Open(node, output.Arguments.ElementAtOrDefault(dismissal.Key))
             ?? throw new SpecificationException($"{node} emits {output}, which ends no open call");
         if (!dismissal.IsRefusal)
         {

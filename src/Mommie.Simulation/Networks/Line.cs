@@ -111,9 +111,8 @@ internal sealed class Line
     internal void Closed(SimulatedLink end)
     {
         scheduler.At(scheduler.Now, () => Tell(end));
-        scheduler.At(
-            Later(scheduler.Now + latency, blockedUntil),
-            () => end.Other!.Close("the other end has closed the connection")
+        scheduler.At(Later(scheduler.Now + latency, blockedUntil), () =>
+            end.Other!.Close("the other end has closed the connection")
         );
     }
 

@@ -60,25 +60,18 @@ internal sealed class Shadow
             ((NodeCore)inner).Witness = new StableWatch(restartable.StableVariables, NoteFiring);
         }
 
-        return node = new TapedCore(
-            inner,
-            happening =>
-            {
-                var kept = happening.Statement is { } statement ? statements.Deliver(core.Me, statement) : [];
-                if (isLive)
-                {
-                    // The node's readings skip the time that it was down. The shadow's do not, so a recovered node agrees with it
-                    // only if it has waited for its DEADLINEs.
-                    var input = happening.Reading is null ? happening : happening with { Reading = clock() };
-                    waiting.Add(new(input, own.Effects = [], kept));
-                    believedAtSave = happening.Rebuilds ? statements.BelievedBy(core.Me) : believedAtSave;
-                }
-            }
-        )
+        return node = new TapedCore(inner, happening =>
         {
-            Ran = PlayAhead,
-            Quotas = statements.Quotas,
-        };
+            var kept = happening.Statement is { } statement ? statements.Deliver(core.Me, statement) : [];
+            if (isLive)
+            {
+                // The node's readings skip the time that it was down. The shadow's do not, so a recovered node agrees with it
+                // only if it has waited for its DEADLINEs.
+                var input = happening.Reading is null ? happening : happening with { Reading = clock() };
+                waiting.Add(new(input, own.Effects = [], kept));
+                believedAtSave = happening.Rebuilds ? statements.BelievedBy(core.Me) : believedAtSave;
+            }
+        }) { Ran = PlayAhead, Quotas = statements.Quotas };
     }
 
     /// <summary>All that the node was given is on its way to the disk.</summary>

@@ -128,16 +128,13 @@ internal sealed class Caller
             due += pause * dice.Share();
             foreach (var seat in seats.Where(s => s.Me.Name == principal))
             {
-                scheduler.At(
-                    due,
-                    () =>
+                scheduler.At(due, () =>
+                {
+                    if (!seat.Loop.IsStopped && seat.Node.Parse(text, out _) is { } call)
                     {
-                        if (!seat.Loop.IsStopped && seat.Node.Parse(text, out _) is { } call)
-                        {
-                            Submit(seat, call);
-                        }
+                        Submit(seat, call);
                     }
-                );
+                });
             }
         }
     }

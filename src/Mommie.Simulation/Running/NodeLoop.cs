@@ -26,31 +26,24 @@ internal sealed class NodeLoop(Scheduler scheduler, Dice dice, Action turned) : 
         }
 
         member.IsReady = true;
-        At(
-            Now + (Pace * (0.5 + dice.Share())),
-            () =>
-            {
-                member.IsReady = false;
-                member.Turn();
-                turned();
-            }
-        );
+        At(Now + (Pace * (0.5 + dice.Share())), () =>
+        {
+            member.IsReady = false;
+            member.Turn();
+            turned();
+        });
     }
 
     /// <inheritdoc/>
-    public void At(TimeSpan due, Action action) =>
-        scheduler.At(
-            due,
-            () =>
+    public void At(TimeSpan due, Action action) => scheduler.At(due, () =>
+        {
+            if (Now < PausedUntil)
             {
-                if (Now < PausedUntil)
-                {
-                    At(PausedUntil, action);
-                }
-                else if (!IsStopped)
-                {
-                    action();
-                }
+                At(PausedUntil, action);
             }
-        );
+            else if (!IsStopped)
+            {
+                action();
+            }
+        });
 }

@@ -548,15 +548,12 @@ internal sealed class SimulatedRun
         for (var face = 0; face < faces; face++)
         {
             var own = dice.Other(face);
-            var program = new SimulatedProgram(
-                Program,
-                (create, host) =>
-                {
-                    host = meddles ? new WideningHost(host, [.. system.Everybody], own.Other(300)) : host;
-                    host = hasTinyQuotas ? new FloodingHost(host, lies, [.. system.Everybody], own.Other(301)) : host;
-                    return new LyingCore(create(host), host, lies, own);
-                }
-            );
+            var program = new SimulatedProgram(Program, (create, host) =>
+            {
+                host = meddles ? new WideningHost(host, [.. system.Everybody], own.Other(300)) : host;
+                host = hasTinyQuotas ? new FloodingHost(host, lies, [.. system.Everybody], own.Other(301)) : host;
+                return new LyingCore(create(host), host, lies, own);
+            });
             var notary = new Notary(system.Plan, system.Program.RecordTypes, me.Name, system.Keys.Of(me.Name));
             var seat = Place(
                 _ => SetupOf(me, program, new LyingNotary(notary, lies), knowsAllContent: true),

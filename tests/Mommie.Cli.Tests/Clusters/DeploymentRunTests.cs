@@ -28,11 +28,8 @@ public sealed partial class DeploymentRunTests
     [Long]
     [Campaign(Campaigns.Commands)]
     public void A_proved_deployment_runs() =>
-        Seeded.Sample(
-            Proved,
-            count: 3,
-            Run,
-            fits: deployment => !deployment.EndsWith("/large", StringComparison.Ordinal) || Seeded.HasMinutes(2)
+        Seeded.Sample(Proved, count: 3, Run, fits: deployment =>
+            !deployment.EndsWith("/large", StringComparison.Ordinal) || Seeded.HasMinutes(2)
         );
 
     private static void Run(string deployment)

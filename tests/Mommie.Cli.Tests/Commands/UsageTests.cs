@@ -18,9 +18,8 @@ public sealed class UsageTests
         var command = CommandLine.Root(new Session(new Terminal())).Subcommands.Single(c => c.Name == verb);
         Assert.NotEmpty(command.Description!);
         Assert.All(command.Options, option => Assert.False(string.IsNullOrEmpty(option.Description), option.Name));
-        Assert.All(
-            command.Arguments,
-            argument => Assert.False(string.IsNullOrEmpty(argument.Description), argument.Name)
+        Assert.All(command.Arguments, argument =>
+            Assert.False(string.IsNullOrEmpty(argument.Description), argument.Name)
         );
         Assert.All(command.Options, option => Assert.Contains(option.Name, help.Output));
     }

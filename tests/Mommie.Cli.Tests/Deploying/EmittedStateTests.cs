@@ -76,9 +76,8 @@ public sealed class EmittedStateTests : IDisposable
         var keys = scratch.PathOf("keys");
         Assert.Equal(ExitCode.Ok, Tool.Run(["keys", .. Inputs, "-o", keys]).Code);
         scratch.Write("keys/s3/started", "");
-        var warning = Assert.Single(
-            Emit("kubernetes", "--keys", keys).Split('\n'),
-            line => line.Contains("warning MOM8015")
+        var warning = Assert.Single(Emit("kubernetes", "--keys", keys).Split('\n'), line =>
+            line.Contains("warning MOM8015")
         );
         Assert.Contains("s3 has already run", warning);
     }

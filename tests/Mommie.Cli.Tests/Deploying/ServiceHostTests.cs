@@ -32,9 +32,8 @@ public sealed class ServiceHostTests : IDisposable
             $"{Host} --keys /var/lib/mommie --replica r1 --urls http://[::]:8080 --listen [::]:7100 --monitor [::]:9464",
             string.Join(' ', container.Command.Concat(container.Args))
         );
-        Assert.All(
-            container.VolumeMounts.Concat(pod.InitContainers[0].VolumeMounts),
-            mount => Assert.Contains(mount.Name, pod.Volumes.Select(v => v.Name).Append("state"))
+        Assert.All(container.VolumeMounts.Concat(pod.InitContainers[0].VolumeMounts), mount =>
+            Assert.Contains(mount.Name, pod.Volumes.Select(v => v.Name).Append("state"))
         );
 
         var archive = Load("keys.yaml").OfType<V1Secret>().First().Data["keys.tar"];

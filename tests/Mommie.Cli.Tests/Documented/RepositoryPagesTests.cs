@@ -52,13 +52,11 @@ public sealed partial class RepositoryPagesTests
 
     [Fact]
     public void Each_release_names_its_date_and_commit() =>
-        Assert.All(
-            Release().Matches(Changelog),
-            release =>
-                Assert.Matches(
-                    @"\A\nReleased on \d{4}-\d\d-\d\d, from commit `[0-9a-f]{8,}`\.\n",
-                    release.Groups["text"].Value
-                )
+        Assert.All(Release().Matches(Changelog), release =>
+            Assert.Matches(
+                @"\A\nReleased on \d{4}-\d\d-\d\d, from commit `[0-9a-f]{8,}`\.\n",
+                release.Groups["text"].Value
+            )
         );
 
     [Fact]

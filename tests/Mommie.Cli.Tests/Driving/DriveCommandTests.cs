@@ -270,9 +270,8 @@ public sealed class DriveCommandTests : IDisposable
         var init = JsonElement.Parse(File.ReadAllText(place.PathOf("init"))).GetProperty("body");
         Assert.Equal(Fields("init"), init.EnumerateObject().Select(field => field.Name));
         Assert.Contains($"none of {Mommie.Tooling.Words.List(Fields("done"))}\n", refusal);
-        Assert.All(
-            [.. Fields("init"), .. Fields("done")],
-            field => Assert.Contains($"`{field}`", Read("docs/driving.md"))
+        Assert.All([.. Fields("init"), .. Fields("done")], field =>
+            Assert.Contains($"`{field}`", Read("docs/driving.md"))
         );
     }
 

@@ -56,9 +56,8 @@ public sealed class DriveFuzzTests
                 ShrinkRuns = 2,
                 StepsShown = 5,
             };
-            var report = Guarded(
-                seed,
-                () => Drive(Terms, Start, options, _ => seed % 2 == 0, seed % 3 == 0 ? map : null)
+            var report = Guarded(seed, () =>
+                Drive(Terms, Start, options, _ => seed % 2 == 0, seed % 3 == 0 ? map : null)
             );
             Assert.True(report.Code == ExitCode.Ok || report.Diagnostics.Count > 0, $"seed {seed}: no diagnostic");
             codes.UnionWith(report.Diagnostics.Select(d => d.Code));

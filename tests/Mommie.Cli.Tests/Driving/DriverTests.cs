@@ -110,9 +110,8 @@ public sealed class DriverTests
 
         // The header and the starts of three nodes come before the first move.
         var refused = report.Diagnostics[0].Span.StartLine - 4;
-        Assert.Contains(
-            new DriveSummary(report, null, null, null).Lines,
-            line => line.StartsWith($"{refused, 4}. ", StringComparison.Ordinal)
+        Assert.Contains(new DriveSummary(report, null, null, null).Lines, line =>
+            line.StartsWith($"{refused, 4}. ", StringComparison.Ordinal)
         );
     }
 
@@ -156,9 +155,8 @@ public sealed class DriverTests
 
     [Fact]
     public void Messages_that_keep_their_order_arrive_once_and_without_gaps() =>
-        Assert.All(
-            Received(DriveFaults.All & ~DriveFaults.Restarts, keepsOrder: true),
-            numbers => Assert.Equal(Enumerable.Range(1, numbers.Count), numbers)
+        Assert.All(Received(DriveFaults.All & ~DriveFaults.Restarts, keepsOrder: true), numbers =>
+            Assert.Equal(Enumerable.Range(1, numbers.Count), numbers)
         );
 
     [Fact]

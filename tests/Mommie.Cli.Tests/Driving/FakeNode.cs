@@ -64,12 +64,8 @@ internal sealed class FakeNode(Func<JsonNode, IEnumerable<byte[]>> step) : INode
     {
         var source = new SourceText("P.mommie", program);
         var model = Model(program);
-        var subject = new Subject(
-            model,
-            null,
-            new(model, map),
-            keepsOrder ?? (_ => false),
-            () => new FakeNode(start())
+        var subject = new Subject(model, null, new(model, map), keepsOrder ?? (_ => false), () =>
+            new FakeNode(start())
         );
         return new Driver(source, subject, options, _ => { }, TestContext.Current.CancellationToken).Run();
     }

@@ -56,9 +56,8 @@ public sealed class ProcessTests
         );
         Assert.True(code == 0, output + error);
         // What the runtime keeps for debuggers goes with the process, or with the next one.
-        Assert.DoesNotContain(
-            Directory.GetFileSystemEntries(scratch.Root).Select(Path.GetFileName),
-            name => name!.StartsWith("mommie", StringComparison.Ordinal)
+        Assert.DoesNotContain(Directory.GetFileSystemEntries(scratch.Root).Select(Path.GetFileName), name =>
+            name!.StartsWith("mommie", StringComparison.Ordinal)
         );
     }
 

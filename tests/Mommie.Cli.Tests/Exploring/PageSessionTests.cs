@@ -192,14 +192,10 @@ public sealed class PageSessionTests : IDisposable
         await page.Send("why", Explored.Markup);
         AssertEscaped("problems", "reply");
 
-        void AssertEscaped(params string[] parts) =>
-            Assert.All(
-                parts,
-                part =>
-                {
-                    Assert.DoesNotContain("<img", page.Html(part));
-                    Assert.Contains("&lt;img", page.Html(part));
-                }
-            );
+        void AssertEscaped(params string[] parts) => Assert.All(parts, part =>
+            {
+                Assert.DoesNotContain("<img", page.Html(part));
+                Assert.Contains("&lt;img", page.Html(part));
+            });
     }
 }

@@ -56,9 +56,8 @@ public sealed class GateTests : IDisposable
     {
         var outcome = Tool.Run("gate", specs, "--format", "msbuild");
         Assert.Equal(ExitCode.Refuted, outcome.Code);
-        Assert.Contains(
-            outcome.Output.Split('\n'),
-            line => line.StartsWith(file) && line.Contains($": error {code}: ")
+        Assert.Contains(outcome.Output.Split('\n'), line =>
+            line.StartsWith(file) && line.Contains($": error {code}: ")
         );
         Assert.Contains("gate: red: ", Tool.Run("gate", specs).Output);
     }

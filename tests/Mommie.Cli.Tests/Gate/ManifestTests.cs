@@ -116,9 +116,8 @@ public sealed class ManifestTests
 
     [Fact]
     public void An_undecided_model_never_passes() =>
-        Assert.Contains(
-            Expectations.Differences(Expectations.Of(Samples.Undecided), Samples.Undecided),
-            d => d.Code == "MOM8103"
+        Assert.Contains(Expectations.Differences(Expectations.Of(Samples.Undecided), Samples.Undecided), d =>
+            d.Code == "MOM8103"
         );
 
     [Fact]

@@ -94,9 +94,8 @@ public sealed class TlaLayoutTests : IDisposable
         Assert.True(errors.Count == expected.Length, outcome.Output);
         Assert.Equal(expected.Length == 0 ? ExitCode.Ok : ExitCode.Refuted, outcome.Code);
         foreach (var (code, file) in expected)
-            Assert.Contains(
-                errors,
-                line => line.StartsWith(file, StringComparison.Ordinal) && line.Contains(code, StringComparison.Ordinal)
+            Assert.Contains(errors, line =>
+                line.StartsWith(file, StringComparison.Ordinal) && line.Contains(code, StringComparison.Ordinal)
             );
     }
 }

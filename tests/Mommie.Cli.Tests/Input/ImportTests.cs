@@ -70,9 +70,8 @@ public sealed class ImportTests : IDisposable
     [Fact]
     public void An_import_without_permission_says_so()
     {
-        var whole = ImportReader.Complete(
-            new(program, File.ReadAllText(program)),
-            _ => throw new UnauthorizedAccessException()
+        var whole = ImportReader.Complete(new(program, File.ReadAllText(program)), _ =>
+            throw new UnauthorizedAccessException()
         );
         var error = Assert.Single(TlaEmitter.Emit(whole, []).Diagnostics);
         Assert.EndsWith("access is denied", error.Message);

@@ -59,11 +59,9 @@ public sealed class DiagnosticTests
             .Select(m => (m.Index, m.Index + m.Length, "patience"))
             .ToArray();
         await editor.EditAsync(program, edits);
-        await editor.HearAsync(
-            "textDocument/publishDiagnostics",
-            p =>
-                (string?)p["uri"] == deployment
-                && p["diagnostics"]!.AsArray().Any(d => ((string)d!["message"]!).Contains("orderTimeout"))
+        await editor.HearAsync("textDocument/publishDiagnostics", p =>
+            (string?)p["uri"] == deployment
+            && p["diagnostics"]!.AsArray().Any(d => ((string)d!["message"]!).Contains("orderTimeout"))
         );
     }
 }

@@ -218,9 +218,8 @@ internal sealed class Editor : IAsyncDisposable
     /// <summary>The diagnostics of a version of a text.</summary>
     internal async Task<JsonArray> DiagnosticsAsync(string uri, int version)
     {
-        var told = await HearAsync(
-            "textDocument/publishDiagnostics",
-            p => (string?)p["uri"] == uri && (int?)p["version"] == version
+        var told = await HearAsync("textDocument/publishDiagnostics", p =>
+            (string?)p["uri"] == uri && (int?)p["version"] == version
         );
         return told["diagnostics"]!.AsArray();
     }

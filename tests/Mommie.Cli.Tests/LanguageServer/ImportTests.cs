@@ -245,9 +245,8 @@ public sealed class ImportTests : IDisposable
     private static async Task<JsonArray> HearAsync(Editor editor, string uri, int since, Func<JsonArray, bool> wanted)
     {
         var earlier = editor.Heard.Take(since).Select(m => m["params"]).ToHashSet();
-        var told = await editor.HearAsync(
-            "textDocument/publishDiagnostics",
-            p => !earlier.Contains(p) && (string?)p["uri"] == uri && wanted(p["diagnostics"]!.AsArray())
+        var told = await editor.HearAsync("textDocument/publishDiagnostics", p =>
+            !earlier.Contains(p) && (string?)p["uri"] == uri && wanted(p["diagnostics"]!.AsArray())
         );
         return told["diagnostics"]!.AsArray();
     }

@@ -140,9 +140,8 @@ public sealed class NameTests
             if (edit["changes"]![deployment] is { } there)
             {
                 version = await editor.ApplyAsync(deployment, there);
-                Assert.DoesNotContain(
-                    await editor.DiagnosticsAsync(deployment, version),
-                    d => (int)d!["severity"]! == 1
+                Assert.DoesNotContain(await editor.DiagnosticsAsync(deployment, version), d =>
+                    (int)d!["severity"]! == 1
                 );
             }
         }

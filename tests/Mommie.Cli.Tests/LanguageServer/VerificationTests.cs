@@ -21,9 +21,8 @@ public sealed class VerificationTests
         var prove = lenses.Single(l => (string?)l!["command"]!["title"] == "prove")!["command"]!;
         var said = await editor.AskAsync("workspace/executeCommand", prove.DeepClone());
         Assert.Contains("is refuted", (string?)said);
-        var told = await editor.HearAsync(
-            "textDocument/publishDiagnostics",
-            p => p["diagnostics"]!.AsArray().Any(d => (string?)d!["code"] == "MOM3105")
+        var told = await editor.HearAsync("textDocument/publishDiagnostics", p =>
+            p["diagnostics"]!.AsArray().Any(d => (string?)d!["code"] == "MOM3105")
         );
         var refuted = told["diagnostics"]!.AsArray().Single(d => (string?)d!["code"] == "MOM3105");
         Assert.True(refuted!["relatedInformation"]!.AsArray().Count > 2, "the attack has few steps");
@@ -55,9 +54,8 @@ public sealed class VerificationTests
         Assert.StartsWith("Truthful is proved for every size", (string?)said);
         said = await editor.AskAsync("workspace/executeCommand", lenses[1]!["command"]!.DeepClone());
         Assert.StartsWith("Single is refuted by a run of 4 steps", (string?)said);
-        await editor.HearAsync(
-            "textDocument/publishDiagnostics",
-            p => p["diagnostics"]!.AsArray().Any(d => (string?)d!["code"] == "MOM4008")
+        await editor.HearAsync("textDocument/publishDiagnostics", p =>
+            p["diagnostics"]!.AsArray().Any(d => (string?)d!["code"] == "MOM4008")
         );
     }
 
@@ -85,9 +83,8 @@ public sealed class VerificationTests
         Assert.Equal(["check", "check one"], lenses.Select(l => (string?)l!["command"]!["title"]));
         var said = await editor.AskAsync("workspace/executeCommand", lenses[1]!["command"]!.DeepClone());
         Assert.Contains("MODEL one is violated", (string?)said);
-        var told = await editor.HearAsync(
-            "textDocument/publishDiagnostics",
-            p => p["diagnostics"]!.AsArray().Any(d => (string?)d!["code"] == "MOM4008")
+        var told = await editor.HearAsync("textDocument/publishDiagnostics", p =>
+            p["diagnostics"]!.AsArray().Any(d => (string?)d!["code"] == "MOM4008")
         );
         var violated = told["diagnostics"]!.AsArray().Single(d => (string?)d!["code"] == "MOM4008");
         // The first related place is the invariant, in the imported file.

@@ -39,9 +39,8 @@ public sealed class SearchTests
         var start = report.Alternatives.Single(a => a.IsBaseline).Estimated!;
         Assert.Equal(4, start.Messages);
         Assert.True(report.Alternatives[0].Estimated!.Cpu < 0.6 * start.Cpu);
-        Assert.Contains(
-            report.Alternatives,
-            a => a.Obstacle?.EndsWith("of Order is refuted", StringComparison.Ordinal) == true
+        Assert.Contains(report.Alternatives, a =>
+            a.Obstacle?.EndsWith("of Order is refuted", StringComparison.Ordinal) == true
         );
     }
 

@@ -37,9 +37,8 @@ public sealed class OptionValueTests
         var options = run.Read(Parse(run.AddTo, "--seconds", text, "--partition", $"r1, r2/r3@{text}+{text}"));
         var fault = Assert.Single(options.Faults);
         Assert.Equal(["r1", "r2", "r3"], fault.Principals);
-        Assert.All(
-            [options.Time, fault.At, fault.For],
-            time => Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), time)
+        Assert.All([options.Time, fault.At, fault.For], time =>
+            Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), time)
         );
         Assert.Equal(milliseconds * 1000, plan.Read(ParsePlan("--timeout", $"a=1s, d = {text}")).Plan.Timeouts["d"]);
         var whole = Arguments.Duration("--limit", "", "s", mayBeZero: false);

@@ -53,9 +53,8 @@ public sealed class PlanParsingTests
     public void Byte_order_marks_and_line_ends_do_not_change_a_plan()
     {
         var expected = PlanText.Write(Read(Encoding.UTF8.GetBytes(Sample)));
-        Assert.All(
-            Encodings,
-            e => Assert.Equal(expected, PlanText.Write(Read(Marked(Sample.ReplaceLineEndings("\r\n"), e))))
+        Assert.All(Encodings, e =>
+            Assert.Equal(expected, PlanText.Write(Read(Marked(Sample.ReplaceLineEndings("\r\n"), e))))
         );
     }
 

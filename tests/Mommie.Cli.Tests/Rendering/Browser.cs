@@ -233,10 +233,9 @@ internal sealed class Browser : IAsyncDisposable
         var target = (await Ask("Target.createTarget", new JsonObject { ["url"] = "about:blank" }))
             .GetProperty("targetId")
             .GetString();
-        session =
-            (await Ask("Target.attachToTarget", new JsonObject { ["targetId"] = target, ["flatten"] = true }))
-                .GetProperty("sessionId")
-                .GetString()
+        session = (await Ask("Target.attachToTarget", new JsonObject { ["targetId"] = target, ["flatten"] = true }))
+            .GetProperty("sessionId")
+            .GetString()
             ?? "";
         foreach (var domain in new[] { "Page", "Runtime", "Log", "Network" })
             await Ask($"{domain}.enable", []);

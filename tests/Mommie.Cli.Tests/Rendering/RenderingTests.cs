@@ -142,19 +142,15 @@ public sealed class RenderingTests
     public void Msbuild_prints_one_canonical_line_per_finding()
     {
         var lines = Render("msbuild", r => r.Verification(Samples.Whole)).TrimEnd('\n').Split('\n');
-        Assert.All(
-            lines,
-            line => Assert.Matches(@"\A(mommie|[^(]+\(\d+,\d+,\d+,\d+\)): (error|warning|info) MOM\d{4}: \S", line)
+        Assert.All(lines, line =>
+            Assert.Matches(@"\A(mommie|[^(]+\(\d+,\d+,\d+,\d+\)): (error|warning|info) MOM\d{4}: \S", line)
         );
         Assert.Contains("p.mommie(1,9,1,10): warning MOM8005: a warning in two lines. Mend it.", lines);
-        Assert.Contains(
-            lines,
-            line => line.StartsWith("p.mommie(2,24,2,30): error MOM4008: Agreement is violated in MODEL small")
+        Assert.Contains(lines, line =>
+            line.StartsWith("p.mommie(2,24,2,30): error MOM4008: Agreement is violated in MODEL small")
         );
-        Assert.Contains(
-            lines,
-            line =>
-                line.StartsWith("lan.deploy(2,3,2,17): error MOM3104: AUTHENTIC is refuted for Client.Submit: Request")
+        Assert.Contains(lines, line =>
+            line.StartsWith("lan.deploy(2,3,2,17): error MOM3104: AUTHENTIC is refuted for Client.Submit: Request")
         );
         Assert.Contains(lines, line => line.Contains("MOM4007: Replica.Suspect never fires in MODEL two"));
         Assert.Contains(lines, line => line.Contains("MOM4012: MODEL large is undecided"));
@@ -169,9 +165,8 @@ public sealed class RenderingTests
         Assert.Contains("Byzantine nodes use integers 0 .. 1", text);
         Assert.Matches(@"never fired \(two\) +Replica.Suspect", text);
         Assert.Contains("10 distinct states were allowed", text);
-        Assert.All(
-            text.Split('\n').Where(line => line.Contains("MODEL") && !line.StartsWith("DEPLOYMENT")),
-            line => Assert.DoesNotContain("proved", line)
+        Assert.All(text.Split('\n').Where(line => line.Contains("MODEL") && !line.StartsWith("DEPLOYMENT")), line =>
+            Assert.DoesNotContain("proved", line)
         );
     }
 

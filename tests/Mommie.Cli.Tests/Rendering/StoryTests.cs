@@ -116,9 +116,8 @@ public sealed class StoryTests : IDisposable
         Assert.Single(lines, line => line.Contains("HMAC-SHA256"));
 
         var verbose = Tool.Run("verify", program, "--verbose").Output;
-        Assert.All(
-            ["(KEYS)", "(INTAKE)", "cannot be forged", "liveness search", "MOM3023"],
-            part => Assert.Contains(part, verbose)
+        Assert.All(["(KEYS)", "(INTAKE)", "cannot be forged", "liveness search", "MOM3023"], part =>
+            Assert.Contains(part, verbose)
         );
     }
 
@@ -136,9 +135,8 @@ public sealed class StoryTests : IDisposable
                 .Select(m => $"{m.Groups[1]} {m.Groups[2]}")
                 .Order(StringComparer.Ordinal)
         );
-        Assert.All(
-            ["Permit(shift: 1)", "PROCEDURE swing()", "FUNCTION Bool isAllowed()", "<mark>TRUE</mark>"],
-            part => Assert.Contains(part, page)
+        Assert.All(["Permit(shift: 1)", "PROCEDURE swing()", "FUNCTION Bool isAllowed()", "<mark>TRUE</mark>"], part =>
+            Assert.Contains(part, page)
         );
     }
 

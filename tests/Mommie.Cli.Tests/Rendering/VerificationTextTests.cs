@@ -16,13 +16,10 @@ public sealed class VerificationTextTests
 
     [Fact]
     public void Every_bound_that_limits_something_is_printed_once_with_its_scope() =>
-        AssertScoped(
-            "bound",
-            "models",
-            model =>
-                Items(model, "restrictions")
-                    .Concat(Items(model, "limits").Select(l => l.GetProperty("text")))
-                    .Where(bound => !Regex.IsMatch($"{bound}", "depends on .*: left out|liveness search"))
+        AssertScoped("bound", "models", model =>
+            Items(model, "restrictions")
+                .Concat(Items(model, "limits").Select(l => l.GetProperty("text")))
+                .Where(bound => !Regex.IsMatch($"{bound}", "depends on .*: left out|liveness search"))
         );
 
     [Fact]
@@ -71,9 +68,8 @@ public sealed class VerificationTextTests
     {
         var subjects = Items(Report.Value, section).ToList();
         var facts = subjects
-            .SelectMany(
-                factsOf,
-                (subject, fact) => (Name: subject.GetProperty("name").ToString(), Text: fact.ToString())
+            .SelectMany(factsOf, (subject, fact) =>
+                (Name: subject.GetProperty("name").ToString(), Text: fact.ToString())
             )
             .Distinct()
             .ToLookup(x => x.Text, x => x.Name);

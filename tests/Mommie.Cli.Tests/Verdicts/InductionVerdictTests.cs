@@ -57,27 +57,21 @@ public sealed class InductionVerdictTests
 
     [Fact]
     [Campaign(Campaigns.Commands)]
-    public void A_protocol_from_the_literature_is_proved() =>
-        Seeded.Sample(
-            Literature,
-            count: 4,
-            entry =>
-            {
-                var words = entry.Split(' ');
-                ExpectProved(
-                    Repository.PathOf("tests", "cases", "proving", "literature", words[0] + ".mommie"),
-                    words[1..]
-                );
-            }
-        );
+    public void A_protocol_from_the_literature_is_proved() => Seeded.Sample(Literature, count: 4, entry =>
+        {
+            var words = entry.Split(' ');
+            ExpectProved(
+                Repository.PathOf("tests", "cases", "proving", "literature", words[0] + ".mommie"),
+                words[1..]
+            );
+        });
 
     private static void ExpectProved(string path, string[] invariants)
     {
         var claims = Prove(path, invariants);
         Assert.NotEmpty(claims);
-        Assert.All(
-            claims,
-            claim => Assert.True(claim.Verdict == ProofVerdict.Proved, $"{claim.Invariant}: {claim.Obstacle?.Message}")
+        Assert.All(claims, claim =>
+            Assert.True(claim.Verdict == ProofVerdict.Proved, $"{claim.Invariant}: {claim.Obstacle?.Message}")
         );
     }
 }

@@ -121,13 +121,8 @@ public sealed class OneShotTests
     {
         var files = Directory.GetFiles(Repository.PathOf(folder), "*.mommie", SearchOption.AllDirectories);
         Assert.NotEmpty(files);
-        Assert.All(
-            files,
-            file =>
-                Assert.DoesNotContain(
-                    Verify(ProgramFile.text(file), models: false).Diagnostics,
-                    d => d.Code == "MOM4018"
-                )
+        Assert.All(files, file =>
+            Assert.DoesNotContain(Verify(ProgramFile.text(file), models: false).Diagnostics, d => d.Code == "MOM4018")
         );
     }
 }

@@ -62,9 +62,8 @@ public sealed class SmallFormTests : IDisposable
 
     [Fact]
     public void Comparing_principals_turns_their_symmetry_off() =>
-        Assert.All(
-            ["p < q => (p.moved => q.moved)", "p < q => (q.moved => p.moved)"],
-            claim => Verify(claim, ExitCode.Refuted)
+        Assert.All(["p < q => (p.moved => q.moved)", "p < q => (q.moved => p.moved)"], claim =>
+            Verify(claim, ExitCode.Refuted)
         );
 
     [Fact]

@@ -22,16 +22,13 @@ public sealed class FrameAuthenticationTests
         };
         await cluster.StartReplicasAsync();
         var (random, faults) = (new Random(1), 0);
-        using var proxy = new FaultyProxy(
-            cluster.Ports[cluster.Replicas[0]],
-            (bytes, _) =>
+        using var proxy = new FaultyProxy(cluster.Ports[cluster.Replicas[0]], (bytes, _) =>
+        {
+            lock (random)
             {
-                lock (random)
-                {
-                    return random.Next(20) == 0 && faults++ < 20 ? Corruption.Apply(bytes, random) : bytes;
-                }
+                return random.Next(20) == 0 && faults++ < 20 ? Corruption.Apply(bytes, random) : bytes;
             }
-        );
+        });
         await using var gateway = new ClientGateway([.. cluster.Clients.Select(c => Behind(proxy, cluster.Setup(c)))]);
         await gateway.StartAsync();
         await Task.WhenAll(
@@ -53,19 +50,16 @@ public sealed class FrameAuthenticationTests
     {
         await using var cluster = new Cluster(replicas: 1);
         await cluster.StartReplicasAsync();
-        using var proxy = new FaultyProxy(
-            cluster.Ports[cluster.Replicas[0]],
-            (bytes, _) =>
+        using var proxy = new FaultyProxy(cluster.Ports[cluster.Replicas[0]], (bytes, _) =>
+        {
+            // A hello ends with its nonce, in whose eighth byte the UUID version stands.
+            if (bytes.AsSpan().IndexOf("e5c0"u8) >= 0)
             {
-                // A hello ends with its nonce, in whose eighth byte the UUID version stands.
-                if (bytes.AsSpan().IndexOf("e5c0"u8) >= 0)
-                {
-                    bytes[^9] = (byte)(0x40 | (bytes[^9] & 0x0F));
-                }
-
-                return bytes;
+                bytes[^9] = (byte)(0x40 | (bytes[^9] & 0x0F));
             }
-        );
+
+            return bytes;
+        });
         await cluster.StartAsync(Behind(proxy, cluster.Setup(cluster.Clients[0])));
         await cluster.LoggedAsync("the peer failed to authenticate as c1");
         Assert.DoesNotContain(cluster.Log.Messages, m => m.Text.Contains("is connected"));

@@ -39,28 +39,25 @@ public sealed class LogFuzzTests : IDisposable
 
         var mark = whole.Written[^8..];
         var refused = 0;
-        Seeded.Each(
-            Inputs,
-            seed =>
+        Seeded.Each(Inputs, seed =>
+        {
+            var bytes = Mutate(whole.Written, new(seed));
+            var disk = new MemoryDisk(bytes);
+            try
             {
-                var bytes = Mutate(whole.Written, new(seed));
-                var disk = new MemoryDisk(bytes);
-                try
-                {
-                    using var log = disk.Open(mayBegin: false);
-                    var read = log.Read().Select(g => g.ToArray()).ToList();
-                    Assert.Equal(groups.Take(read.Count), read);
-                    Assert.Equal(written.Incarnation, log.Incarnation);
-                    var cutOff = bytes.Skip((int)log.Length + 1).ToArray();
-                    Assert.True(cutOff.AsSpan().IndexOf(mark) < 0, "a flushed group is lost");
-                }
-                catch (LogException)
-                {
-                    refused++;
-                    Assert.Equal(bytes, disk.Written);
-                }
+                using var log = disk.Open(mayBegin: false);
+                var read = log.Read().Select(g => g.ToArray()).ToList();
+                Assert.Equal(groups.Take(read.Count), read);
+                Assert.Equal(written.Incarnation, log.Incarnation);
+                var cutOff = bytes.Skip((int)log.Length + 1).ToArray();
+                Assert.True(cutOff.AsSpan().IndexOf(mark) < 0, "a flushed group is lost");
             }
-        );
+            catch (LogException)
+            {
+                refused++;
+                Assert.Equal(bytes, disk.Written);
+            }
+        });
 
         Assert.True(!Seeds.AreFixed || refused is > 0 and < Inputs, $"{refused} were refused");
     }
@@ -81,27 +78,24 @@ public sealed class LogFuzzTests : IDisposable
             Logger = Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance,
         };
         var refused = 0;
-        await Seeded.EachAsync(
-            Inputs,
-            async seed =>
-            {
-                await using var node = new NodeHost(
-                    alone with
-                    {
-                        Notary = new Notary(setup.Plan, setup.Program.RecordTypes, "c1", setup.Directory!.Keys),
-                        Log = new GivenLog([Mutate(entries, new(seed))]),
-                    }
-                );
-                var answers = new List<object>();
-                node.Output += output => answers.Add(output.Arguments[0]);
-                var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
-                Assert.True(failure is null or LogException, $"{failure}");
-                refused += failure is null ? 0 : 1;
-                await node.DisposeAsync();
-                await node.Completion;
-                Assert.All(answers, answer => Assert.True(failure is null && answer is 2L or 4L or 6L));
-            }
-        );
+        await Seeded.EachAsync(Inputs, async seed =>
+        {
+            await using var node = new NodeHost(
+                alone with
+                {
+                    Notary = new Notary(setup.Plan, setup.Program.RecordTypes, "c1", setup.Directory!.Keys),
+                    Log = new GivenLog([Mutate(entries, new(seed))]),
+                }
+            );
+            var answers = new List<object>();
+            node.Output += output => answers.Add(output.Arguments[0]);
+            var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
+            Assert.True(failure is null or LogException, $"{failure}");
+            refused += failure is null ? 0 : 1;
+            await node.DisposeAsync();
+            await node.Completion;
+            Assert.All(answers, answer => Assert.True(failure is null && answer is 2L or 4L or 6L));
+        });
 
         Assert.True(!Seeds.AreFixed || refused is > 0 and < Inputs, $"{refused} were refused");
     }

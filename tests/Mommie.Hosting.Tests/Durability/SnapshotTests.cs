@@ -256,19 +256,16 @@ public sealed class SnapshotTests : IAsyncDisposable
 
         const int Inputs = 300;
         var (alone, refused) = (Alone(Client), 0);
-        await Seeded.EachAsync(
-            Inputs,
-            async seed =>
-            {
-                var mutated = LogFuzzTests.Mutate(snapshot, new(seed));
-                await using var node = new NodeHost(alone(new LogFuzzTests.GivenLog([mutated])));
-                var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
-                Assert.True(failure is null or LogException, $"{failure}");
-                refused += failure is null ? 0 : 1;
-                await node.DisposeAsync();
-                await node.Completion;
-            }
-        );
+        await Seeded.EachAsync(Inputs, async seed =>
+        {
+            var mutated = LogFuzzTests.Mutate(snapshot, new(seed));
+            await using var node = new NodeHost(alone(new LogFuzzTests.GivenLog([mutated])));
+            var failure = await Record.ExceptionAsync(() => node.StartAsync().Soon());
+            Assert.True(failure is null or LogException, $"{failure}");
+            refused += failure is null ? 0 : 1;
+            await node.DisposeAsync();
+            await node.Completion;
+        });
 
         Assert.True(!Seeds.AreFixed || refused is > 0 and < Inputs, $"{refused} were refused");
     }

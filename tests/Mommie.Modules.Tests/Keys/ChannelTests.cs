@@ -60,15 +60,11 @@ public sealed class ChannelTests
 
         Principal? atServer = null;
         Principal? atClient = null;
-        await using var serving = new SslStream(
-            accepted.GetStream(),
-            false,
-            (_, shown, _, _) => (atServer = server.Recognise((X509Certificate2)shown!)) is not null
+        await using var serving = new SslStream(accepted.GetStream(), false, (_, shown, _, _) =>
+            (atServer = server.Recognise((X509Certificate2)shown!)) is not null
         );
-        await using var asking = new SslStream(
-            calling.GetStream(),
-            false,
-            (_, shown, _, _) => (atClient = client.Recognise((X509Certificate2)shown!)) is not null
+        await using var asking = new SslStream(calling.GetStream(), false, (_, shown, _, _) =>
+            (atClient = client.Recognise((X509Certificate2)shown!)) is not null
         );
         await Task.WhenAll(
             serving.AuthenticateAsServerAsync(

@@ -32,9 +32,8 @@ internal sealed class Receiver(World world, int me)
 
     /// <summary>Every way to pick one state for each scheme.</summary>
     internal static List<T[]> Product<T>(IEnumerable<T[]> choices) =>
-        choices.Aggregate(
-            new List<T[]> { Array.Empty<T>() },
-            (prefixes, choice) => [.. prefixes.SelectMany(prefix => choice.Select(T[] (each) => [.. prefix, each]))]
+        choices.Aggregate(new List<T[]> { Array.Empty<T>() }, (prefixes, choice) =>
+            [.. prefixes.SelectMany(prefix => choice.Select(T[] (each) => [.. prefix, each]))]
         );
 
     internal static bool IsAccepted(Decision decision) => decision is { Refusal: null, Awaited: [], Delivers: true };

@@ -111,9 +111,8 @@ public sealed class ExtremeInputTests
     [Fact]
     [Long]
     public void Bodies_that_rely_on_reachable_states_pass() =>
-        Assert.All(
-            Meeting.Value.Run(Suite.Parse(Bodies)),
-            outcome => Assert.Equal(new(outcome.Name, null, null), outcome)
+        Assert.All(Meeting.Value.Run(Suite.Parse(Bodies)), outcome =>
+            Assert.Equal(new(outcome.Name, null, null), outcome)
         );
 
     [Theory]

@@ -32,9 +32,8 @@ internal static class Batch
 
     /// <summary>Compiles nodes and assertions.</summary>
     internal static Built[] Build(IEnumerable<Modelled> models) =>
-        Build(
-            [.. models.Select(m => (m.Tree.Name, m.Text))],
-            source => [NodeGenerator.GenerateWhole(source), AssertionEmitter.Emit(source, null)]
+        Build([.. models.Select(m => (m.Tree.Name, m.Text))], source =>
+            [NodeGenerator.GenerateWhole(source), AssertionEmitter.Emit(source, null)]
         );
 
     /// <summary>Compiles nodes for the simulator.</summary>

@@ -17,14 +17,11 @@ internal static partial class DeadlineOracle
         var declared = Declaration()
             .Replace(Counter().Replace(text, ""), "$0 VAR Int ${name}Sets <- 0; VAR Int ${name}Duration <- 0;");
         return Setting()
-            .Replace(
-                declared,
-                found =>
-                {
-                    var (name, duration) = (found.Groups[1].Value, durations.IndexOf(found.Groups[2].Value));
-                    return $"{found.Value} {name}Sets <- {name}Sets + 1; {name}Duration <- {duration};";
-                }
-            );
+            .Replace(declared, found =>
+            {
+                var (name, duration) = (found.Groups[1].Value, durations.IndexOf(found.Groups[2].Value));
+                return $"{found.Value} {name}Sets <- {name}Sets + 1; {name}Duration <- {duration};";
+            });
     }
 
     /// <summary>The first disagreement in a run of such a program, or null.</summary>

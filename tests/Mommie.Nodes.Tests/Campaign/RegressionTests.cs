@@ -73,9 +73,8 @@ public sealed class RegressionTests
     [InlineData("TRANSITION Go WHEN [q P >= 1, ME, q] Vote @@{ @@}")]
     [InlineData("TRANSITION Go @@{ RETIRE [q P >= 1, ME, NOONE] Vote {{ n == COUNT(q); }}; @@}")]
     public void An_issuer_set_that_is_needed_before_it_is_chosen_is_refused(string transition) =>
-        Assert.Contains(
-            NodeGenerator.GenerateWhole(new("test.mommie", Text("Early", transition))).Diagnostics,
-            d => d.Code == "MOM2309"
+        Assert.Contains(NodeGenerator.GenerateWhole(new("test.mommie", Text("Early", transition))).Diagnostics, d =>
+            d.Code == "MOM2309"
         );
 
     [Fact]

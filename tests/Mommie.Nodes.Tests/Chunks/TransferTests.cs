@@ -364,9 +364,8 @@ public sealed class TransferTests
         peers.Connect("a", "b");
         peers.Run(10_000);
         Assert.Equal(blobs.Keys, peers.Notes("b").Order());
-        Assert.All(
-            peers.Outputs,
-            o => Assert.Equal($"{{{blobs[(long)o.Call.Arguments[0]]}}}", Show.Text(o.Call.Arguments[1]))
+        Assert.All(peers.Outputs, o =>
+            Assert.Equal($"{{{blobs[(long)o.Call.Arguments[0]]}}}", Show.Text(o.Call.Arguments[1]))
         );
         Assert.Equal(peers.StateOf("a"), peers.StateOf("b"));
     }

@@ -167,14 +167,11 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
         if (!member.IsReady)
         {
             member.IsReady = true;
-            At(
-                Now,
-                () =>
-                {
-                    member.IsReady = false;
-                    member.Turn();
-                }
-            );
+            At(Now, () =>
+            {
+                member.IsReady = false;
+                member.Turn();
+            });
         }
     }
 

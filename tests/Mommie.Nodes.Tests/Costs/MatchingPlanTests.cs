@@ -111,28 +111,22 @@ public sealed class MatchingPlanTests
     ];
 
     [Fact]
-    public void A_scan_that_may_grow_is_named_at_its_line_and_a_flat_transition_has_none() =>
-        Assert.All(
-            Cases,
-            each =>
-            {
-                var scans = GrowingScans(each.Transition);
-                if (each.Scan is null)
-                    Assert.Empty(scans);
-                else
-                    Assert.Contains(scans, s => s.Method.Contains(each.Scan) && s.Span.StartLine is CaseLine or 4);
-            }
-        );
+    public void A_scan_that_may_grow_is_named_at_its_line_and_a_flat_transition_has_none() => Assert.All(Cases, each =>
+        {
+            var scans = GrowingScans(each.Transition);
+            if (each.Scan is null)
+                Assert.Empty(scans);
+            else
+                Assert.Contains(scans, s => s.Method.Contains(each.Scan) && s.Span.StartLine is CaseLine or 4);
+        });
 
     [Fact]
     [Long]
     public void Those_verdicts_agree_with_the_work_done()
     {
         var counter = new WorkCounter(Cases.Select((each, i) => Program($"P{i}", each.Transition)));
-        Assert.All(
-            Cases,
-            (each, i) =>
-                Assert.InRange(counter.Growth($"P{i}"), each.Scan is null ? 0.5 : 1.5, each.Scan is null ? 1.25 : 100)
+        Assert.All(Cases, (each, i) =>
+            Assert.InRange(counter.Growth($"P{i}"), each.Scan is null ? 0.5 : 1.5, each.Scan is null ? 1.25 : 100)
         );
     }
 

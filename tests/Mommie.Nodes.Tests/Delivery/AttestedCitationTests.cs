@@ -221,9 +221,8 @@ public sealed class AttestedCitationTests
         court.Call("a", "write 20");
         court.Call("k", "file 1 20");
         Assert.NotEmpty(court.Drafts("k"));
-        Assert.DoesNotContain(
-            court.Peers.Frames,
-            frame => frame.To == "k" && FrameBuffer.IsAboutAttestations(frame.Kind)
+        Assert.DoesNotContain(court.Peers.Frames, frame =>
+            frame.To == "k" && FrameBuffer.IsAboutAttestations(frame.Kind)
         );
     }
 

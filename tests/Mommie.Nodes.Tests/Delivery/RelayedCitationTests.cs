@@ -120,9 +120,8 @@ public sealed class RelayedCitationTests
     }
 
     private static Frame Relayed(Frame frame, Func<byte[], byte[]> change) =>
-        Rewrite(
-            frame,
-            all => all.ConvertAll(e => e.Receivers.Length == 0 ? e : e with { Message = change(e.Message) })
+        Rewrite(frame, all =>
+            all.ConvertAll(e => e.Receivers.Length == 0 ? e : e with { Message = change(e.Message) })
         );
 
     private static Frame Rewrite(Frame frame, Func<List<Envelope>, List<Envelope>> change, string sender = "j1")

@@ -16,12 +16,10 @@ internal static partial class Seeded
 
     /// <summary>The smallest program found on which <paramref name="check"/> fails in the same way.</summary>
     internal static string Shrunk(string text, Exception failure, Action<string> check) =>
-        Shrunk(
-            text,
-            smaller =>
-                Record.Exception(() => check(smaller)) is { } found
-                && found.GetType() == failure.GetType()
-                && KindOf(found.Message) == KindOf(failure.Message)
+        Shrunk(text, smaller =>
+            Record.Exception(() => check(smaller)) is { } found
+            && found.GetType() == failure.GetType()
+            && KindOf(found.Message) == KindOf(failure.Message)
         );
 
     /// <summary>The smallest program found that fails. It is the text itself if that stops failing once it is printed again.</summary>

@@ -208,9 +208,8 @@ public sealed class RelayTests
               @@}
             }
             """;
-        Assert.Contains(
-            NodeGenerator.ExplainGrowth(new("test.mommie", text), []),
-            f => f.Name == growing && !f.IsBounded
+        Assert.Contains(NodeGenerator.ExplainGrowth(new("test.mommie", text), []), f =>
+            f.Name == growing && !f.IsBounded
         );
     }
 
@@ -254,9 +253,8 @@ public sealed class RelayTests
     public void Generated_tests_ask_for_no_derived_record()
     {
         var outcomes = Tests.Value.Run(Suite.Parse(Bodies));
-        Assert.All(
-            outcomes.Where(o => o.Name is "T_Cast" or "T_End"),
-            outcome => Assert.Equal((null, null), (outcome.Skip, outcome.Failure))
+        Assert.All(outcomes.Where(o => o.Name is "T_Cast" or "T_End"), outcome =>
+            Assert.Equal((null, null), (outcome.Skip, outcome.Failure))
         );
         Assert.DoesNotContain("_or_", outcomes.Single(o => o.Name == "T_Leave").Failure!);
     }

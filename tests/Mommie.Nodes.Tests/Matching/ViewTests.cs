@@ -187,22 +187,17 @@ public sealed class ViewTests
         cluster.Peers.Connect(one, other);
     }
 
-    private static Plan PlanOf(bool hasCompanions) =>
-        Plans.GetOrAdd(
-            hasCompanions,
-            _ =>
-                Preparation
-                    .Prepare(
-                        new("test.mommie", Text),
-                        new("test.deploy", Deployment),
-                        new()
-                        {
-                            FirstAddress = null,
-                            Plan = new() { Companions = hasCompanions },
-                        },
-                        new Progress<Progress>(),
-                        CancellationToken.None
-                    )
-                    .Plan!
-        );
+    private static Plan PlanOf(bool hasCompanions) => Plans.GetOrAdd(hasCompanions, _ => Preparation
+                .Prepare(
+                    new("test.mommie", Text),
+                    new("test.deploy", Deployment),
+                    new()
+                    {
+                        FirstAddress = null,
+                        Plan = new() { Companions = hasCompanions },
+                    },
+                    new Progress<Progress>(),
+                    CancellationToken.None
+                )
+                .Plan!);
 }

@@ -46,10 +46,8 @@ internal sealed class RandomGuards(int seed)
                 () => $"({Number(depth - 1)} {Of(["+", "-", "*", "/"])} {Number(depth - 2)})",
                 () => $"(IF {Condition(depth - 2)} THEN {Number(depth - 1)} ELSE {Number(depth - 2)})",
                 () =>
-                    Binding(
-                        principals,
-                        Issuers(depth - 1),
-                        (i, set) => $"SUM(MAP{{ {i} : {Number(0)} | {i} IN {set} }})"
+                    Binding(principals, Issuers(depth - 1), (i, set) =>
+                        $"SUM(MAP{{ {i} : {Number(0)} | {i} IN {set} }})"
                     ),
                 () => Binding(numbers, Numbers(depth - 1), (x, set) => $"(CHOOSE {x} IN {set} : {Condition(0)})"),
                 () => Of(["highest(b)", "GET(a, leader, 1)"]),
@@ -72,10 +70,8 @@ internal sealed class RandomGuards(int seed)
             : OneOf(
                 () => "q",
                 () =>
-                    Binding(
-                        principals,
-                        Issuers(depth - 1),
-                        (i, set) => $"{{ {i} | {i} IN {set}, {Condition(depth - 1)} }}"
+                    Binding(principals, Issuers(depth - 1), (i, set) =>
+                        $"{{ {i} | {i} IN {set}, {Condition(depth - 1)} }}"
                     ),
                 () => $"({Issuers(depth - 1)} {Of(["UNION", "INTERSECT", "MINUS"])} {Issuers(depth - 1)})"
             );

@@ -81,9 +81,8 @@ public sealed class FloodTests
             foreach (var (index, name) in names.Index())
             {
                 peers.Start(name);
-                Array.ForEach(
-                    name == "c1" ? [] : Replicas[..Math.Min(index, Replicas.Length)],
-                    other => peers.Connect(name, other)
+                Array.ForEach(name == "c1" ? [] : Replicas[..Math.Min(index, Replicas.Length)], other =>
+                    peers.Connect(name, other)
                 );
             }
 

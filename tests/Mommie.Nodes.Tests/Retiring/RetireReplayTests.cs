@@ -33,10 +33,8 @@ public sealed class RetireReplayTests
     [Campaign(Campaigns.Nodes)]
     public void Nodes_and_the_reference_semantics_agree()
     {
-        Generated.Each(
-            Programs,
-            WithRetire,
-            (model, program) => Assert.Empty(Disagreements(model, program, filtersArrivals: false))
+        Generated.Each(Programs, WithRetire, (model, program) =>
+            Assert.Empty(Disagreements(model, program, filtersArrivals: false))
         );
         Assert.False(
             Seeds.AreFixed && brokenPromises > Programs * RunsPerProgram / 3,
@@ -92,10 +90,8 @@ public sealed class RetireReplayTests
         var text = Generator.generate(seed);
         text = Regex.Replace(text, @" CITING (\{\{.*?\}\}|[^;])*", "");
         text = Regex.Replace(text, "(?<=WHERE |&& )KNOWN", "!KNOWN");
-        return Regex.Replace(
-            text,
-            @"@@\}",
-            end => random.Next(3) == 0 ? end.Value : $"RETIRE {Patterns[random.Next(Patterns.Length)]};\n  {end.Value}"
+        return Regex.Replace(text, @"@@\}", end =>
+            random.Next(3) == 0 ? end.Value : $"RETIRE {Patterns[random.Next(Patterns.Length)]};\n  {end.Value}"
         );
     }
 }

@@ -59,10 +59,8 @@ internal sealed class ReferenceWalk
     private List<(Firing.StepId Id, State State)> Successors()
     {
         var found = new List<(Firing.StepId, State)>();
-        machine.Successors(
-            state,
-            (move, next, failure) =>
-                found.Add(failure is null ? (move.Id, next) : throw new InvalidOperationException($"{failure}"))
+        machine.Successors(state, (move, next, failure) =>
+            found.Add(failure is null ? (move.Id, next) : throw new InvalidOperationException($"{failure}"))
         );
         return found;
     }

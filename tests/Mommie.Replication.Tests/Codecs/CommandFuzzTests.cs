@@ -71,17 +71,14 @@ public sealed partial class CommandFuzzTests
                     Library.Current
                 )
                 : null;
-        Seeded.Each(
-            1,
-            seed =>
+        Seeded.Each(1, seed =>
+        {
+            var executed = Run(seed, format, peer);
+            if (Seeds.AreFixed)
             {
-                var executed = Run(seed, format, peer);
-                if (Seeds.AreFixed)
-                {
-                    Assert.InRange(executed, CommandsPerSeed / 20, CommandsPerSeed * 9 / 10);
-                }
+                Assert.InRange(executed, CommandsPerSeed / 20, CommandsPerSeed * 9 / 10);
             }
-        );
+        });
     }
 
     private static int Run(int seed, int format, ApplicationProcess? peer)
@@ -97,9 +94,11 @@ public sealed partial class CommandFuzzTests
         var corpus = Corpus(format);
         for (var sent = 0; sent < CommandsPerSeed; sent += BatchSize)
         {
-            var batch = Array.ConvertAll(
-                random.GetItems(corpus, BatchSize),
-                call => call with { Payload = Mutate(random, call.Payload.ToArray()) }
+            var batch = Array.ConvertAll(random.GetItems(corpus, BatchSize), call =>
+                call with
+                {
+                    Payload = Mutate(random, call.Payload.ToArray()),
+                }
             );
             var allocated = GC.GetAllocatedBytesForCurrentThread();
             var answers = DirectReplica.Execute(replica, "c1", batch);
@@ -114,10 +113,8 @@ public sealed partial class CommandFuzzTests
             if (peer is not null)
             {
                 AssertAgrees(peer, batch, answers.Select(ApplicationProcess.TextOf), seed);
-                Assert.All(
-                    [peer.Snapshot(), restored.Snapshot()],
-                    pages =>
-                        Assert.Equal(ApplicationProcess.TextOf(replica.Snapshot()), ApplicationProcess.TextOf(pages))
+                Assert.All([peer.Snapshot(), restored.Snapshot()], pages =>
+                    Assert.Equal(ApplicationProcess.TextOf(replica.Snapshot()), ApplicationProcess.TextOf(pages))
                 );
                 peer.Restore(replica.Snapshot());
             }

@@ -119,10 +119,8 @@ public sealed class JsonCodecTests
         var loop = new Vertex();
         loop.All = [loop];
         var bomb = Enumerable.Range(0, 40).Aggregate(new Vertex(), (inner, _) => new() { All = [inner, inner] });
-        Assert.All(
-            [loop, bomb],
-            vertex =>
-                Assert.ThrowsAny<NotSupportedException>(() => commands.Decode(Codec.Json<Vertex>().Encode(vertex)))
+        Assert.All([loop, bomb], vertex =>
+            Assert.ThrowsAny<NotSupportedException>(() => commands.Decode(Codec.Json<Vertex>().Encode(vertex)))
         );
         Assert.Throws<ArgumentOutOfRangeException>(() =>
             new JsonCodec<Positive>(Usage.Command).Decode("""{"Value":-1}"""u8)

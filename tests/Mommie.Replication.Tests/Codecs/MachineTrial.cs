@@ -150,9 +150,8 @@ internal sealed partial class MachineTrial(MachineScript script, ApplicationProc
     {
         var table = StaticTable.Empty;
         isUpgraded =
-            Attempt(
-                TrialOutcome.Refused,
-                () => table = StaticTable.AgreedBy(replicas.Select(replica => replica.Inspect().Entries))
+            Attempt(TrialOutcome.Refused, () =>
+                table = StaticTable.AgreedBy(replicas.Select(replica => replica.Inspect().Entries))
             ) && replicas.ConvertAll(replica => Attempt(TrialOutcome.Refused, () => replica.RaiseFormat(table)))[0];
         ComparePages("pages after the upgrade");
     }

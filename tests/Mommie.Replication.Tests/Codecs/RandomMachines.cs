@@ -135,10 +135,8 @@ internal sealed class RandomMachines(int seed, bool appliesFixes = false)
         {
             0 => Write(MachineForm.Keys | maker, false, () => [NewType(random.Next(2))]),
             < 4 => Write(MachineForm.Paged | maker, false, () => [NewType(random.Next(1, 4))]),
-            _ => Write(
-                MachineForm.Small | maker,
-                random.Next(6) == 0,
-                () => [.. Enumerable.Range(0, random.Next(1, 3)).Select(_ => NewType(random.Next(1, 4)))]
+            _ => Write(MachineForm.Small | maker, random.Next(6) == 0, () =>
+                [.. Enumerable.Range(0, random.Next(1, 3)).Select(_ => NewType(random.Next(1, 4)))]
             ),
         };
     }
@@ -158,9 +156,8 @@ internal sealed class RandomMachines(int seed, bool appliesFixes = false)
         };
 
         // The model has only one instance of a container's static object.
-        var choices = Array.FindAll(
-            group,
-            one => one.Forms.HasFlag(form) && one.CanNest && !(isInStatic && one.Varies)
+        var choices = Array.FindAll(group, one =>
+            one.Forms.HasFlag(form) && one.CanNest && !(isInStatic && one.Varies)
         );
         return choices.Length == 0 ? NewType(depth, isInStatic) : Declare(Pick(choices), depth, isInStatic);
     }

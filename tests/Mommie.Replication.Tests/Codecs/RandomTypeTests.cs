@@ -27,17 +27,14 @@ public sealed class RandomTypeTests
     public void Each_value_comes_back_field_by_field_with_equal_pages_or_is_refused_in_time(int format)
     {
         using var scope = new CodecContext(format).Enter();
-        Seeded.Each(
-            1,
-            seed =>
+        Seeded.Each(1, seed =>
+        {
+            var supported = CountSupported(Compile(seed, format));
+            if (Seeds.AreFixed)
             {
-                var supported = CountSupported(Compile(seed, format));
-                if (Seeds.AreFixed)
-                {
-                    Assert.InRange(supported, TypesPerAssembly * 9 / 10, TypesPerAssembly - 1);
-                }
+                Assert.InRange(supported, TypesPerAssembly * 9 / 10, TypesPerAssembly - 1);
             }
-        );
+        });
     }
 
     private static int CountSupported(Assembly assembly)

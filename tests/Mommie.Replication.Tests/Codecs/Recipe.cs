@@ -240,30 +240,18 @@ internal sealed partial record Recipe(RecipeBuild First, RecipeBuild Next, Func<
 
     // Version 1 drops what a new caller sends, as the old replicas must.
     private static Recipe AddedMember(string types, string make, string member) =>
-        new(
-            Bare,
-            new(types, make, $"version < 2 ? \"\" : \"\" + {member}"),
-            (sent, version) =>
-                version == 1 ? ""
-                : sent is { Build: 2, Version: 2 } ? "7"
-                : "100"
-        );
+        new(Bare, new(types, make, $"version < 2 ? \"\" : \"\" + {member}"), (sent, version) => version == 1 ? ""
+            : sent is { Build: 2, Version: 2 } ? "7"
+            : "100");
 
     private static Recipe Converted(string types) =>
         new(Priced, Priced with { Types = types + Converter }, (_, _) => "5");
 
     private static Recipe AddedCase(RecipeBuild first, string types, string make) =>
-        new(
-            first,
-            first with
-            {
-                Types = types,
-                Make = $"n % 2 == 1 ? (Item){make} : {first.Make}",
-            },
-            (sent, _) =>
-                !sent.IsNovel ? "Old"
-                : sent.Version == 2 ? "New"
-                : null
+        new(first, first with { Types = types, Make = $"n % 2 == 1 ? (Item){make} : {first.Make}" }, (sent, _) =>
+            !sent.IsNovel ? "Old"
+            : sent.Version == 2 ? "New"
+            : null
         );
 
     [GeneratedRegex("‹(.*?)›")]

@@ -95,9 +95,8 @@ public sealed class RecipeTests(RecipeTests.TwoBuilds processes) : IClassFixture
 
         // One new replica has executed the new callers' commands, and the other knows only what the old build stored of them.
         Restart(Spare, from: Old);
-        Assert.All(
-            [New, Spare],
-            replica => Assert.Equal("Ok: ", ApplicationProcess.TextOf(replica.Execute(Call.Of(CallKind.Upgrade, 2))[0]))
+        Assert.All([New, Spare], replica =>
+            Assert.Equal("Ok: ", ApplicationProcess.TextOf(replica.Execute(Call.Of(CallKind.Upgrade, 2))[0]))
         );
         version = 2;
         SendBatches(New, Spare);

@@ -50,9 +50,8 @@ public sealed class ReleasedCodecTests
         );
         if (Seeds.AreFixed)
         {
-            Assert.All(
-                [released3, released4, released5],
-                trials => Assert.InRange(trials.Count(trial => trial.IsRight), MachinesPerSeed / 3, MachinesPerSeed)
+            Assert.All([released3, released4, released5], trials =>
+                Assert.InRange(trials.Count(trial => trial.IsRight), MachinesPerSeed / 3, MachinesPerSeed)
             );
         }
     }

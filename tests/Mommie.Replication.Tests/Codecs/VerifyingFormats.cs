@@ -7,13 +7,9 @@ namespace Mommie.Replication.Tests;
 internal sealed class VerifyingFormats() : TheoryData<int>(ServiceFormat.Verified, ServiceFormat.Portable)
 {
     /// <summary>Runs a test in the codec context of each.</summary>
-    public static void InEach(Action test) =>
-        Assert.All(
-            new VerifyingFormats(),
-            (TheoryDataRow<int> format) =>
-            {
-                using var scope = new CodecContext(format.Data).Enter();
-                test();
-            }
-        );
+    public static void InEach(Action test) => Assert.All(new VerifyingFormats(), (TheoryDataRow<int> format) =>
+        {
+            using var scope = new CodecContext(format.Data).Enter();
+            test();
+        });
 }

@@ -28,10 +28,8 @@ public sealed partial class RunbookTests : IDisposable
         await PrepareAsync(runbook, service);
         var addresses = new Dictionary<string, string>();
         var transcript = ExampleAddress()
-            .Replace(
-                Transcripts[runbook].Replace("\\\n", "", StringComparison.Ordinal),
-                example =>
-                    addresses[example.Value] = addresses.GetValueOrDefault(example.Value) ?? Scratch.FreeAddress()
+            .Replace(Transcripts[runbook].Replace("\\\n", "", StringComparison.Ordinal), example =>
+                addresses[example.Value] = addresses.GetValueOrDefault(example.Value) ?? Scratch.FreeAddress()
             );
         foreach (
             var step in ("\n" + transcript.TrimEnd())

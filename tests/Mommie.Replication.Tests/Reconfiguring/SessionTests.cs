@@ -145,12 +145,10 @@ public sealed class SessionTests
             if (isReplay || random.Next(10) > 0)
             {
                 var size = random.Next(500) == 0 ? 2 << 20 : 1;
-                var answer = table.Execute(
-                    envelope,
-                    () =>
-                        runs.Add(envelope)
-                            ? [CallAnswer.Ok(new byte[size])]
-                            : throw new InvalidOperationException($"twice at step {step}")
+                var answer = table.Execute(envelope, () =>
+                    runs.Add(envelope)
+                        ? [CallAnswer.Ok(new byte[size])]
+                        : throw new InvalidOperationException($"twice at step {step}")
                 );
                 Assert.True(
                     isReplay || answer.Status == AnswerStatus.Ok,

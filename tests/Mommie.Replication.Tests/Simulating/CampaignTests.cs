@@ -13,14 +13,11 @@ public sealed class CampaignTests(ITestOutputHelper output)
     {
         const int Runs = 2;
         var (handovers, calls) = (0, 0);
-        Seeded.Each(
-            Runs,
-            seed =>
-            {
-                var run = SimulatedService.Judge(SimulatedService.Setting, seed);
-                (handovers, calls) = (handovers + run.Handovers, calls + run.Calls);
-            }
-        );
+        Seeded.Each(Runs, seed =>
+        {
+            var run = SimulatedService.Judge(SimulatedService.Setting, seed);
+            (handovers, calls) = (handovers + run.Handovers, calls + run.Calls);
+        });
         output.WriteLine($"{handovers} handovers, {calls} calls");
         Assert.True(!Seeds.AreFixed || handovers >= Runs, $"only {handovers} handovers");
     }
@@ -50,53 +47,47 @@ public sealed class CampaignTests(ITestOutputHelper output)
 
     [Fact]
     public void A_calm_waits_for_a_host_that_is_still_shutting_down() =>
-        Script.Run(
-            ReplicationProtocol.Raft,
-            async cluster =>
-            {
-                var host = cluster["r3"];
-                await Cluster.UntilAsync(() => host.IsServing, TimeSpan.FromMinutes(1));
-                var stopping = host.Process!;
-                host.Terminate();
-                stopping.Pause(TimeSpan.FromSeconds(20));
-                await new Changes(cluster, new(cluster), new(cluster)).SettleAsync();
-                Assert.True(stopping.IsDead && host.IsServing);
-            }
-        );
+        Script.Run(ReplicationProtocol.Raft, async cluster =>
+        {
+            var host = cluster["r3"];
+            await Cluster.UntilAsync(() => host.IsServing, TimeSpan.FromMinutes(1));
+            var stopping = host.Process!;
+            host.Terminate();
+            stopping.Pause(TimeSpan.FromSeconds(20));
+            await new Changes(cluster, new(cluster), new(cluster)).SettleAsync();
+            Assert.True(stopping.IsDead && host.IsServing);
+        });
 
     [Fact]
     public void A_Byzantine_member_of_both_epochs_fools_no_caller() =>
-        Script.Run(
-            ReplicationProtocol.Pbft,
-            async cluster =>
-            {
-                cluster["r1"].IsByzantine = true;
-                cluster.Callers.Start();
+        Script.Run(ReplicationProtocol.Pbft, async cluster =>
+        {
+            cluster["r1"].IsByzantine = true;
+            cluster.Callers.Start();
 
-                // The random load may make only a handful of calls, so one more caller counts during and after each handover.
-                var (caller, count) = (cluster.Callers.Probe(), 0);
-                async Task CountAsync()
+            // The random load may make only a handful of calls, so one more caller counts during and after each handover.
+            var (caller, count) = (cluster.Callers.Probe(), 0);
+            async Task CountAsync()
+            {
+                Assert.Equal($"{++count}", await caller.SendAsync("count", "steady"));
+                await Script.SecondsAsync(0.1);
+            }
+
+            for (var round = 0; round < 2; round++)
+            {
+                var change = new SimulatedOperator(cluster).ChangeAsync(new());
+                while (!change.IsCompleted)
                 {
-                    Assert.Equal($"{++count}", await caller.SendAsync("count", "steady"));
-                    await Script.SecondsAsync(0.1);
+                    await CountAsync();
                 }
 
-                for (var round = 0; round < 2; round++)
+                Assert.Null((await change).Error);
+                for (var call = 0; call < 10; call++)
                 {
-                    var change = new SimulatedOperator(cluster).ChangeAsync(new());
-                    while (!change.IsCompleted)
-                    {
-                        await CountAsync();
-                    }
-
-                    Assert.Null((await change).Error);
-                    for (var call = 0; call < 10; call++)
-                    {
-                        await CountAsync();
-                    }
+                    await CountAsync();
                 }
             }
-        );
+        });
 
     [Fact]
     [Long]

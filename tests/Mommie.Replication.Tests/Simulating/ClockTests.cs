@@ -52,35 +52,28 @@ public sealed class ClockTests
         );
 
     [Fact]
-    public void A_timeout_is_settled_once_the_time_has_been_rewound() =>
-        Run(
-            ReplicationProtocol.Raft,
-            async cluster =>
-            {
-                var (lone, writer) = await BeginAsync(cluster);
-                cluster.Members.ToList().ForEach(host => host.Machine.ClockLead = Hour);
-                await SecondsAsync(1);
-                Assert.Equal("1", await writer.SendAsync("count"));
-                cluster.Members.ToList().ForEach(host => host.Machine.ClockLead = default);
-                await SecondsAsync(2.5);
-                await OvertakeAsync(cluster, lone, writer);
-            }
-        );
+    public void A_timeout_is_settled_once_the_time_has_been_rewound() => Run(ReplicationProtocol.Raft, async cluster =>
+        {
+            var (lone, writer) = await BeginAsync(cluster);
+            cluster.Members.ToList().ForEach(host => host.Machine.ClockLead = Hour);
+            await SecondsAsync(1);
+            Assert.Equal("1", await writer.SendAsync("count"));
+            cluster.Members.ToList().ForEach(host => host.Machine.ClockLead = default);
+            await SecondsAsync(2.5);
+            await OvertakeAsync(cluster, lone, writer);
+        });
 
     [Fact]
     public void A_host_that_stays_ahead_says_so_and_its_callers_are_served() =>
-        Run(
-            ReplicationProtocol.Raft,
-            async cluster =>
-            {
-                var (wrong, caller) = await BeginAsync(cluster);
-                wrong.Machine.ClockLead = Hour;
-                await SecondsAsync(6);
-                Assert.Equal(["1", "1"], [await caller.SendAsync("count"), TextOf(await caller.QueryAsync(""))]);
-                Assert.InRange(ServiceClock.Local - cluster.Leader().Host!.Current!.View.Time, 0, 1000);
-                Assert.True(cluster.HasLogged($"{wrong.Name} has a clock that is 3600 s ahead"));
-            }
-        );
+        Run(ReplicationProtocol.Raft, async cluster =>
+        {
+            var (wrong, caller) = await BeginAsync(cluster);
+            wrong.Machine.ClockLead = Hour;
+            await SecondsAsync(6);
+            Assert.Equal(["1", "1"], [await caller.SendAsync("count"), TextOf(await caller.QueryAsync(""))]);
+            Assert.InRange(ServiceClock.Local - cluster.Leader().Host!.Current!.View.Time, 0, 1000);
+            Assert.True(cluster.HasLogged($"{wrong.Name} has a clock that is 3600 s ahead"));
+        });
 
     private static async Task<(SimulatedHost Lone, SimulatedCaller Writer)> BeginAsync(Cluster cluster)
     {

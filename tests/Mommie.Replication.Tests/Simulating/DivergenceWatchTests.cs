@@ -12,14 +12,11 @@ public sealed class DivergenceWatchTests
     [InlineData(ReplicationProtocol.Pbft)]
     public void A_divergence_that_stops_no_replica_ends_the_run(ReplicationProtocol protocol)
     {
-        var message = FailureOf(
-            protocol,
-            async cluster =>
-            {
-                await Script.SecondsAsync(20);
-                cluster.World.Report("script", "the run has gone on");
-            }
-        );
+        var message = FailureOf(protocol, async cluster =>
+        {
+            await Script.SecondsAsync(20);
+            cluster.World.Report("script", "the run has gone on");
+        });
         Assert.Matches(@"^seed 1: r\d has detected that the replicas' states differ", message);
         Assert.Contains("random numbers", message);
     }

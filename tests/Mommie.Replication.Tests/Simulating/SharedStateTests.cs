@@ -14,29 +14,26 @@ public sealed class SharedStateTests
     [InlineData(ReplicationProtocol.Raft)]
     [InlineData(ReplicationProtocol.Pbft)]
     public void A_host_whose_old_replica_lags_has_every_write(ReplicationProtocol protocol) =>
-        Run(
-            protocol,
-            async cluster =>
-            {
-                var (commands, caller, network) = (
-                    new SimulatedOperator(cluster),
-                    cluster.Callers.Probe(),
-                    cluster.World.Network
-                );
-                await commands.ChangeAsync(new());
-                await SecondsAsync(3);
-                var lagging = cluster.Members.Last(host => host != cluster.Leader());
-                (network.DeadRoute, network.DeadRouteTarget) = (
-                    FrontDoor.RouteOf(cluster.Epochs.Head.Tag),
-                    lagging.Machine
-                );
-                Assert.Equal("1", await caller.SendAsync("count"));
-                Assert.Null((await commands.ChangeAsync(new())).Error);
-                await SecondsAsync(3);
-                Assert.Equal(0, lagging.Applied.Length);
-                Assert.Equal("1", TextOf(await cluster.CallerAt(lagging).QueryAsync("")));
-            }
-        );
+        Run(protocol, async cluster =>
+        {
+            var (commands, caller, network) = (
+                new SimulatedOperator(cluster),
+                cluster.Callers.Probe(),
+                cluster.World.Network
+            );
+            await commands.ChangeAsync(new());
+            await SecondsAsync(3);
+            var lagging = cluster.Members.Last(host => host != cluster.Leader());
+            (network.DeadRoute, network.DeadRouteTarget) = (
+                FrontDoor.RouteOf(cluster.Epochs.Head.Tag),
+                lagging.Machine
+            );
+            Assert.Equal("1", await caller.SendAsync("count"));
+            Assert.Null((await commands.ChangeAsync(new())).Error);
+            await SecondsAsync(3);
+            Assert.Equal(0, lagging.Applied.Length);
+            Assert.Equal("1", TextOf(await cluster.CallerAt(lagging).QueryAsync("")));
+        });
 
     // Each handover kills the hosts later than the one before.
     [Theory]
@@ -47,29 +44,25 @@ public sealed class SharedStateTests
     public void Hosts_may_lose_power_at_any_flush_between_the_seal_and_the_erasure(
         ReplicationProtocol protocol,
         int stride
-    ) =>
-        Run(
-            protocol,
-            async cluster =>
+    ) => Run(protocol, async cluster =>
+        {
+            var (caller, flushes) = (cluster.Callers.Probe(), 0);
+            cluster.Epochs.Stepped += fact =>
             {
-                var (caller, flushes) = (cluster.Callers.Probe(), 0);
-                cluster.Epochs.Stepped += fact =>
+                foreach (var host in fact.Kind == FactKind.Sealed ? cluster.Members : [])
                 {
-                    foreach (var host in fact.Kind == FactKind.Sealed ? cluster.Members : [])
-                    {
-                        host.Process!.KillAtSync(flushes, losesPower: true);
-                    }
-                };
-                for (var count = 1; flushes < 20; count++, flushes += stride)
-                {
-                    Assert.Equal($"{count}", await caller.SendAsync("count"));
-                    await new SimulatedOperator(cluster).ChangeAsync(new());
-                    await SecondsAsync(1);
-                    cluster.Members.ToList().ForEach(host => host.Process!.Reprieve());
-                    await SettleAsync(cluster, count);
+                    host.Process!.KillAtSync(flushes, losesPower: true);
                 }
+            };
+            for (var count = 1; flushes < 20; count++, flushes += stride)
+            {
+                Assert.Equal($"{count}", await caller.SendAsync("count"));
+                await new SimulatedOperator(cluster).ChangeAsync(new());
+                await SecondsAsync(1);
+                cluster.Members.ToList().ForEach(host => host.Process!.Reprieve());
+                await SettleAsync(cluster, count);
             }
-        );
+        });
 
     [Theory]
     [InlineData(ReplicationProtocol.Raft, true)]
@@ -79,33 +72,29 @@ public sealed class SharedStateTests
     public void A_restart_replays_only_the_owner_and_recovers_a_link_that_is_missing(
         ReplicationProtocol protocol,
         bool hasLink
-    ) =>
-        Run(
-            protocol,
-            async cluster =>
+    ) => Run(protocol, async cluster =>
+        {
+            await cluster.Callers.Probe().SendAsync("count");
+            var host = cluster["r2"];
+            var (before, running) = (host.Host!.Chain!, host.Host);
+            var change = new SimulatedOperator(cluster).ChangeAsync(new());
+            while (running.Replicas[^1].View.Current!.Record.Origin is null)
             {
-                await cluster.Callers.Probe().SendAsync("count");
-                var host = cluster["r2"];
-                var (before, running) = (host.Host!.Chain!, host.Host);
-                var change = new SimulatedOperator(cluster).ChangeAsync(new());
-                while (running.Replicas[^1].View.Current!.Record.Origin is null)
-                {
-                    await running.Wake.Next;
-                }
-
-                await host.ShutDownAsync();
-                await change;
-                (hasLink ? running.Chain! : before).Save(host.Location);
-                host.Start();
-                while (host.Host is null)
-                {
-                    await SecondsAsync(0.001);
-                }
-
-                Assert.Equal(hasLink ? 1 : 2, host.EpochsAtStart);
-                await SettleAsync(cluster, 1);
+                await running.Wake.Next;
             }
-        );
+
+            await host.ShutDownAsync();
+            await change;
+            (hasLink ? running.Chain! : before).Save(host.Location);
+            host.Start();
+            while (host.Host is null)
+            {
+                await SecondsAsync(0.001);
+            }
+
+            Assert.Equal(hasLink ? 1 : 2, host.EpochsAtStart);
+            await SettleAsync(cluster, 1);
+        });
 
     [Fact]
     [Integration]

@@ -34,16 +34,13 @@ internal static class SimulatedService
             return run;
         }
 
-        var needed = Shrink(
-            TroublesOf(setting, seed),
-            troubles =>
-            {
-                var smaller = Run(setting with { Possible = Troubles.None, Certain = troubles });
-                var fails = smaller.Violations is [var other, ..] && other.Kind == first.Kind;
-                run = fails ? smaller : run;
-                return fails;
-            }
-        );
+        var needed = Shrink(TroublesOf(setting, seed), troubles =>
+        {
+            var smaller = Run(setting with { Possible = Troubles.None, Certain = troubles });
+            var fails = smaller.Violations is [var other, ..] && other.Kind == first.Kind;
+            run = fails ? smaller : run;
+            return fails;
+        });
         throw new XunitException($"with only the faults {needed}, {run.Describe()}");
     }
 
@@ -77,15 +74,11 @@ internal static class SimulatedService
     private static Troubles TroublesOf(Setting setting, int seed)
     {
         var chosen = Troubles.None;
-        Scenario.Run(
-            setting,
-            (ulong)seed,
-            cluster =>
-            {
-                chosen = cluster.Troubles;
-                return Task.CompletedTask;
-            }
-        );
+        Scenario.Run(setting, (ulong)seed, cluster =>
+        {
+            chosen = cluster.Troubles;
+            return Task.CompletedTask;
+        });
         return chosen;
     }
 

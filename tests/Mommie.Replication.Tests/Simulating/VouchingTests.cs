@@ -179,18 +179,15 @@ public sealed class VouchingTests
         });
 
     private static void RunTapped(Func<TappedService, Task> script, double timeout = 30) =>
-        Run(
-            ReplicationProtocol.Pbft,
-            async cluster =>
-            {
-                await cluster.Callers.Probe("c2").SendAsync("get");
-                await SecondsAsync(1);
-                var service = new TappedService(cluster, TimeSpan.FromSeconds(timeout));
-                await service.CallAsync();
-                await script(service);
-                service.Taps.ForEach(tap => tap.Conduct = Conduct.Honest);
-            }
-        );
+        Run(ReplicationProtocol.Pbft, async cluster =>
+        {
+            await cluster.Callers.Probe("c2").SendAsync("get");
+            await SecondsAsync(1);
+            var service = new TappedService(cluster, TimeSpan.FromSeconds(timeout));
+            await service.CallAsync();
+            await script(service);
+            service.Taps.ForEach(tap => tap.Conduct = Conduct.Honest);
+        });
 
     /// <summary>One caller, whose connections are tapped at the hosts. The replicas themselves stay correct.</summary>
     private sealed class TappedService

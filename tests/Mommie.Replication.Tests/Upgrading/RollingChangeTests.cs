@@ -26,22 +26,18 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     // Four consecutive seeds make each change, and eight make it under each protocol.
     [Fact]
     [Campaign(Campaigns.Soak)]
-    public Task A_rolling_change_refuses_no_call_and_keeps_the_data() =>
-        Seeded.EachAsync(
-            4,
-            seed =>
+    public Task A_rolling_change_refuses_no_call_and_keeps_the_data() => Seeded.EachAsync(4, seed =>
+        {
+            var protocol = (seed + (seed / 4)) % 2 == 1 ? "raft" : "pbft";
+            expected = Behaviour.Old;
+            return (seed % 4) switch
             {
-                var protocol = (seed + (seed / 4)) % 2 == 1 ? "raft" : "pbft";
-                expected = Behaviour.Old;
-                return (seed % 4) switch
-                {
-                    0 => ChangeTimeoutAndVersionAsync(protocol),
-                    1 => ReplacePreviousReleaseAsync(protocol),
-                    2 => MoveToFormat5Async(protocol, PreviousRelease.Format4Commit),
-                    _ => MoveToFormat5Async(protocol, PreviousRelease.Format3Commit),
-                };
-            }
-        );
+                0 => ChangeTimeoutAndVersionAsync(protocol),
+                1 => ReplacePreviousReleaseAsync(protocol),
+                2 => MoveToFormat5Async(protocol, PreviousRelease.Format4Commit),
+                _ => MoveToFormat5Async(protocol, PreviousRelease.Format3Commit),
+            };
+        });
 
     [Fact]
     public async Task A_store_that_the_previous_release_wrote_on_the_textbook_Pbft_keeps_its_data()
@@ -73,15 +69,11 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     private async Task ChangeTimeoutAndVersionAsync(string protocol)
     {
         using var store = new StoreProcesses(protocol, canPartition: false);
-        await UnderLoadAsync(
-            store,
-            protocol,
-            async () =>
-            {
-                await ChangeTimeoutAsync(store, protocol);
-                await UpgradeAsync(store);
-            }
-        );
+        await UnderLoadAsync(store, protocol, async () =>
+        {
+            await ChangeTimeoutAsync(store, protocol);
+            await UpgradeAsync(store);
+        });
     }
 
     // It has the present service format, so the restarts that end every change are the whole upgrade.
@@ -102,27 +94,23 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
             release: await PreviousRelease.StoreAsync(commit)
         );
         var remote = scratch.CopyOf(Path.Combine(store.Keys, "c5"));
-        await UnderLoadAsync(
-            store,
-            protocol,
-            async () =>
+        await UnderLoadAsync(store, protocol, async () =>
+        {
+            await OperateOldReplicasAsync(store, commit);
+            string[] raise = ["upgrade", "--keys", remote, "--service-format", "5"];
+            var refusal =
+                commit == PreviousRelease.Format4Commit
+                    ? "format 5 is not installed"
+                    : "unknown whether format 5 is installed";
+            store.ReplicaAssembly = "KeyValueStore.dll";
+            foreach (var replica in store.Replicas)
             {
-                await OperateOldReplicasAsync(store, commit);
-                string[] raise = ["upgrade", "--keys", remote, "--service-format", "5"];
-                var refusal =
-                    commit == PreviousRelease.Format4Commit
-                        ? "format 5 is not installed"
-                        : "unknown whether format 5 is installed";
-                store.ReplicaAssembly = "KeyValueStore.dll";
-                foreach (var replica in store.Replicas)
-                {
-                    Assert.Contains($"{refusal} on {replica}", await Tool.RefusalAsync(raise));
-                    await RestartAsync(store, replica);
-                }
-
-                Assert.Equal("the service runs format 5", (await Tool.MommieAsync(raise)).Trim());
+                Assert.Contains($"{refusal} on {replica}", await Tool.RefusalAsync(raise));
+                await RestartAsync(store, replica);
             }
-        );
+
+            Assert.Equal("the service runs format 5", (await Tool.MommieAsync(raise)).Trim());
+        });
         await Tool.MommieAsync("backup", "--keys", remote, "-o", scratch["backup"]);
         Assert.Equal(5, Mommie.Replication.Directories.BackupFile.Read(scratch["backup"]).Header.Format);
     }
@@ -209,11 +197,8 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     }
 
     private static Task ForEachStoredAsync(Func<string, string, Task> action) =>
-        Parallel.ForAsync(
-            0,
-            StoredValues,
-            new ParallelOptions { MaxDegreeOfParallelism = 16 },
-            async (i, _) => await action($"stored{i}", new Random(i).GetHexString(4096, lowercase: true))
+        Parallel.ForAsync(0, StoredValues, new ParallelOptions { MaxDegreeOfParallelism = 16 }, async (i, _) =>
+            await action($"stored{i}", new Random(i).GetHexString(4096, lowercase: true))
         );
 
     // Writes a key and reads it back, until it is told to stop.

@@ -18,9 +18,8 @@ public sealed class WirePropertyTests
         ("Set", new Kind<ValueSet<long>>(Formats.Set(Formats.Int), v => v.Set(v.Int))),
         (
             "Sets",
-            new Kind<ValueSet<ValueSet<string>>>(
-                Formats.Set(Formats.Set(Formats.Text)),
-                v => v.Set(() => v.Set(v.Text))
+            new Kind<ValueSet<ValueSet<string>>>(Formats.Set(Formats.Set(Formats.Text)), v =>
+                v.Set(() => v.Set(v.Text))
             )
         ),
         ("Seq", new Kind<ValueSeq<bool>>(Formats.Seq(Formats.Bool), v => v.Seq(v.Bool))),
@@ -28,23 +27,20 @@ public sealed class WirePropertyTests
         ("EmptySet", new Kind<ValueSet<Ping>>(Formats.Set(Shop.Types.Ping), v => v.Set(() => new Ping()))),
         (
             "EmptyKey",
-            new Kind<ValueMap<Ping, Ping>>(
-                Formats.Map(Shop.Types.Ping, Shop.Types.Ping),
-                v => v.Map(() => new Ping(), () => new Ping())
+            new Kind<ValueMap<Ping, Ping>>(Formats.Map(Shop.Types.Ping, Shop.Types.Ping), v =>
+                v.Map(() => new Ping(), () => new Ping())
             )
         ),
         (
             "Option",
-            new Kind<Option<Option<long>>>(
-                Formats.Option(Formats.Option(Formats.Int)),
-                v => v.Option(() => v.Option(v.Int))
+            new Kind<Option<Option<long>>>(Formats.Option(Formats.Option(Formats.Int)), v =>
+                v.Option(() => v.Option(v.Int))
             )
         ),
         (
             "Map",
-            new Kind<ValueMap<string, ValueSet<long>>>(
-                Formats.Map(Formats.Text, Formats.Set(Formats.Int)),
-                v => v.Map(v.Text, () => v.Set(v.Int))
+            new Kind<ValueMap<string, ValueSet<long>>>(Formats.Map(Formats.Text, Formats.Set(Formats.Int)), v =>
+                v.Map(v.Text, () => v.Set(v.Int))
             )
         ),
         (
@@ -91,18 +87,14 @@ public sealed class WirePropertyTests
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Whatever_the_bytes_they_are_refused_or_canonical(string name) =>
-        Repeat(
-            name,
-            (kind, values) =>
+    public void Whatever_the_bytes_they_are_refused_or_canonical(string name) => Repeat(name, (kind, values) =>
+        {
+            for (var i = 0; i < 10; i++)
             {
-                for (var i = 0; i < 10; i++)
-                {
-                    kind.ReadsOnlyWhatItWrites(values.Mutate(kind.Example(values)));
-                    kind.ReadsOnlyWhatItWrites(values.Bytes());
-                }
+                kind.ReadsOnlyWhatItWrites(values.Mutate(kind.Example(values)));
+                kind.ReadsOnlyWhatItWrites(values.Bytes());
             }
-        );
+        });
 
     private static void Repeat(string name, Action<IKind, WireValues> check)
     {

@@ -103,28 +103,25 @@ public sealed class WireRefusalTests
     public void Records_contain_themselves_as_deep_as_the_limit_says()
     {
         // The stack is small: the limit, not the stack, is what ends it.
-        OnStackOf(
-            512 << 10,
-            () =>
+        OnStackOf(512 << 10, () =>
+        {
+            var block = new Block(default, [], ValueMap<Principal, (long, Kind)>.Empty, []);
+            for (var i = 0; i < WireWriter.MaxDepth; i++)
             {
-                var block = new Block(default, [], ValueMap<Principal, (long, Kind)>.Empty, []);
-                for (var i = 0; i < WireWriter.MaxDepth; i++)
-                {
-                    block = block with { Parent = Option.Some(block) };
-                }
-
-                var bytes = Shop.Bytes(Shop.Types.Block, block);
-                Takes(Shop.Types.Block, Convert.ToHexString(bytes), block);
-                Assert.True(Shop.Types.Block.TryParseWhole(Show.Text(block), out var parsed, out _));
-                Assert.Equal(block, parsed);
-
-                var deeper = block with { Parent = Option.Some(block) };
-                Assert.Throws<SpecificationException>(() => Shop.Bytes(Shop.Types.Block, deeper));
-                Refuses(Shop.Types.Block, "01" + Convert.ToHexString(bytes) + "000000", 257, "at most 256 deep");
-                Assert.False(Shop.Types.Block.TryParseWhole(Show.Text(deeper), out _, out var error));
-                Assert.Contains("at most 256 deep", error.ToString(), StringComparison.Ordinal);
+                block = block with { Parent = Option.Some(block) };
             }
-        );
+
+            var bytes = Shop.Bytes(Shop.Types.Block, block);
+            Takes(Shop.Types.Block, Convert.ToHexString(bytes), block);
+            Assert.True(Shop.Types.Block.TryParseWhole(Show.Text(block), out var parsed, out _));
+            Assert.Equal(block, parsed);
+
+            var deeper = block with { Parent = Option.Some(block) };
+            Assert.Throws<SpecificationException>(() => Shop.Bytes(Shop.Types.Block, deeper));
+            Refuses(Shop.Types.Block, "01" + Convert.ToHexString(bytes) + "000000", 257, "at most 256 deep");
+            Assert.False(Shop.Types.Block.TryParseWhole(Show.Text(deeper), out _, out var error));
+            Assert.Contains("at most 256 deep", error.ToString(), StringComparison.Ordinal);
+        });
     }
 
     [Fact]

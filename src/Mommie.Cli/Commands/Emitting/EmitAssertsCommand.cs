@@ -39,17 +39,15 @@ internal static class EmitAssertsCommand
                 result.AddError("Option '--output' is required.");
         });
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Emit(
-                        session,
-                        renderer,
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        parse.GetValue(space),
-                        budgets.Read(parse),
-                        (parse.GetValue(output), parse.GetValue(tests))
-                    )
+            session.Run(parse, renderer =>
+                Emit(
+                    session,
+                    renderer,
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    parse.GetValue(space),
+                    budgets.Read(parse),
+                    (parse.GetValue(output), parse.GetValue(tests))
+                )
             )
         );
         return command;

@@ -98,41 +98,30 @@ internal static class EmitDeployCommand
             )
                 result.AddError("--service-host needs a monitor port in containers, for their health checks");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Write(
-                        session,
-                        renderer,
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
-                        plan.Read(parse),
-                        Target.All.Single(t => t.Name == parse.GetRequiredValue(target)),
-                        parse.GetValue(name),
-                        new()
-                        {
-                            Keys = parse.GetValue(keys),
-                            Image = parse.GetValue(image) ?? "mommie",
-                            Tool = parse.GetValue(tool),
-                            Application = parse.GetValue(application),
-                            ServiceHost = parse.GetValue(serviceHost),
-                            HttpPort = parse.GetValue(httpPort) ?? 8080,
-                            Mechanisms = parse.GetValue(plan.Mechanisms),
-                            MechanismsAt =
-                                parse.GetValue(mechanismsAt)
-                                ?? (
-                                    parse.GetValue(plan.Mechanisms) is { Length: > 0 } dll
-                                        ? Path.GetFullPath(dll)
-                                        : null
-                                ),
-                            Storage = Arguments.Bytes(parse.GetValue(storage) ?? "1Gi"),
-                            MonitorPort = parse.GetValue(monitorPort),
-                            Output = parse.GetRequiredValue(output),
-                        }
-                    )
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer => Write(
+                    session,
+                    renderer,
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
+                    plan.Read(parse),
+                    Target.All.Single(t => t.Name == parse.GetRequiredValue(target)),
+                    parse.GetValue(name),
+                    new()
+                    {
+                        Keys = parse.GetValue(keys),
+                        Image = parse.GetValue(image) ?? "mommie",
+                        Tool = parse.GetValue(tool),
+                        Application = parse.GetValue(application),
+                        ServiceHost = parse.GetValue(serviceHost),
+                        HttpPort = parse.GetValue(httpPort) ?? 8080,
+                        Mechanisms = parse.GetValue(plan.Mechanisms),
+                        MechanismsAt = parse.GetValue(mechanismsAt)
+                            ?? (parse.GetValue(plan.Mechanisms) is { Length: > 0 } dll ? Path.GetFullPath(dll) : null),
+                        Storage = Arguments.Bytes(parse.GetValue(storage) ?? "1Gi"),
+                        MonitorPort = parse.GetValue(monitorPort),
+                        Output = parse.GetRequiredValue(output),
+                    }
+                )));
         return command;
     }
 

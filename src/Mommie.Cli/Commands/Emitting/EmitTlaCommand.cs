@@ -20,18 +20,13 @@ internal static class EmitTlaCommand
             models,
             output,
         };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    Files.ExpectWritableDirectory(parse.GetRequiredValue(output));
-                    var emitted = session.Compute(() => TlaEmitter.Emit(source, parse.GetRequiredValue(models)));
-                    return Emission.Write(session, renderer, emitted, parse.GetRequiredValue(output));
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
+                Files.ExpectWritableDirectory(parse.GetRequiredValue(output));
+                var emitted = session.Compute(() => TlaEmitter.Emit(source, parse.GetRequiredValue(models)));
+                return Emission.Write(session, renderer, emitted, parse.GetRequiredValue(output));
+            }));
         return command;
     }
 }

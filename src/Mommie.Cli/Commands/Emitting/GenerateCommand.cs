@@ -40,34 +40,29 @@ internal static class GenerateCommand
             if (result.GetResult(output) is null && result.GetResult(explain) is null or { Implicit: true })
                 result.AddError("Option '--output' is required.");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    var (directory, transitions) = (parse.GetValue(output), parse.GetRequiredValue(byHand));
-                    if (directory is not null)
-                        Files.ExpectWritableDirectory(directory);
-                    var generated = session.Compute(() =>
-                        NodeGenerator.Generate(source, parse.GetValue(space), transitions)
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
+                var (directory, transitions) = (parse.GetValue(output), parse.GetRequiredValue(byHand));
+                if (directory is not null)
+                    Files.ExpectWritableDirectory(directory);
+                var generated = session.Compute(() =>
+                    NodeGenerator.Generate(source, parse.GetValue(space), transitions)
+                );
+                var code = ExitCodes.Of(generated.Diagnostics);
+                if (code == ExitCode.Ok && directory is not null)
+                    Emission.WriteFiles(session, renderer, generated, directory);
+                if (code == ExitCode.Ok && parse.GetValue(explain))
+                    renderer.Growth(
+                        source.Path,
+                        session.Compute(() => NodeGenerator.ExplainGrowth(source, transitions)),
+                        session.Compute(() => NodeGenerator.ExplainMatching(source, transitions)),
+                        generated.Diagnostics
                     );
-                    var code = ExitCodes.Of(generated.Diagnostics);
-                    if (code == ExitCode.Ok && directory is not null)
-                        Emission.WriteFiles(session, renderer, generated, directory);
-                    if (code == ExitCode.Ok && parse.GetValue(explain))
-                        renderer.Growth(
-                            source.Path,
-                            session.Compute(() => NodeGenerator.ExplainGrowth(source, transitions)),
-                            session.Compute(() => NodeGenerator.ExplainMatching(source, transitions)),
-                            generated.Diagnostics
-                        );
-                    else
-                        renderer.Diagnostics(generated.Diagnostics, code);
-                    return code;
-                }
-            )
-        );
+                else
+                    renderer.Diagnostics(generated.Diagnostics, code);
+                return code;
+            }));
         return command;
     }
 }

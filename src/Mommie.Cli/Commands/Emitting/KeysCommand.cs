@@ -59,32 +59,27 @@ internal static class KeysCommand
                     "--hosted applies only to new keys, so it cannot be combined with --update; for a running service, use `mommie reconfigure`"
                 );
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    var request = new KeysRequest(
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        session.Files.Read(parse.GetRequiredValue(options.Deployment)),
-                        options.Read(parse),
-                        limits.Read(parse),
-                        parse.GetRequiredValue(output)
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var request = new KeysRequest(
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    session.Files.Read(parse.GetRequiredValue(options.Deployment)),
+                    options.Read(parse),
+                    limits.Read(parse),
+                    parse.GetRequiredValue(output)
+                );
+                request = parse.GetValue(encrypt) ? Encrypted(request) : request;
+                var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
+                return parse.GetValue(update)
+                    ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
+                    : Write(
+                        session,
+                        renderer,
+                        request,
+                        KeysRestore.Read(parse.GetValue(restore)),
+                        parse.GetValue(hosted)
                     );
-                    request = parse.GetValue(encrypt) ? Encrypted(request) : request;
-                    var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
-                    return parse.GetValue(update)
-                        ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
-                        : Write(
-                            session,
-                            renderer,
-                            request,
-                            KeysRestore.Read(parse.GetValue(restore)),
-                            parse.GetValue(hosted)
-                        );
-                }
-            )
-        );
+            }));
         return command;
     }
 
@@ -108,8 +103,7 @@ internal static class KeysCommand
         List<Diagnostic> warnings = [.. restore?.Warnings() ?? []];
         if (prepared.Plan is { } plan)
         {
-            plan =
-                restore?.Apply(plan)
+            plan = restore?.Apply(plan)
                 ?? (ServiceProtocol.Runs(plan) ? plan with { ServiceFormat = ServiceFormat.Latest } : plan);
             warnings.AddRange(HostingWarnings(plan, directory, isHosted));
             if (Dealer.Create(plan with { Limits = request.LimitsOver(null) }, directory, isHosted) is { } refusal)

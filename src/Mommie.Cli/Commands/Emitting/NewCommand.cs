@@ -27,12 +27,10 @@ internal static partial class NewCommand
         };
         var command = new Command("new", "Create a starter program and deployment") { name, services };
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    parse.GetValue(services)
-                        ? WriteServices(renderer, parse.GetRequiredValue(name))
-                        : Make(renderer, parse.GetRequiredValue(name))
+            session.Run(parse, renderer =>
+                parse.GetValue(services)
+                    ? WriteServices(renderer, parse.GetRequiredValue(name))
+                    : Make(renderer, parse.GetRequiredValue(name))
             )
         );
         return command;

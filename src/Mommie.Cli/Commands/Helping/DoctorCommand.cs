@@ -10,17 +10,12 @@ internal static class DoctorCommand
     internal static Command Build(Session session)
     {
         var command = new Command("doctor", "Check dependencies and show how to install missing ones");
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    var report = Probe.Run(session.Terminal.Variable);
-                    renderer.Health(report);
-                    return report.Code;
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var report = Probe.Run(session.Terminal.Variable);
+                renderer.Health(report);
+                return report.Code;
+            }));
         return command;
     }
 }

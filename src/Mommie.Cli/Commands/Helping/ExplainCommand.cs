@@ -32,25 +32,20 @@ internal static class ExplainCommand
             Description = "Print the diagnostics catalogue as Markdown (docs/diagnostics.md)",
         };
         var command = new Command("explain", "Explain a diagnostic code or a concept") { word, markdown };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    if (parse.GetValue(markdown))
-                        session.Terminal.Output.Write(CataloguePage.Text());
-                    else if (parse.GetValue(word) is not { } one)
-                        renderer.Explanations(Explanations.All, Glossary.All);
-                    else if (Explanations.Find(one) is { } explanation)
-                        renderer.Explanations([explanation], []);
-                    else if (Glossary.Find(one) is { Count: > 0 } concepts)
-                        renderer.Explanations([], concepts);
-                    else
-                        throw Unknown(one);
-                    return ExitCode.Ok;
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                if (parse.GetValue(markdown))
+                    session.Terminal.Output.Write(CataloguePage.Text());
+                else if (parse.GetValue(word) is not { } one)
+                    renderer.Explanations(Explanations.All, Glossary.All);
+                else if (Explanations.Find(one) is { } explanation)
+                    renderer.Explanations([explanation], []);
+                else if (Glossary.Find(one) is { Count: > 0 } concepts)
+                    renderer.Explanations([], concepts);
+                else
+                    throw Unknown(one);
+                return ExitCode.Ok;
+            }));
         return command;
     }
 

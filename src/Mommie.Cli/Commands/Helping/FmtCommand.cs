@@ -23,9 +23,8 @@ internal static class FmtCommand
         };
         var command = new Command("fmt", "Format programs, proof files and deployments") { files, check };
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer => Format(session, renderer, parse.GetRequiredValue(files), parse.GetValue(check))
+            session.Run(parse, renderer =>
+                Format(session, renderer, parse.GetRequiredValue(files), parse.GetValue(check))
             )
         );
         return command;

@@ -20,18 +20,13 @@ internal static class ImportsCommand
             program,
             output,
         };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    session.Files.Write(parse.GetRequiredValue(output), session.Files.ImportList());
-                    renderer.Diagnostics([], ExitCode.Ok);
-                    return ExitCode.Ok;
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                session.Files.ReadProgram(parse.GetRequiredValue(program));
+                session.Files.Write(parse.GetRequiredValue(output), session.Files.ImportList());
+                renderer.Diagnostics([], ExitCode.Ok);
+                return ExitCode.Ok;
+            }));
         return command;
     }
 }

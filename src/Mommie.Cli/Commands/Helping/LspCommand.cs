@@ -13,21 +13,16 @@ internal static class LspCommand
         // Some editors say so, whatever the server is.
         var standard = new Option<bool>("--stdio") { Description = "Use standard input and output (always on)" };
         var command = new Command("lsp", "Start the language server (LSP over standard input and output)") { standard };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                _ =>
-                {
-                    var world = session.Terminal;
-                    var ended = Server
-                        .RunAsync(world.Input, world.OutputBytes, Runner(world), new Workspace(), world.Interrupted)
-                        .GetAwaiter()
-                        .GetResult();
-                    // The protocol's codes: an editor that says `exit` without `shutdown` has lost its way.
-                    return ended ? ExitCode.Ok : ExitCode.Refuted;
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, _ =>
+            {
+                var world = session.Terminal;
+                var ended = Server
+                    .RunAsync(world.Input, world.OutputBytes, Runner(world), new Workspace(), world.Interrupted)
+                    .GetAwaiter()
+                    .GetResult();
+                // The protocol's codes: an editor that says `exit` without `shutdown` has lost its way.
+                return ended ? ExitCode.Ok : ExitCode.Refuted;
+            }));
         return command;
     }
 

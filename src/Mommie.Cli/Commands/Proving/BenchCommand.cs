@@ -74,33 +74,23 @@ internal static class BenchCommand
             limit,
             jar,
         };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    var chosen = parse.GetValue(program) is { } file
-                        ? parse.GetRequiredValue(models).Select(m => (file, m)).ToList()
-                        : Largest(session, parse.GetRequiredValue(directory), (int)parse.GetValue(count));
-                    if (chosen.Count == 0)
-                        throw new InputException(
-                            "MOM8001",
-                            "",
-                            "there is no MODEL to benchmark",
-                            "Name one with --model."
-                        );
-                    return Measure(
-                        session,
-                        renderer,
-                        chosen,
-                        (int)Math.Min(parse.GetValue(workers), 1024),
-                        parse.GetValue(jar) ?? "",
-                        parse.GetValue(limit) ?? 0,
-                        parse.GetValue(json)
-                    );
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var chosen = parse.GetValue(program) is { } file
+                    ? parse.GetRequiredValue(models).Select(m => (file, m)).ToList()
+                    : Largest(session, parse.GetRequiredValue(directory), (int)parse.GetValue(count));
+                if (chosen.Count == 0)
+                    throw new InputException("MOM8001", "", "there is no MODEL to benchmark", "Name one with --model.");
+                return Measure(
+                    session,
+                    renderer,
+                    chosen,
+                    (int)Math.Min(parse.GetValue(workers), 1024),
+                    parse.GetValue(jar) ?? "",
+                    parse.GetValue(limit) ?? 0,
+                    parse.GetValue(json)
+                );
+            }));
         return command;
     }
 

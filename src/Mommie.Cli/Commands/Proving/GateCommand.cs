@@ -60,49 +60,44 @@ internal static class GateCommand
         });
         var shards = new ShardArguments();
         shards.AddTo(command, update);
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                Files.ExpectWritableDirectory(parse.GetValue(emit));
+                GateReport report;
+                try
                 {
-                    Files.ExpectWritableDirectory(parse.GetValue(emit));
-                    GateReport report;
-                    try
+                    using var progress = new ProgressLine(session.Terminal);
+                    session.Files.IgnoresLineEnds = true;
+                    var sharding = shards.Open(parse, session);
+                    var gate = new GateRun(
+                        session.Files,
+                        parse.GetRequiredValue(directory),
+                        parse.GetValue(solver) ?? "",
+                        parse.GetValue(searchLong),
+                        parse.GetValue(strict),
+                        progress,
+                        session.Terminal.Interrupted
+                    )
                     {
-                        using var progress = new ProgressLine(session.Terminal);
-                        session.Files.IgnoresLineEnds = true;
-                        var sharding = shards.Open(parse, session);
-                        var gate = new GateRun(
-                            session.Files,
-                            parse.GetRequiredValue(directory),
-                            parse.GetValue(solver) ?? "",
-                            parse.GetValue(searchLong),
-                            parse.GetValue(strict),
-                            progress,
-                            session.Terminal.Interrupted
-                        )
-                        {
-                            EmitDirectory = parse.GetValue(emit),
-                            Shards = sharding.Shards,
-                        };
-                        report = parse.GetValue(update)
-                            ? new GateUpdate(gate, parse.GetValue(hashes)).Update()
-                            : new GateCheck(gate).Check();
-                        if (sharding.IsShard)
-                            return sharding.Compute(session, renderer, progress);
-                        if (report.Code == ExitCode.Ok)
-                            sharding.Shards?.ExpectAllUsed();
-                    }
-                    catch (ShardException incomplete)
-                    {
-                        report = new([], incomplete.Diagnostics, "the shards' results cannot be merged");
-                    }
-
-                    renderer.Gate(report);
-                    return report.Code;
+                        EmitDirectory = parse.GetValue(emit),
+                        Shards = sharding.Shards,
+                    };
+                    report = parse.GetValue(update)
+                        ? new GateUpdate(gate, parse.GetValue(hashes)).Update()
+                        : new GateCheck(gate).Check();
+                    if (sharding.IsShard)
+                        return sharding.Compute(session, renderer, progress);
+                    if (report.Code == ExitCode.Ok)
+                        sharding.Shards?.ExpectAllUsed();
                 }
-            )
-        );
+                catch (ShardException incomplete)
+                {
+                    report = new([], incomplete.Diagnostics, "the shards' results cannot be merged");
+                }
+
+                renderer.Gate(report);
+                return report.Code;
+            }));
         return command;
     }
 }

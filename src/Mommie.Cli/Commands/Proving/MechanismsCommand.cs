@@ -31,29 +31,24 @@ internal static class MechanismsCommand
             proofs,
             solver,
         };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var source = parse.GetValue(file) is { } path ? session.Files.Read(path) : null;
+                Files.ExpectWritableDirectory(parse.GetValue(proofs));
+                var table = Mechanisms.Table(source, parse.GetValue(solver) ?? "", session.Terminal.Interrupted);
+                session.Terminal.Interrupted.ThrowIfCancellationRequested();
+                var code = CodeOf(table);
+                if (code == ExitCode.Input)
+                    renderer.Diagnostics(table.Diagnostics, code);
+                else
                 {
-                    var source = parse.GetValue(file) is { } path ? session.Files.Read(path) : null;
-                    Files.ExpectWritableDirectory(parse.GetValue(proofs));
-                    var table = Mechanisms.Table(source, parse.GetValue(solver) ?? "", session.Terminal.Interrupted);
-                    session.Terminal.Interrupted.ThrowIfCancellationRequested();
-                    var code = CodeOf(table);
-                    if (code == ExitCode.Input)
-                        renderer.Diagnostics(table.Diagnostics, code);
-                    else
-                    {
-                        renderer.Mechanisms(table, code);
-                        if (parse.GetValue(proofs) is { } root)
-                            WriteProofs(session, renderer, root, table);
-                    }
-
-                    return code;
+                    renderer.Mechanisms(table, code);
+                    if (parse.GetValue(proofs) is { } root)
+                        WriteProofs(session, renderer, root, table);
                 }
-            )
-        );
+
+                return code;
+            }));
         return command;
     }
 

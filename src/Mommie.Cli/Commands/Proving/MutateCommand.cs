@@ -71,33 +71,28 @@ internal static class MutateCommand
         };
         var shards = new ShardArguments();
         shards.AddTo(command, write);
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                session.ExpectOutput();
+                var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
+                if (parse.GetValue(write) is { } name)
+                    return Write(session, source, name);
+                var options = new MutateOptions
                 {
-                    session.ExpectOutput();
-                    var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    if (parse.GetValue(write) is { } name)
-                        return Write(session, source, name);
-                    var options = new MutateOptions
-                    {
-                        Models = parse.GetRequiredValue(models),
-                        Only = parse.GetRequiredValue(only),
-                        MaxStates = parse.GetValue(maxStates),
-                        Workers = (int)Math.Min(parse.GetValue(workers), 1024),
-                        Prove = parse.GetValue(prove),
-                        ProofTime = parse.GetValue(proofTime) is { } each
-                            ? ProveCommand.Limit(each)
-                            : MutateOptions.DefaultProofTime,
-                        TimeLimit = parse.GetValue(timeLimit) is { } total
-                            ? ProveCommand.Limit(total)
-                            : Timeout.InfiniteTimeSpan,
-                    };
-                    return Mutate(session, renderer, source, options, shards.Open(parse, session), parse.GetValue(all));
-                }
-            )
-        );
+                    Models = parse.GetRequiredValue(models),
+                    Only = parse.GetRequiredValue(only),
+                    MaxStates = parse.GetValue(maxStates),
+                    Workers = (int)Math.Min(parse.GetValue(workers), 1024),
+                    Prove = parse.GetValue(prove),
+                    ProofTime = parse.GetValue(proofTime) is { } each
+                        ? ProveCommand.Limit(each)
+                        : MutateOptions.DefaultProofTime,
+                    TimeLimit = parse.GetValue(timeLimit) is { } total
+                        ? ProveCommand.Limit(total)
+                        : Timeout.InfiniteTimeSpan,
+                };
+                return Mutate(session, renderer, source, options, shards.Open(parse, session), parse.GetValue(all));
+            }));
         return command;
     }
 

@@ -101,32 +101,26 @@ internal static class ProveCommand
             if (selects && result.GetResult(properties) is { Implicit: false })
                 result.AddError("--lemma and --property exclude each other.");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Prove(
-                        session,
-                        renderer,
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        parse.GetValue(proofs),
-                        parse.GetValue(pages),
-                        (parse.GetValue(explain), Caches: !parse.GetValue(noCache)),
-                        new ProveOptions
-                        {
-                            Invariants = parse.GetRequiredValue(invariants),
-                            Properties = parse.GetRequiredValue(properties),
-                            Lemmas = parse.GetRequiredValue(lemmas),
-                            Step = parse.GetValue(step) ?? "",
-                            Seed = parse.GetValue(seed),
-                            Infer = !parse.GetValue(noInfer),
-                            TimeLimit = Limit(parse.GetValue(timeLimit)),
-                            Workers = (int)Math.Min(parse.GetValue(workers), 1024),
-                            Solver = parse.GetValue(solver) ?? "",
-                        }
-                    )
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer => Prove(
+                    session,
+                    renderer,
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    parse.GetValue(proofs),
+                    parse.GetValue(pages),
+                    (parse.GetValue(explain), Caches: !parse.GetValue(noCache)),
+                    new ProveOptions
+                    {
+                        Invariants = parse.GetRequiredValue(invariants),
+                        Properties = parse.GetRequiredValue(properties),
+                        Lemmas = parse.GetRequiredValue(lemmas),
+                        Step = parse.GetValue(step) ?? "",
+                        Seed = parse.GetValue(seed),
+                        Infer = !parse.GetValue(noInfer),
+                        TimeLimit = Limit(parse.GetValue(timeLimit)),
+                        Workers = (int)Math.Min(parse.GetValue(workers), 1024),
+                        Solver = parse.GetValue(solver) ?? "",
+                    }
+                )));
         return command;
     }
 

@@ -102,80 +102,75 @@ internal static class TlcCommand
             traces,
             jar,
         };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    // A mistyped option must not reach TLC as a word of its own.
-                    var words = parse.GetValue(extra) ?? [];
-                    var separated = parse.Tokens.SkipWhile(t => t.Type != TokenType.DoubleDash).Skip(1).Count();
-                    if (words.Length > separated)
-                        throw new InputException(
-                            "MOM8001",
-                            "",
-                            $"Unrecognized command or argument '{words[0]}'",
-                            "Put options for TLC itself after `--`."
-                        );
-                    Agree(
-                        parse,
-                        new Options(
-                            words,
-                            models,
-                            workers,
-                            goOn,
-                            simulate,
-                            depth,
-                            seed,
-                            distributed,
-                            host,
-                            port,
-                            checkpoint,
-                            states,
-                            recover,
-                            export,
-                            traces
-                        )
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                // A mistyped option must not reach TLC as a word of its own.
+                var words = parse.GetValue(extra) ?? [];
+                var separated = parse.Tokens.SkipWhile(t => t.Type != TokenType.DoubleDash).Skip(1).Count();
+                if (words.Length > separated)
+                    throw new InputException(
+                        "MOM8001",
+                        "",
+                        $"Unrecognized command or argument '{words[0]}'",
+                        "Put options for TLC itself after `--`."
                     );
-                    var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    if (parse.GetValue(export) is { } target)
-                        return Export(session, renderer, source, parse.GetRequiredValue(models), target);
-                    session.ExpectOutput();
-                    TraceOutput.ExpectWritable(parse.GetValue(traces));
-                    Files.ExpectWritableDirectory(parse.GetValue(recover) ?? parse.GetValue(states));
-                    var options = new TlcOptions
-                    {
-                        Models = parse.GetRequiredValue(models),
-                        Workers = (int)Math.Min(parse.GetValue(workers), 1024),
-                        ContinueAfterViolation = parse.GetValue(goOn),
-                        Simulate = parse.GetValue(simulate) ?? 0,
-                        Depth = parse.GetValue(depth) ?? 0,
-                        Seed = parse.GetValue(seed),
-                        Distributed = (int)Math.Min(parse.GetValue(distributed) ?? -1, 1024),
-                        Host = parse.GetValue(host) ?? "",
-                        Port = (int)Math.Min(parse.GetValue(port) ?? 0, 65535),
-                        Checkpoint = (int)Math.Min(parse.GetValue(checkpoint) ?? 0, 10_000),
-                        States = parse.GetValue(recover) ?? parse.GetValue(states) ?? "",
-                        Recover = parse.GetValue(recover) is not null,
-                        Jar = parse.GetValue(jar) ?? "",
-                        Extra = words,
-                    };
-                    if (renderer.ForPeople)
-                        Warn(session, options);
-                    VerifyReport report;
-                    using (var progress = new ProgressLine(session.Terminal))
-                    {
-                        progress.Show("running TLC");
-                        report = TlcRunner.Run(source, options, progress, session.Terminal.Interrupted);
-                    }
-
-                    renderer.Verification(report, verbose: true);
-                    if (parse.GetValue(traces) is { } runs)
-                        TraceOutput.Write(session, renderer, report, runs);
-                    return ExitCodes.Of(report.Verdict);
+                Agree(
+                    parse,
+                    new Options(
+                        words,
+                        models,
+                        workers,
+                        goOn,
+                        simulate,
+                        depth,
+                        seed,
+                        distributed,
+                        host,
+                        port,
+                        checkpoint,
+                        states,
+                        recover,
+                        export,
+                        traces
+                    )
+                );
+                var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
+                if (parse.GetValue(export) is { } target)
+                    return Export(session, renderer, source, parse.GetRequiredValue(models), target);
+                session.ExpectOutput();
+                TraceOutput.ExpectWritable(parse.GetValue(traces));
+                Files.ExpectWritableDirectory(parse.GetValue(recover) ?? parse.GetValue(states));
+                var options = new TlcOptions
+                {
+                    Models = parse.GetRequiredValue(models),
+                    Workers = (int)Math.Min(parse.GetValue(workers), 1024),
+                    ContinueAfterViolation = parse.GetValue(goOn),
+                    Simulate = parse.GetValue(simulate) ?? 0,
+                    Depth = parse.GetValue(depth) ?? 0,
+                    Seed = parse.GetValue(seed),
+                    Distributed = (int)Math.Min(parse.GetValue(distributed) ?? -1, 1024),
+                    Host = parse.GetValue(host) ?? "",
+                    Port = (int)Math.Min(parse.GetValue(port) ?? 0, 65535),
+                    Checkpoint = (int)Math.Min(parse.GetValue(checkpoint) ?? 0, 10_000),
+                    States = parse.GetValue(recover) ?? parse.GetValue(states) ?? "",
+                    Recover = parse.GetValue(recover) is not null,
+                    Jar = parse.GetValue(jar) ?? "",
+                    Extra = words,
+                };
+                if (renderer.ForPeople)
+                    Warn(session, options);
+                VerifyReport report;
+                using (var progress = new ProgressLine(session.Terminal))
+                {
+                    progress.Show("running TLC");
+                    report = TlcRunner.Run(source, options, progress, session.Terminal.Interrupted);
                 }
-            )
-        );
+
+                renderer.Verification(report, verbose: true);
+                if (parse.GetValue(traces) is { } runs)
+                    TraceOutput.Write(session, renderer, report, runs);
+                return ExitCodes.Of(report.Verdict);
+            }));
         return command;
     }
 

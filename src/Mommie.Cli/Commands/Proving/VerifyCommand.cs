@@ -168,60 +168,54 @@ internal static class VerifyCommand
             )
                 result.AddError($"{order.Keep.Name} requires {traces.Name} or {pages.Name}");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Verify(
-                        session,
-                        renderer,
-                        parse.GetRequiredValue(program),
-                        parse.GetRequiredValue(deployments),
-                        parse.GetValue(proofs),
-                        parse.GetValue(traces),
-                        parse.GetValue(pages),
-                        parse.GetValue(all),
-                        parse.GetValue(verbose),
-                        plan.Read(parse),
-                        new VerifyOptions
-                        {
-                            Models = parse.GetRequiredValue(models),
-                            Set = [.. parse.GetRequiredValue(set).Select(SourceText.OfSet)],
-                            NoReduce = parse.GetRequiredValue(noReduce),
-                            ContinueAfterViolation = parse.GetValue(goOn),
-                            MaxStates = parse.GetValue(maxStates),
-                            Budgets = budgets.Read(parse),
-                            Simulate = parse.GetValue(order.Simulate).Walks,
-                            SimulateFor = parse.GetValue(order.Simulate).Time,
-                            Seed = parse.GetValue(order.Seed),
-                            Depth = parse.GetValue(order.Depth),
-                            Keep = (int)Math.Min(parse.GetValue(order.Keep), int.MaxValue),
-                            DepthFirst = parse.GetValue(order.DepthFirst),
-                            MaxDepth = parse.GetValue(order.MaxDepth),
-                            CrossCheck = parse.GetValue(crossCheck.Enabled),
-                            CrossCheckStates = parse.GetValue(crossCheck.States),
-                            Workers = (int)Math.Min(parse.GetValue(workers), 1024),
-                            Memory = Arguments.Bytes(parse.GetValue(memory)),
-                            Checkpoint = parse.GetValue(checkpoint) ?? "",
-                            Resume = parse.GetValue(resume) ?? "",
-                            CheckModels = !parse.GetValue(noModels),
-                            Advice = !parse.GetValue(noAdvice),
-                            Strict = parse.GetValue(strict),
-                            Solver = parse.GetValue(plan.Solver) ?? "",
-                            Prove = parse.GetValue(prove)
-                                ? new ProveOptions
-                                {
-                                    TimeLimit = ProveCommand.Limit(parse.GetValue(timeLimit)),
-                                    Workers = (int)Math.Min(parse.GetValue(workers), 1024),
-                                    Solver = parse.GetValue(plan.Solver) ?? "",
-                                }
-                                : null,
-                        },
-                        parse.GetValue(lemmas),
-                        shards.Open(parse, session)
-                    )
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer => Verify(
+                    session,
+                    renderer,
+                    parse.GetRequiredValue(program),
+                    parse.GetRequiredValue(deployments),
+                    parse.GetValue(proofs),
+                    parse.GetValue(traces),
+                    parse.GetValue(pages),
+                    parse.GetValue(all),
+                    parse.GetValue(verbose),
+                    plan.Read(parse),
+                    new VerifyOptions
+                    {
+                        Models = parse.GetRequiredValue(models),
+                        Set = [.. parse.GetRequiredValue(set).Select(SourceText.OfSet)],
+                        NoReduce = parse.GetRequiredValue(noReduce),
+                        ContinueAfterViolation = parse.GetValue(goOn),
+                        MaxStates = parse.GetValue(maxStates),
+                        Budgets = budgets.Read(parse),
+                        Simulate = parse.GetValue(order.Simulate).Walks,
+                        SimulateFor = parse.GetValue(order.Simulate).Time,
+                        Seed = parse.GetValue(order.Seed),
+                        Depth = parse.GetValue(order.Depth),
+                        Keep = (int)Math.Min(parse.GetValue(order.Keep), int.MaxValue),
+                        DepthFirst = parse.GetValue(order.DepthFirst),
+                        MaxDepth = parse.GetValue(order.MaxDepth),
+                        CrossCheck = parse.GetValue(crossCheck.Enabled),
+                        CrossCheckStates = parse.GetValue(crossCheck.States),
+                        Workers = (int)Math.Min(parse.GetValue(workers), 1024),
+                        Memory = Arguments.Bytes(parse.GetValue(memory)),
+                        Checkpoint = parse.GetValue(checkpoint) ?? "",
+                        Resume = parse.GetValue(resume) ?? "",
+                        CheckModels = !parse.GetValue(noModels),
+                        Advice = !parse.GetValue(noAdvice),
+                        Strict = parse.GetValue(strict),
+                        Solver = parse.GetValue(plan.Solver) ?? "",
+                        Prove = parse.GetValue(prove)
+                            ? new ProveOptions
+                            {
+                                TimeLimit = ProveCommand.Limit(parse.GetValue(timeLimit)),
+                                Workers = (int)Math.Min(parse.GetValue(workers), 1024),
+                                Solver = parse.GetValue(plan.Solver) ?? "",
+                            }
+                            : null,
+                    },
+                    parse.GetValue(lemmas),
+                    shards.Open(parse, session)
+                )));
         return command;
     }
 

@@ -56,34 +56,29 @@ internal static class ExploreCommand
             if (parsed.GetResult(scenario) is not null && parsed.GetResult(trace) is not null)
                 parsed.AddError("--scenario and --trace exclude each other.");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    var path = parse.GetRequiredValue(program);
-                    if (parse.GetValue(serve))
-                        ExpectRereadable(path);
-                    var source = session.Files.ReadProgram(path);
-                    var run = parse.GetValue(trace) is { } file ? session.Files.Read(file) : null;
-                    var (exploration, problems) = session.Compute(() =>
-                        Exploration.Open(
-                            source,
-                            parse.GetValue(model) ?? "",
-                            parse.GetValue(scenario) ?? "",
-                            run,
-                            session.Terminal.Interrupted
-                        )
-                    );
-                    if (exploration is not null && parse.GetValue(serve))
-                        return new PageSession(session, new WatchedRun(source, exploration)).Serve(renderer);
-                    if (exploration is not null)
-                        return Converse(session, renderer, exploration, source.Path);
-                    renderer.Diagnostics(problems, ExitCodes.Of(Verdict.Error));
-                    return ExitCodes.Of(Verdict.Error);
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var path = parse.GetRequiredValue(program);
+                if (parse.GetValue(serve))
+                    ExpectRereadable(path);
+                var source = session.Files.ReadProgram(path);
+                var run = parse.GetValue(trace) is { } file ? session.Files.Read(file) : null;
+                var (exploration, problems) = session.Compute(() =>
+                    Exploration.Open(
+                        source,
+                        parse.GetValue(model) ?? "",
+                        parse.GetValue(scenario) ?? "",
+                        run,
+                        session.Terminal.Interrupted
+                    )
+                );
+                if (exploration is not null && parse.GetValue(serve))
+                    return new PageSession(session, new WatchedRun(source, exploration)).Serve(renderer);
+                if (exploration is not null)
+                    return Converse(session, renderer, exploration, source.Path);
+                renderer.Diagnostics(problems, ExitCodes.Of(Verdict.Error));
+                return ExitCodes.Of(Verdict.Error);
+            }));
         return command;
     }
 

@@ -32,16 +32,14 @@ internal static class NodeCommand
                 );
         });
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Run(
-                        session,
-                        renderer,
-                        parse.GetValue(program),
-                        parse.GetValue(service.Application),
-                        service.Read(parse)
-                    )
+            session.Run(parse, renderer =>
+                Run(
+                    session,
+                    renderer,
+                    parse.GetValue(program),
+                    parse.GetValue(service.Application),
+                    service.Read(parse)
+                )
             )
         );
         return command;

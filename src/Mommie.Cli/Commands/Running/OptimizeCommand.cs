@@ -40,26 +40,21 @@ internal static class OptimizeCommand
         };
         plan.AddTo(command, withAddresses: false, withUnproved: false);
         run.AddWorkloadTo(command, measure);
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var task = new OptimizationTask(
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
+                    parse.GetRequiredValue(output),
+                    Enum.Parse<Objective>(parse.GetRequiredValue(objective), ignoreCase: true),
+                    plan.Read(parse),
+                    run.ReadWorkload(parse)
+                )
                 {
-                    var task = new OptimizationTask(
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
-                        parse.GetRequiredValue(output),
-                        Enum.Parse<Objective>(parse.GetRequiredValue(objective), ignoreCase: true),
-                        plan.Read(parse),
-                        run.ReadWorkload(parse)
-                    )
-                    {
-                        NodeHost = parse.GetValue(measure) ? typeof(Program).Assembly.Location : null,
-                    };
-                    return Optimize(session, renderer, task);
-                }
-            )
-        );
+                    NodeHost = parse.GetValue(measure) ? typeof(Program).Assembly.Location : null,
+                };
+                return Optimize(session, renderer, task);
+            }));
         return command;
     }
 

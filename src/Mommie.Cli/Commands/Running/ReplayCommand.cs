@@ -72,32 +72,27 @@ internal static class ReplayCommand
             else if (IsGiven(translated) && (IsGiven(invariants) || IsGiven(html)))
                 result.AddError("--translated validates nothing, so it takes neither --invariants nor --html");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var page = parse.GetValue(html);
+                Files.ExpectWritable(page);
+                var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
+                var rules = parse.GetValue(map) is { } path ? session.Files.Read(path) : null;
+                var paths = LogPaths.Of(parse.GetRequiredValue(file), rules is not null);
+                var options = new ReplayOptions
                 {
-                    var page = parse.GetValue(html);
-                    Files.ExpectWritable(page);
-                    var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                    var rules = parse.GetValue(map) is { } path ? session.Files.Read(path) : null;
-                    var paths = LogPaths.Of(parse.GetRequiredValue(file), rules is not null);
-                    var options = new ReplayOptions
-                    {
-                        Model = parse.GetValue(model),
-                        IsMapped = rules is not null,
-                        ChecksInvariants = parse.GetValue(invariants),
-                        MaxStates = parse.GetValue(maxStates),
-                        Budgets = budgets.Read(parse),
-                        StepsShown = page is null ? 0 : MostStepsDrawn,
-                    };
-                    var request = new Request(source, rules, paths, options);
-                    return parse.GetValue(translated)
-                        ? PrintTranslation(session, request)
-                        : Validate(session, renderer, request, page);
-                }
-            )
-        );
+                    Model = parse.GetValue(model),
+                    IsMapped = rules is not null,
+                    ChecksInvariants = parse.GetValue(invariants),
+                    MaxStates = parse.GetValue(maxStates),
+                    Budgets = budgets.Read(parse),
+                    StepsShown = page is null ? 0 : MostStepsDrawn,
+                };
+                var request = new Request(source, rules, paths, options);
+                return parse.GetValue(translated)
+                    ? PrintTranslation(session, request)
+                    : Validate(session, renderer, request, page);
+            }));
         return command;
     }
 

@@ -24,17 +24,15 @@ internal static class RunCommand
         plan.AddTo(command, withAddresses: false);
         run.AddTo(command);
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Run(
-                        session,
-                        renderer,
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
-                        plan.Read(parse),
-                        run.Read(parse)
-                    )
+            session.Run(parse, renderer =>
+                Run(
+                    session,
+                    renderer,
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
+                    plan.Read(parse),
+                    run.Read(parse)
+                )
             )
         );
         return command;

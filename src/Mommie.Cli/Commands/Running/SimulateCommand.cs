@@ -105,27 +105,25 @@ internal static class SimulateCommand
         command.Add(budgets);
         command.Add(trace);
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Run(
-                        session,
-                        renderer,
-                        session.Files.ReadProgram(parse.GetRequiredValue(program)),
-                        session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
-                        plan.Read(parse),
-                        new(
-                            parse.GetValue(seed),
-                            parse.GetValue(steps),
-                            parse.GetValue(calls),
-                            parse.GetValue(noInvariants) ? null : parse.GetRequiredValue(checks),
-                            parse.GetValue(trace),
-                            parse.GetValue(logMode),
-                            parse.GetValue(runs),
-                            parse.GetValue(noFaults),
-                            budgets.Read(parse)
-                        )
+            session.Run(parse, renderer =>
+                Run(
+                    session,
+                    renderer,
+                    session.Files.ReadProgram(parse.GetRequiredValue(program)),
+                    session.Files.Read(parse.GetRequiredValue(plan.Deployment)),
+                    plan.Read(parse),
+                    new(
+                        parse.GetValue(seed),
+                        parse.GetValue(steps),
+                        parse.GetValue(calls),
+                        parse.GetValue(noInvariants) ? null : parse.GetRequiredValue(checks),
+                        parse.GetValue(trace),
+                        parse.GetValue(logMode),
+                        parse.GetValue(runs),
+                        parse.GetValue(noFaults),
+                        budgets.Read(parse)
                     )
+                )
             )
         );
         return command;

@@ -47,32 +47,27 @@ internal static class StatusCommand
             else if (result.GetResult(service) is { Implicit: false } && result.GetResult(self) is { Implicit: false })
                 result.AddError("--service asks all members, so it cannot be combined with --self");
         });
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                var root = parse.GetValue(directory) ?? parse.GetRequiredValue(keys)!;
+                if (
+                    parse.GetValue(service)
+                    || (parse.GetRequiredValue(self).Length == 0 && ServiceStatus.IsOnlyCallers(root))
+                )
                 {
-                    var root = parse.GetValue(directory) ?? parse.GetRequiredValue(keys)!;
-                    if (
-                        parse.GetValue(service)
-                        || (parse.GetRequiredValue(self).Length == 0 && ServiceStatus.IsOnlyCallers(root))
-                    )
-                    {
-                        var status = ServiceStatus.Take(root, session.Terminal.Error, session.Terminal.Interrupted);
-                        renderer.Service(status);
-                        return status.Code;
-                    }
-
-                    var report = new StatusSurvey(session.Terminal.Interrupted)
-                        .RunAsync(NodeDirectories.At(root), [.. Arguments.Items(parse.GetRequiredValue(self))])
-                        .GetAwaiter()
-                        .GetResult();
-                    report = report with { Nodes = [.. report.Nodes.Select(MarkCredential)] };
-                    renderer.Status(report, parse.GetValue(verbose) || report.Nodes.Count == 1);
-                    return report.Code;
+                    var status = ServiceStatus.Take(root, session.Terminal.Error, session.Terminal.Interrupted);
+                    renderer.Service(status);
+                    return status.Code;
                 }
-            )
-        );
+
+                var report = new StatusSurvey(session.Terminal.Interrupted)
+                    .RunAsync(NodeDirectories.At(root), [.. Arguments.Items(parse.GetRequiredValue(self))])
+                    .GetAwaiter()
+                    .GetResult();
+                report = report with { Nodes = [.. report.Nodes.Select(MarkCredential)] };
+                renderer.Status(report, parse.GetValue(verbose) || report.Nodes.Count == 1);
+                return report.Code;
+            }));
         return command;
     }
 

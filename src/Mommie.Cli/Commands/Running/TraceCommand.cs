@@ -18,25 +18,20 @@ internal static class TraceCommand
             HelpName = "OUT",
         };
         var command = new Command("trace", "Show a trace step by step") { file, html };
-        command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                {
-                    Files.ExpectWritable(parse.GetValue(html));
-                    var paths = LogPaths.Of(parse.GetRequiredValue(file));
-                    var trace = Read(session, paths.Logs);
-                    var source = Source(session, trace);
-                    if (parse.GetValue(html) is { } page)
-                        TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, trace, source));
-                    else
-                        renderer.Trace(session.Compute(() => Traces.Retell(trace, source, namesFields: false)));
-                    foreach (var line in LeftOut.Lines(paths.LeftOut))
-                        renderer.Line(Words.Printable(line));
-                    return ExitCode.Ok;
-                }
-            )
-        );
+        command.SetAction(parse => session.Run(parse, renderer =>
+            {
+                Files.ExpectWritable(parse.GetValue(html));
+                var paths = LogPaths.Of(parse.GetRequiredValue(file));
+                var trace = Read(session, paths.Logs);
+                var source = Source(session, trace);
+                if (parse.GetValue(html) is { } page)
+                    TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, trace, source));
+                else
+                    renderer.Trace(session.Compute(() => Traces.Retell(trace, source, namesFields: false)));
+                foreach (var line in LeftOut.Lines(paths.LeftOut))
+                    renderer.Line(Words.Printable(line));
+                return ExitCode.Ok;
+            }));
         return command;
     }
 

@@ -47,10 +47,8 @@ internal static class BackupCommand
         });
         command.SetAction(parse =>
             parse.GetValue(from) is { } directory
-                ? session.Run(
-                    parse,
-                    renderer =>
-                        Rescue(renderer, directory, parse.GetRequiredValue(output), session.Terminal.Interrupted)
+                ? session.Run(parse, renderer =>
+                    Rescue(renderer, directory, parse.GetRequiredValue(output), session.Terminal.Interrupted)
                 )
                 : arguments.Run(
                     session,

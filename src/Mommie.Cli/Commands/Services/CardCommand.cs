@@ -42,16 +42,14 @@ internal static class CardCommand
             keys,
         };
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer =>
-                    Run(
-                        renderer,
-                        parse.GetRequiredValue(keys),
-                        parse.GetRequiredValue(name),
-                        parse.GetValue(address),
-                        parse.GetRequiredValue(service)
-                    )
+            session.Run(parse, renderer =>
+                Run(
+                    renderer,
+                    parse.GetRequiredValue(keys),
+                    parse.GetRequiredValue(name),
+                    parse.GetValue(address),
+                    parse.GetRequiredValue(service)
+                )
             )
         );
         return command;

@@ -36,8 +36,7 @@ internal sealed record NextDeployment(
         IReadOnlyList<Candidate> members
     )
     {
-        var text =
-            File?.Text
+        var text = File?.Text
             ?? (Protocol is { } family ? Default(ServiceProtocol.Of(family)) : source?.Text ?? Inferred(current));
         var protocol = ProtocolOf(text);
         CheckCount(protocol, members.Count);

@@ -50,14 +50,12 @@ internal sealed class OperatorArguments(bool isRequired = true)
         Action<string> validate,
         Func<OperatorClient, IRenderer, CancellationToken, Task<ExitCode>> work
     ) =>
-        session.Run(
-            parse,
-            renderer =>
-                Checked(
-                    RunAsync(renderer, parse.GetValue(Keys)!, validate, work, session.Terminal.Interrupted)
-                        .GetAwaiter()
-                        .GetResult
-                )
+        session.Run(parse, renderer =>
+            Checked(
+                RunAsync(renderer, parse.GetValue(Keys)!, validate, work, session.Terminal.Interrupted)
+                    .GetAwaiter()
+                    .GetResult
+            )
         );
 
     /// <summary>Reports a refusal of the library as an input error.</summary>

@@ -39,9 +39,8 @@ internal static class SkipCommand
                 result.AddError("--undo needs --position");
         });
         command.SetAction(parse =>
-            session.Run(
-                parse,
-                renderer => Run(renderer, parse.GetRequiredValue(keys), parse.GetValue(position), parse.GetValue(undo))
+            session.Run(parse, renderer =>
+                Run(renderer, parse.GetRequiredValue(keys), parse.GetValue(position), parse.GetValue(undo))
             )
         );
         return command;

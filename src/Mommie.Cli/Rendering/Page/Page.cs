@@ -40,8 +40,7 @@ internal static class Page
     /// <summary>A file that is part of the tool.</summary>
     internal static string Resource(string name)
     {
-        using var stream =
-            typeof(Page).Assembly.GetManifestResourceStream(name)
+        using var stream = typeof(Page).Assembly.GetManifestResourceStream(name)
             ?? throw new InvalidOperationException($"the tool lacks its {name}");
         using var reader = new StreamReader(stream, Encoding.UTF8);
         return reader.ReadToEnd().ReplaceLineEndings("\n");

@@ -17,16 +17,11 @@ internal static class OptimizationJson
             json.WriteNumber("clients", clients);
         else
             json.WriteNull("clients");
-        JsonRenderer.List(
-            json,
-            "decisions",
-            report.Decisions,
-            decision =>
-            {
-                Write(json, decision.Line);
-                json.WriteString("reason", decision.Reason);
-            }
-        );
+        JsonRenderer.List(json, "decisions", report.Decisions, decision =>
+        {
+            Write(json, decision.Line);
+            json.WriteString("reason", decision.Reason);
+        });
         JsonRenderer.List(json, "alternatives", report.Alternatives, alternative => Write(json, alternative));
         Write(json, report.Prices);
     }
@@ -68,17 +63,12 @@ internal static class OptimizationJson
     private static void Write(Utf8JsonWriter json, Prices prices)
     {
         json.WriteStartObject("prices");
-        JsonRenderer.List(
-            json,
-            "tokens",
-            [.. prices.Tokens],
-            token =>
-            {
-                json.WriteString("mechanism", token.Key);
-                json.WriteNumber("seal", Math.Round(token.Value.Seal, 2));
-                json.WriteNumber("open", Math.Round(token.Value.Open, 2));
-            }
-        );
+        JsonRenderer.List(json, "tokens", [.. prices.Tokens], token =>
+        {
+            json.WriteString("mechanism", token.Key);
+            json.WriteNumber("seal", Math.Round(token.Value.Seal, 2));
+            json.WriteNumber("open", Math.Round(token.Value.Open, 2));
+        });
         json.WriteNumber("message", Math.Round(prices.Message, 2));
         json.WriteNumber("byte", Math.Round(prices.Byte, 6));
         json.WriteNumber("hashedByte", Math.Round(prices.HashedByte, 6));

@@ -8,22 +8,17 @@ namespace Mommie.Cli.Rendering;
 internal static class StatusDocument
 {
     internal static void Write(Utf8JsonWriter json, StatusReport report) =>
-        JsonRenderer.List(
-            json,
-            "nodes",
-            report.Nodes,
-            node =>
-            {
-                json.WriteString("name", node.Name);
-                json.WriteString("state", StatusText.NameOf(node.Condition));
-                json.WriteString("directory", node.Directory);
-                Number(json, "revisionOnDisk", node.RevisionOnDisk);
-                Number(json, "lag", report.LagOf(node));
-                WriteProcess(json, node.Report);
-                WriteFigures(json, node.Report?.Figures);
-                WriteStorage(json, node.Report?.Figures?.Storage);
-            }
-        );
+        JsonRenderer.List(json, "nodes", report.Nodes, node =>
+        {
+            json.WriteString("name", node.Name);
+            json.WriteString("state", StatusText.NameOf(node.Condition));
+            json.WriteString("directory", node.Directory);
+            Number(json, "revisionOnDisk", node.RevisionOnDisk);
+            Number(json, "lag", report.LagOf(node));
+            WriteProcess(json, node.Report);
+            WriteFigures(json, node.Report?.Figures);
+            WriteStorage(json, node.Report?.Figures?.Storage);
+        });
 
     private static void WriteProcess(Utf8JsonWriter json, NodeReport? node)
     {
@@ -44,32 +39,22 @@ internal static class StatusDocument
         Number(json, "waitingCalls", figures?.WaitingCalls);
         Number(json, "quotaBytes", figures?.QuotaBytes);
         Numbers(json, "quotaUsed", figures?.QuotaUsed);
-        JsonRenderer.List(
-            json,
-            "chunkQuotas",
-            figures?.ChunkQuotas ?? [],
-            quota =>
-            {
-                json.WriteString("name", quota.Name);
-                json.WriteNumber("used", quota.Used);
-                json.WriteNumber("limit", quota.Limit);
-            }
-        );
-        JsonRenderer.List(
-            json,
-            "peers",
-            figures?.Peers ?? [],
-            peer =>
-            {
-                json.WriteString("name", peer.Name);
-                json.WriteBoolean("client", peer.IsClient);
-                json.WriteBoolean("connected", peer.IsConnected);
-                json.WriteNumber("pending", peer.Pending);
-                json.WriteNumber("pendingBytes", peer.PendingBytes);
-                json.WriteNumber("lagSeconds", Math.Round(peer.LagSeconds, 3));
-                json.WriteString("givenUp", peer.GivenUp);
-            }
-        );
+        JsonRenderer.List(json, "chunkQuotas", figures?.ChunkQuotas ?? [], quota =>
+        {
+            json.WriteString("name", quota.Name);
+            json.WriteNumber("used", quota.Used);
+            json.WriteNumber("limit", quota.Limit);
+        });
+        JsonRenderer.List(json, "peers", figures?.Peers ?? [], peer =>
+        {
+            json.WriteString("name", peer.Name);
+            json.WriteBoolean("client", peer.IsClient);
+            json.WriteBoolean("connected", peer.IsConnected);
+            json.WriteNumber("pending", peer.Pending);
+            json.WriteNumber("pendingBytes", peer.PendingBytes);
+            json.WriteNumber("lagSeconds", Math.Round(peer.LagSeconds, 3));
+            json.WriteString("givenUp", peer.GivenUp);
+        });
     }
 
     private static void WriteStorage(Utf8JsonWriter json, StorageReport? storage)

@@ -146,16 +146,12 @@ internal sealed class DrivenRun : IDisposable
             case MoveKind.Timeout:
                 return Protocol.Order(move.Node, "timeout", json => json.WriteString("name", move.Name));
             case MoveKind.Call:
-                return Protocol.Order(
-                    move.Node,
-                    "call",
-                    json =>
-                    {
-                        json.WriteString("name", move.Name);
-                        json.WritePropertyName("arguments");
-                        json.WriteRawValue(move.Arguments);
-                    }
-                );
+                return Protocol.Order(move.Node, "call", json =>
+                {
+                    json.WriteString("name", move.Name);
+                    json.WritePropertyName("arguments");
+                    json.WriteRawValue(move.Arguments);
+                });
             default:
                 channels[move.Node].ExpectIdle();
                 channels[move.Node].Dispose();
@@ -167,25 +163,20 @@ internal sealed class DrivenRun : IDisposable
         }
     }
 
-    private byte[] Init(string node) =>
-        Protocol.Order(
-            node,
-            "init",
-            json =>
-            {
-                var (index, own) = Nodes.Index().First(known => known.Item.NodeName == node);
-                json.WriteString("node_id", node);
-                json.WriteStartArray("node_ids");
-                foreach (var known in Nodes)
-                    json.WriteStringValue(known.NodeName);
-                json.WriteEndArray();
-                json.WriteString("role", own.RoleName);
-                json.WriteNumber("seed", seed);
-                // By number, since a file system may not tell the names p and P apart.
-                json.WriteString("dir", Directory.CreateDirectory(Path.Combine(directory.Path, $"{index}")).FullName);
-                json.WriteBoolean("restart", restarted.Contains(node));
-            }
-        );
+    private byte[] Init(string node) => Protocol.Order(node, "init", json =>
+        {
+            var (index, own) = Nodes.Index().First(known => known.Item.NodeName == node);
+            json.WriteString("node_id", node);
+            json.WriteStartArray("node_ids");
+            foreach (var known in Nodes)
+                json.WriteStringValue(known.NodeName);
+            json.WriteEndArray();
+            json.WriteString("role", own.RoleName);
+            json.WriteNumber("seed", seed);
+            // By number, since a file system may not tell the names p and P apart.
+            json.WriteString("dir", Directory.CreateDirectory(Path.Combine(directory.Path, $"{index}")).FullName);
+            json.WriteBoolean("restart", restarted.Contains(node));
+        });
 
     private void Step(string node, Move? move, Message? received, byte[] line)
     {

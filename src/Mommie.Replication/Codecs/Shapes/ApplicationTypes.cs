@@ -140,19 +140,17 @@ internal static class ApplicationTypes
         || Loaded().Any(between => References(between, other) && References(assembly, between));
 
     private static Contents ContentsOf(Assembly assembly) =>
-        Scanned.GetValue(
-            assembly,
-            a =>
-                new(
-                    IsFramework(a.GetName()),
-                    a.IsDynamic ? [] : [.. a.GetReferencedAssemblies().Select(name => name.Name)],
-                    new(() => TypesOf(a)),
-                    new(() => DerivedFromFramework(a)),
-                    new(() =>
-                        !IsFramework(a.GetName())
-                        && (KeyOf(a) == "" || AssembliesNear([]).Any(user => KeyOf(user) == KeyOf(a)))
-                    )
+        Scanned.GetValue(assembly, a =>
+            new(
+                IsFramework(a.GetName()),
+                a.IsDynamic ? [] : [.. a.GetReferencedAssemblies().Select(name => name.Name)],
+                new(() => TypesOf(a)),
+                new(() => DerivedFromFramework(a)),
+                new(() =>
+                    !IsFramework(a.GetName())
+                    && (KeyOf(a) == "" || AssembliesNear([]).Any(user => KeyOf(user) == KeyOf(a)))
                 )
+            )
         );
 
     // This library's tests are an application, despite their name.

@@ -43,8 +43,7 @@ internal sealed class SerializerShape<T>(ShapeSet shapes, LegacyJson serializer,
             return;
         }
 
-        var shape =
-            fallback?.Value
+        var shape = fallback?.Value
             ?? throw writer.Refuse(
                 $"holds {(value is Delegate ? "a delegate" : $"a {TypeNames.Short(typeof(T))}")}",
                 Cautions.UsePlainData

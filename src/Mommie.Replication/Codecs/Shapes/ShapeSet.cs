@@ -88,8 +88,8 @@ internal sealed class ShapeSet
     /// <summary>The shape of a field or property with a <c>[JsonConverter]</c>.</summary>
     public Shape OfConverted(Type declared, JsonConverterAttribute attribute)
     {
-        var converter =
-            attribute.CreateConverter(declared) ?? (JsonConverter)Activator.CreateInstance(attribute.ConverterType!)!;
+        var converter = attribute.CreateConverter(declared)
+            ?? (JsonConverter)Activator.CreateInstance(attribute.ConverterType!)!;
         return Serialized(declared, LegacyJson.Portable.With(converter), new(() => OfVariable(declared)));
     }
 

@@ -141,10 +141,8 @@ internal sealed class Mover : IDisposable
             ? head.Number > epoch.Number + 1
                 || (head.Number > epoch.Number && Find(head, f => f.Kind == FactKind.Opened) is not null)
             : head.Number >= epoch.Number
-                || Find(
-                    head,
-                    f =>
-                        f.Kind == FactKind.Superseded && f.Step >= epoch.Configuration.Serial && f.Successor != epoch.Id
+                || Find(head, f =>
+                    f.Kind == FactKind.Superseded && f.Step >= epoch.Configuration.Serial && f.Successor != epoch.Id
                 )
                     is not null;
     }
@@ -195,10 +193,8 @@ internal sealed class Mover : IDisposable
     private void Depart(EpochReplica replica, EpochRecord record, Departure departure)
     {
         var (successor, age) = (departure.Proposal.Epoch, replica.View.StepAge);
-        var roll = RollCall.Take(
-            successor,
-            departure.Step,
-            m => m.Address == host.Address ? status : peers.StatusOf(m.Address)
+        var roll = RollCall.Take(successor, departure.Step, m =>
+            m.Address == host.Address ? status : peers.StatusOf(m.Address)
         );
         host.Waiting = roll.Waiting;
         trouble =
@@ -223,9 +219,8 @@ internal sealed class Mover : IDisposable
         Present(
             replica,
             roll.CertificateFor(successor, replica.View.Current!.Rules)
-                ?? Find(
-                    record.Own,
-                    f => (f.Kind, f.Successor, f.Step) == (FactKind.Stalled, successor.Id, departure.Step)
+                ?? Find(record.Own, f =>
+                    (f.Kind, f.Successor, f.Step) == (FactKind.Stalled, successor.Id, departure.Step)
                 )
         );
         if (record.Phase == Phase.Frozen && age > SlowFreeze)
@@ -285,12 +280,10 @@ internal sealed class Mover : IDisposable
         }
         else if (
             arrival is not { Target: null, IsLoaded: false }
-            && Find(
-                arrival.Predecessor,
-                f =>
-                    f.Kind is FactKind.Pinned or FactKind.Frozen
-                    && f.Successor == own.Id
-                    && f.Step >= arrival.Step + (arrival.IsLoaded ? 1 : 0)
+            && Find(arrival.Predecessor, f =>
+                f.Kind is FactKind.Pinned or FactKind.Frozen
+                && f.Successor == own.Id
+                && f.Step >= arrival.Step + (arrival.IsLoaded ? 1 : 0)
             )
                 is { } offer
         )
@@ -332,15 +325,12 @@ internal sealed class Mover : IDisposable
             && Find(own, f => f.Kind == FactKind.Loaded && f.Step >= step) is null
         )
         {
-            Once(
-                offer.Fact,
-                async () =>
-                {
-                    using var importer = new Importer(host, replica, offer, isReversed: rank % 2 == 1);
-                    using var ended = CancellationTokenSource.CreateLinkedTokenSource(stop, replica.Stopping);
-                    await importer.RunAsync(ended.Token).NoContext();
-                }
-            );
+            Once(offer.Fact, async () =>
+            {
+                using var importer = new Importer(host, replica, offer, isReversed: rank % 2 == 1);
+                using var ended = CancellationTokenSource.CreateLinkedTokenSource(stop, replica.Stopping);
+                await importer.RunAsync(ended.Token).NoContext();
+            });
         }
     }
 
@@ -348,9 +338,8 @@ internal sealed class Mover : IDisposable
     {
         if (certificate is not null && replica.Lanes is not null)
         {
-            Once(
-                (replica.Epoch!.Id, certificate.Fact),
-                () => replica.OrderAsync(new(CallKind.Certificate, ServiceJson.Write(certificate)), stop)
+            Once((replica.Epoch!.Id, certificate.Fact), () =>
+                replica.OrderAsync(new(CallKind.Certificate, ServiceJson.Write(certificate)), stop)
             );
         }
     }

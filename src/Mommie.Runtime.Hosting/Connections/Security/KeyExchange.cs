@@ -28,8 +28,8 @@ internal sealed class KeyExchange : IDisposable
     {
         const int Size = SHA256.HashSizeInBytes;
         var peer = PublicKey.Import(KeyAgreementAlgorithm.X25519, peerShare, KeyBlobFormat.RawPublicKey);
-        using var secret =
-            KeyAgreementAlgorithm.X25519.Agree(key, peer) ?? throw new HandshakeException("the key share is invalid");
+        using var secret = KeyAgreementAlgorithm.X25519.Agree(key, peer)
+            ?? throw new HandshakeException("the key share is invalid");
         var keys = KeyDerivationAlgorithm.HkdfSha256.DeriveBytes(secret, transcript, "mommie segments"u8, 2 * Size);
         return isConnecting ? new(keys[..Size], keys[Size..]) : new(keys[Size..], keys[..Size]);
     }

@@ -144,22 +144,16 @@ internal sealed class RollbackGuard
         }
 
         writer.Number(runCount);
-        writer.List(
-            runs,
-            run =>
-            {
-                writer.Number(run.Key);
-                writer.Number(run.Value);
-            }
-        );
-        writer.List(
-            ofPeers,
-            peer =>
-            {
-                writer.Text(peer.Key.Name);
-                writer.Block(peer.Value);
-            }
-        );
+        writer.List(runs, run =>
+        {
+            writer.Number(run.Key);
+            writer.Number(run.Value);
+        });
+        writer.List(ofPeers, peer =>
+        {
+            writer.Text(peer.Key.Name);
+            writer.Block(peer.Value);
+        });
     }
 
     /// <summary>Reads what <see cref="Save"/> wrote.</summary>

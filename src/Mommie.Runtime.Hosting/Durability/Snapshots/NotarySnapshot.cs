@@ -9,20 +9,17 @@ internal static class NotarySnapshot
 {
     public static void Save(INotary notary, SnapshotWriter writer)
     {
-        writer.List(
-            ((IEvidenceHolder)notary).Evidence.ToList(),
-            evidence =>
+        writer.List(((IEvidenceHolder)notary).Evidence.ToList(), evidence =>
+        {
+            writer.Statement(evidence.Statement);
+            writer.Number(evidence.Payer);
+            writer.Number(evidence.Tokens.Length);
+            foreach (var token in evidence.Tokens)
             {
-                writer.Statement(evidence.Statement);
-                writer.Number(evidence.Payer);
-                writer.Number(evidence.Tokens.Length);
-                foreach (var token in evidence.Tokens)
-                {
-                    writer.Number(token.Scheme);
-                    writer.Block(token.Bytes);
-                }
+                writer.Number(token.Scheme);
+                writer.Block(token.Bytes);
             }
-        );
+        });
         if (notary.Attestations is { } attestations)
         {
             Save(attestations, writer);

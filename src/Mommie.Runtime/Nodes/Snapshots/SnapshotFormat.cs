@@ -27,26 +27,18 @@ internal sealed class SnapshotFormat(NodeCore core, CoreState state)
     {
         var writer = Writer(core.Principals);
         WriteHeader(writer);
-        WriteList(
-            writer,
-            state.Variables,
-            variable =>
-            {
-                writer.WriteText(variable.Name);
-                variable.Write(writer);
-            }
-        );
+        WriteList(writer, state.Variables, variable =>
+        {
+            writer.WriteText(variable.Name);
+            variable.Write(writer);
+        });
         WriteList(writer, core.WaitingCalls, call => core.Readers.Write(writer, call));
         WriteList(writer, held, statement => statements.Write(writer, statement));
-        WriteList(
-            writer,
-            state.Transitions,
-            part =>
-            {
-                writer.WriteText(part.Transition.Name);
-                part.Write(writer);
-            }
-        );
+        WriteList(writer, state.Transitions, part =>
+        {
+            writer.WriteText(part.Transition.Name);
+            part.Write(writer);
+        });
         state.Application.Write(writer, core.Chunks);
         core.Promises?.Write(writer);
         return writer.ToArray();

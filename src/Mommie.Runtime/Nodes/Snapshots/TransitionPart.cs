@@ -22,15 +22,11 @@ internal sealed class TransitionPart<TInstance>(Transition<TInstance> transition
     internal override void Write(WireWriter writer)
     {
         WriteSorted(writer, transition.Fired, instance => writer.WriteMember(format, instance));
-        WriteSorted(
-            writer,
-            transition.Deadlines ?? [],
-            deadline =>
-            {
-                format.Write(writer, deadline.Key);
-                writer.WriteInteger(deadline.Value.Ticks);
-            }
-        );
+        WriteSorted(writer, transition.Deadlines ?? [], deadline =>
+        {
+            format.Write(writer, deadline.Key);
+            writer.WriteInteger(deadline.Value.Ticks);
+        });
     }
 
     internal override bool TryLoad(ref WireReader reader) => TryLoadFired(ref reader) && TryLoadDeadlines(ref reader);

@@ -22,9 +22,8 @@ public sealed class NewTests
         Assert.Contains("holds in MODEL small", verified.Output);
         Assert.Matches("lan +proved +[1-9]", verified.Output);
         Assert.Equal(ExitCode.Ok, Tool.Run("fmt", "--check", program, deployment).Code);
-        Assert.All(
-            Directory.GetFiles(scratch.PathOf("Pigeons")),
-            file => Assert.DoesNotContain("Protocol1", File.ReadAllText(file))
+        Assert.All(Directory.GetFiles(scratch.PathOf("Pigeons")), file =>
+            Assert.DoesNotContain("Protocol1", File.ReadAllText(file))
         );
     }
 

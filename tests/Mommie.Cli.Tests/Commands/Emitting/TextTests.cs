@@ -102,9 +102,8 @@ public sealed class TextTests : IDisposable
         // TLA+: printable ASCII alone.
         var tla = scratch.PathOf("tla" + seed);
         Assert.Equal(ExitCode.Ok, Tool.Run("emit-tla", program, "-o", tla).Code);
-        Assert.All(
-            Directory.GetFiles(tla),
-            f => Assert.Equal(File.ReadAllLines(f).Length, File.ReadAllText(f).Count(c => c == '\n'))
+        Assert.All(Directory.GetFiles(tla), f =>
+            Assert.Equal(File.ReadAllLines(f).Length, File.ReadAllText(f).Count(c => c == '\n'))
         );
 
         // The run, as a trace and as JSON.

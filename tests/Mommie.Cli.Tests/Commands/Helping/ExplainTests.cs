@@ -11,19 +11,16 @@ public sealed class ExplainTests
     public void Every_code_is_explained_with_an_example()
     {
         Assert.NotEmpty(Explanations.All);
-        Assert.All(
-            Explanations.All,
-            entry =>
-            {
-                Assert.Matches(@"\AMOM[1-9]\d{3}\z", entry.Code);
-                Assert.True(entry.Text.Length > 20, entry.Code);
-                Assert.NotEmpty(entry.Example);
-                Assert.DoesNotMatch(@"[.\n]\z", entry.Title);
-                var outcome = Tool.Run("explain", entry.Code.ToLowerInvariant());
-                Assert.Equal(ExitCode.Ok, outcome.Code);
-                Assert.StartsWith($"{entry.Code}: {entry.Title}\n", outcome.Output);
-            }
-        );
+        Assert.All(Explanations.All, entry =>
+        {
+            Assert.Matches(@"\AMOM[1-9]\d{3}\z", entry.Code);
+            Assert.True(entry.Text.Length > 20, entry.Code);
+            Assert.NotEmpty(entry.Example);
+            Assert.DoesNotMatch(@"[.\n]\z", entry.Title);
+            var outcome = Tool.Run("explain", entry.Code.ToLowerInvariant());
+            Assert.Equal(ExitCode.Ok, outcome.Code);
+            Assert.StartsWith($"{entry.Code}: {entry.Title}\n", outcome.Output);
+        });
     }
 
     [Fact]

@@ -156,9 +156,8 @@ public sealed class SearchOptionTests
         var traces = Directory.GetFiles(scratch.Root, "Bracha-any-walk-*.jsonl");
         Assert.Equal(3, traces.Select(File.ReadAllText).Distinct().Count());
         Assert.Equal(3, Directory.GetFiles(scratch.Root, "*-walk-*.html").Length);
-        Assert.All(
-            traces,
-            trace => Assert.Matches(@"\d+ steps of MODEL any, all valid", Tool.Run("replay", program, trace).Output)
+        Assert.All(traces, trace =>
+            Assert.Matches(@"\d+ steps of MODEL any, all valid", Tool.Run("replay", program, trace).Output)
         );
         Assert.Contains(
             "--keep requires --trace or --html",

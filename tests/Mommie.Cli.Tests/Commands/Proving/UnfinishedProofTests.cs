@@ -60,10 +60,8 @@ public sealed class UnfinishedProofTests : IDisposable
     [Fact]
     public void An_interrupt_keeps_the_finished_proofs()
     {
-        var report = Prove(
-            Ticks("ASSERT FALSE;", Easy),
-            new(),
-            status => status.Contains("proved Easy", StringComparison.Ordinal)
+        var report = Prove(Ticks("ASSERT FALSE;", Easy), new(), status =>
+            status.Contains("proved Easy", StringComparison.Ordinal)
         );
         Assert.Equal(ProofVerdict.Proved, report.Invariants[0].Verdict);
         Assert.Equal("MOM8009", report.NoErrors?.Obstacle?.Code);
@@ -72,10 +70,8 @@ public sealed class UnfinishedProofTests : IDisposable
     [Fact]
     public void The_proof_file_has_the_lemmas_for_the_absence_of_errors()
     {
-        var report = Prove(
-            Ticks("ASSERT FALSE;", Easy),
-            new(),
-            status => status.StartsWith("proving the absence", StringComparison.Ordinal) && ReliesOnLemma(status)
+        var report = Prove(Ticks("ASSERT FALSE;", Easy), new(), status =>
+            status.StartsWith("proving the absence", StringComparison.Ordinal) && ReliesOnLemma(status)
         );
         Assert.NotEmpty(report.NoErrors!.Conjectures);
         Assert.All(report.NoErrors.Conjectures, lemma => Assert.Contains($"LEMMA {lemma.Name} :", ProofFile(report)));

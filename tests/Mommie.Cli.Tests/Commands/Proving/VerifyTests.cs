@@ -154,9 +154,8 @@ public sealed class VerifyTests
         using var json = JsonDocument.Parse(Tool.RunWith(Holding, [.. arguments, "--format", "json"]).Output);
         var model = json.RootElement.GetProperty("models")[0];
         Assert.Equal("Node.count", model.GetProperty("largest")[0].GetProperty("name").GetString());
-        Assert.Contains(
-            model.GetProperty("suggestions").EnumerateArray(),
-            s => s.GetProperty("line").GetString() == "INPUT add AT MOST 1;" && s.GetProperty("replaces").GetBoolean()
+        Assert.Contains(model.GetProperty("suggestions").EnumerateArray(), s =>
+            s.GetProperty("line").GetString() == "INPUT add AT MOST 1;" && s.GetProperty("replaces").GetBoolean()
         );
     }
 

@@ -423,9 +423,8 @@ public sealed class LogMapTests : IDisposable
             var map = Read(random.Next(3) == 0 ? text : Mutated(random, text));
             if (map.Diagnostics.Count > 0)
             {
-                Assert.All(
-                    map.Diagnostics,
-                    d => Assert.True(d.Span is { File: "run.map", StartLine: > 0 }, $"seed {seed}: {d}")
+                Assert.All(map.Diagnostics, d =>
+                    Assert.True(d.Span is { File: "run.map", StartLine: > 0 }, $"seed {seed}: {d}")
                 );
             }
             else

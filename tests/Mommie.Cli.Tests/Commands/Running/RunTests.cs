@@ -108,9 +108,8 @@ public sealed class RunTests
         Assert.True(run.Code == ExitCode.Refuted, run.Output + run.Error);
         using var json = JsonDocument.Parse(run.Output);
         // Where it was killed while it spoke, the others may also differ.
-        Assert.Contains(
-            json.RootElement.GetProperty("diagnostics").EnumerateArray(),
-            d => d.GetProperty("code").GetString() == "MOM6008"
+        Assert.Contains(json.RootElement.GetProperty("diagnostics").EnumerateArray(), d =>
+            d.GetProperty("code").GetString() == "MOM6008"
         );
         Assert.Equal(
             "killed",
@@ -147,9 +146,8 @@ public sealed class RunTests
         var report = json.RootElement;
         Assert.Equal(report.GetProperty("requests").GetInt64(), report.GetProperty("answered").GetInt64());
         Assert.True(report.GetProperty("statesEqual").GetBoolean());
-        Assert.All(
-            report.GetProperty("principals").EnumerateArray(),
-            p => Assert.Equal("live", p.GetProperty("condition").GetString())
+        Assert.All(report.GetProperty("principals").EnumerateArray(), p =>
+            Assert.Equal("live", p.GetProperty("condition").GetString())
         );
         var notes = report.GetProperty("notes").EnumerateArray().Select(n => n.GetString()!).ToList();
         Assert.Contains(notes, n => n.StartsWith("r1 was restarted 1"));
@@ -158,9 +156,8 @@ public sealed class RunTests
             .GetProperty("processes")
             .EnumerateArray()
             .ToDictionary(p => p.GetProperty("principals")[0].GetString()!);
-        Assert.All(
-            ["liveHeapBytes", "directoryBytes", "recoverySeconds", "restartSeconds"],
-            figure => Assert.True(processes["r2"].GetProperty(figure).GetDouble() > 0, figure)
+        Assert.All(["liveHeapBytes", "directoryBytes", "recoverySeconds", "restartSeconds"], figure =>
+            Assert.True(processes["r2"].GetProperty(figure).GetDouble() > 0, figure)
         );
         Assert.Equal(JsonValueKind.Null, processes["r4"].GetProperty("recoverySeconds").ValueKind);
     }

@@ -127,8 +127,8 @@ internal sealed class ApplicationProcess : IDisposable
     private byte[][] Ask(DriverMessage request)
     {
         request.Write(requests);
-        var response =
-            DriverMessage.Read(responses) ?? throw new IOException($"{Name} crashed during '{request.Verb}'");
+        var response = DriverMessage.Read(responses)
+            ?? throw new IOException($"{Name} crashed during '{request.Verb}'");
         Log += response.Verb == "done" ? response.Text : throw new DriverException(response.Text);
         return response.Parts;
     }

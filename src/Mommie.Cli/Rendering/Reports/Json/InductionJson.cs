@@ -37,16 +37,11 @@ internal static class InductionJson
     }
 
     private static void WriteClaims(Utf8JsonWriter json, string name, IReadOnlyList<ClaimReport> claims) =>
-        List(
-            json,
-            name,
-            claims,
-            claim =>
-            {
-                json.WriteString("name", claim.Invariant);
-                WriteClaim(json, claim);
-            }
-        );
+        List(json, name, claims, claim =>
+        {
+            json.WriteString("name", claim.Invariant);
+            WriteClaim(json, claim);
+        });
 
     private static void WriteClaim(Utf8JsonWriter json, ClaimReport claim)
     {

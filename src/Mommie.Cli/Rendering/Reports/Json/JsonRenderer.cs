@@ -61,30 +61,20 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
     public void Explanations(IReadOnlyList<Explanation> explanations, IReadOnlyList<Concept> concepts) =>
         Write(json =>
         {
-            List(
-                json,
-                "explanations",
-                explanations,
-                e =>
-                {
-                    json.WriteString("code", e.Code);
-                    json.WriteString("title", e.Title);
-                    json.WriteString("explanation", e.Text);
-                    json.WriteString("example", e.Example);
-                    json.WriteString("section", e.Section);
-                }
-            );
-            List(
-                json,
-                "concepts",
-                concepts,
-                c =>
-                {
-                    json.WriteString("term", c.Term);
-                    json.WriteString("explanation", c.Text);
-                    json.WriteString("section", c.Section);
-                }
-            );
+            List(json, "explanations", explanations, e =>
+            {
+                json.WriteString("code", e.Code);
+                json.WriteString("title", e.Title);
+                json.WriteString("explanation", e.Text);
+                json.WriteString("example", e.Example);
+                json.WriteString("section", e.Section);
+            });
+            List(json, "concepts", concepts, c =>
+            {
+                json.WriteString("term", c.Term);
+                json.WriteString("explanation", c.Text);
+                json.WriteString("section", c.Section);
+            });
         });
 
     /// <inheritdoc/>
@@ -93,25 +83,20 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         {
             json.WriteString("verdict", VerdictOf(code));
             WriteDiagnostics(json, table.Diagnostics);
-            List(
-                json,
-                "mechanisms",
-                table.Mechanisms,
-                m =>
+            List(json, "mechanisms", table.Mechanisms, m =>
+            {
+                json.WriteString("name", m.Name);
+                json.WriteBoolean("builtIn", m.BuiltIn);
+                foreach (var property in m.Properties)
                 {
-                    json.WriteString("name", m.Name);
-                    json.WriteBoolean("builtIn", m.BuiltIn);
-                    foreach (var property in m.Properties)
-                    {
-                        json.WriteStartObject(property.Name);
-                        json.WriteString("answer", property.Answer);
-                        Strings(json, "because", property.Because);
-                        json.WriteEndObject();
-                    }
-
-                    json.WriteString("cost", m.Cost);
+                    json.WriteStartObject(property.Name);
+                    json.WriteString("answer", property.Answer);
+                    Strings(json, "because", property.Because);
+                    json.WriteEndObject();
                 }
-            );
+
+                json.WriteString("cost", m.Cost);
+            });
             json.WriteString("solver", table.Solver);
         });
 
@@ -151,21 +136,16 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         {
             json.WriteString("verdict", VerdictOf(ExitCode.Ok));
             WriteDiagnostics(json, diagnostics);
-            List(
-                json,
-                "growth",
-                findings,
-                finding =>
-                {
-                    json.WriteString("node", finding.Node);
-                    json.WriteString("kind", finding.Kind);
-                    json.WriteString("name", finding.Name);
-                    WriteSpan(json, finding.Span);
-                    json.WriteBoolean("bounded", finding.IsBounded);
-                    json.WriteString("reason", finding.Reason);
-                    json.WriteString("mend", finding.Fix);
-                }
-            );
+            List(json, "growth", findings, finding =>
+            {
+                json.WriteString("node", finding.Node);
+                json.WriteString("kind", finding.Kind);
+                json.WriteString("name", finding.Name);
+                WriteSpan(json, finding.Span);
+                json.WriteBoolean("bounded", finding.IsBounded);
+                json.WriteString("reason", finding.Reason);
+                json.WriteString("mend", finding.Fix);
+            });
             List(json, "matching", plans, plan => MatchingJson.Write(json, plan));
         });
 
@@ -194,19 +174,14 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Write(json =>
         {
             json.WriteString("verdict", VerdictOf(report.Code));
-            List(
-                json,
-                "items",
-                report.Items,
-                item =>
-                {
-                    json.WriteString("name", item.Name);
-                    json.WriteBoolean("found", item.Found);
-                    json.WriteBoolean("needed", item.Needed);
-                    json.WriteString("detail", item.Detail);
-                    json.WriteString("mend", item.Mend);
-                }
-            );
+            List(json, "items", report.Items, item =>
+            {
+                json.WriteString("name", item.Name);
+                json.WriteBoolean("found", item.Found);
+                json.WriteBoolean("needed", item.Needed);
+                json.WriteString("detail", item.Detail);
+                json.WriteString("mend", item.Mend);
+            });
         });
 
     /// <inheritdoc/>
@@ -307,27 +282,17 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Strings(json, "reductions", m.Reductions);
         Strings(json, "restrictions", m.Restrictions);
         LeftOut.Write(json, m.LeftOut);
-        List(
-            json,
-            "limits",
-            m.Limits,
-            l =>
-            {
-                json.WriteString("text", l.Text);
-                json.WriteString("widen", l.Widen);
-            }
-        );
-        List(
-            json,
-            "coverage",
-            m.Coverage,
-            c =>
-            {
-                json.WriteString("transition", c.Transition);
-                json.WriteNumber("fired", c.Fired);
-                WriteLine(json, c.Span, program);
-            }
-        );
+        List(json, "limits", m.Limits, l =>
+        {
+            json.WriteString("text", l.Text);
+            json.WriteString("widen", l.Widen);
+        });
+        List(json, "coverage", m.Coverage, c =>
+        {
+            json.WriteString("transition", c.Transition);
+            json.WriteNumber("fired", c.Fired);
+            WriteLine(json, c.Span, program);
+        });
         json.WriteString("reason", m.Reason);
         if (m.Violated is null)
         {
@@ -374,27 +339,17 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
 
     private static void WriteExplosion(Utf8JsonWriter json, ModelReport m)
     {
-        List(
-            json,
-            "largest",
-            m.Largest,
-            c =>
-            {
-                json.WriteString("kind", c.Kind);
-                json.WriteString("name", c.Name);
-                json.WriteNumber("values", c.Values);
-            }
-        );
-        List(
-            json,
-            "suggestions",
-            m.Suggestions,
-            s =>
-            {
-                json.WriteString("line", s.Line);
-                json.WriteBoolean("replaces", s.Replaces);
-            }
-        );
+        List(json, "largest", m.Largest, c =>
+        {
+            json.WriteString("kind", c.Kind);
+            json.WriteString("name", c.Name);
+            json.WriteNumber("values", c.Values);
+        });
+        List(json, "suggestions", m.Suggestions, s =>
+        {
+            json.WriteString("line", s.Line);
+            json.WriteBoolean("replaces", s.Replaces);
+        });
     }
 
     private static void WriteSimulation(Utf8JsonWriter json, Api.Simulation? s)
@@ -460,30 +415,20 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         WriteLine(json, step.Span, program);
         Named(json, "bindings", step.Bindings);
         List(json, "used", step.Used, s => WriteStatement(json, s));
-        List(
-            json,
-            "changes",
-            step.Changes,
-            change =>
-            {
-                json.WriteString("node", change.Node);
-                json.WriteString("variable", change.Variable);
-                json.WriteString("before", change.Before);
-                json.WriteString("after", change.After);
-            }
-        );
+        List(json, "changes", step.Changes, change =>
+        {
+            json.WriteString("node", change.Node);
+            json.WriteString("variable", change.Variable);
+            json.WriteString("before", change.Before);
+            json.WriteString("after", change.After);
+        });
         List(json, "published", step.Published, s => WriteStatement(json, s));
         Named(json, "answers", step.Answers);
-        List(
-            json,
-            "emitted",
-            step.Emitted,
-            e =>
-            {
-                json.WriteString("output", e.Name);
-                json.WriteString("arguments", e.Value);
-            }
-        );
+        List(json, "emitted", step.Emitted, e =>
+        {
+            json.WriteString("output", e.Name);
+            json.WriteString("arguments", e.Value);
+        });
     }
 
     private static void WriteStatement(Utf8JsonWriter json, StepStatement statement)
@@ -526,36 +471,31 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         json.WriteNumber("seconds", Math.Round(d.Seconds, 3));
         if (d.Until.Count > 0)
             List(json, "until", d.Until, line => WriteUntil(json, line));
-        List(
-            json,
-            "obligations",
-            d.Obligations,
-            o =>
-            {
-                json.WriteString("id", o.Id);
-                json.WriteString("code", o.Code);
-                json.WriteString("site", o.Site);
-                if (o.Line.StartLine > 0)
-                    json.WriteNumber("line", o.Line.StartLine);
-                else
-                    json.WriteNull("line");
-                json.WriteString("lineText", o.LineText);
-                json.WriteString("verdict", Words.Of(o.Verdict));
-                json.WriteString("claim", o.Claim);
-                json.WriteString("reason", o.Reason);
-                Strings(json, "core", o.Core);
-                json.WriteStartArray("coreLines");
-                foreach (var line in o.CoreLines)
-                    json.WriteNumberValue(line);
-                json.WriteEndArray();
-                Strings(json, "assumes", o.Assumes);
-                Strings(json, "attack", o.Attack);
-                json.WriteString("mend", o.Mend);
-                Fixes(json, o.Fixes);
-                json.WriteBoolean("vacuous", o.Vacuous);
-                json.WriteString("solver", o.Solver);
-            }
-        );
+        List(json, "obligations", d.Obligations, o =>
+        {
+            json.WriteString("id", o.Id);
+            json.WriteString("code", o.Code);
+            json.WriteString("site", o.Site);
+            if (o.Line.StartLine > 0)
+                json.WriteNumber("line", o.Line.StartLine);
+            else
+                json.WriteNull("line");
+            json.WriteString("lineText", o.LineText);
+            json.WriteString("verdict", Words.Of(o.Verdict));
+            json.WriteString("claim", o.Claim);
+            json.WriteString("reason", o.Reason);
+            Strings(json, "core", o.Core);
+            json.WriteStartArray("coreLines");
+            foreach (var line in o.CoreLines)
+                json.WriteNumberValue(line);
+            json.WriteEndArray();
+            Strings(json, "assumes", o.Assumes);
+            Strings(json, "attack", o.Attack);
+            json.WriteString("mend", o.Mend);
+            Fixes(json, o.Fixes);
+            json.WriteBoolean("vacuous", o.Vacuous);
+            json.WriteString("solver", o.Solver);
+        });
     }
 
     private static void WriteDiagnostics(Utf8JsonWriter json, IReadOnlyList<Diagnostic> diagnostics) =>
@@ -569,31 +509,20 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         WriteSpan(json, d.Span);
         json.WriteString("message", d.Message);
         json.WriteString("mend", d.Mend);
-        List(
-            json,
-            "related",
-            d.Related,
-            r =>
-            {
-                WriteSpan(json, r.Span);
-                json.WriteString("message", r.Message);
-            }
-        );
+        List(json, "related", d.Related, r =>
+        {
+            WriteSpan(json, r.Span);
+            json.WriteString("message", r.Message);
+        });
         Fixes(json, d.Fixes);
     }
 
-    private static void Fixes(Utf8JsonWriter json, IReadOnlyList<TextFix> fixes) =>
-        List(
-            json,
-            "fixes",
-            fixes,
-            f =>
-            {
-                json.WriteString("title", f.Title);
-                WriteSpan(json, f.Span);
-                json.WriteString("text", f.Text);
-            }
-        );
+    private static void Fixes(Utf8JsonWriter json, IReadOnlyList<TextFix> fixes) => List(json, "fixes", fixes, f =>
+        {
+            json.WriteString("title", f.Title);
+            WriteSpan(json, f.Span);
+            json.WriteString("text", f.Text);
+        });
 
     /// <summary>Writes a line of the program, and its file unless that is the program's own.</summary>
     internal static void WriteLine(Utf8JsonWriter json, SourceSpan span, string program)

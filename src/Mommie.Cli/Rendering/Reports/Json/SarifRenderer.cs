@@ -137,19 +137,14 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     {
         if (diagnostics.Count == 0)
             return;
-        JsonRenderer.List(
-            json,
-            "toolExecutionNotifications",
-            diagnostics,
-            d =>
-            {
-                json.WriteStartObject("associatedRule");
-                json.WriteString("id", d.Code);
-                json.WriteEndObject();
-                json.WriteString("level", LevelOf(d));
-                Message(json, "message", Words.WithMend(d));
-            }
-        );
+        JsonRenderer.List(json, "toolExecutionNotifications", diagnostics, d =>
+        {
+            json.WriteStartObject("associatedRule");
+            json.WriteString("id", d.Code);
+            json.WriteEndObject();
+            json.WriteString("level", LevelOf(d));
+            Message(json, "message", Words.WithMend(d));
+        });
     }
 
     private static void WriteResult(Utf8JsonWriter json, Finding finding, IReadOnlyList<Explanation> rules)

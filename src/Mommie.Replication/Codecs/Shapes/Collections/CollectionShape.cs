@@ -210,8 +210,8 @@ internal sealed class CollectionShape<TCollection, TItem>(ItemList<TItem> items)
             return;
         }
 
-        var buckets =
-            (int?)typeof(TCollection).GetMethod(nameof(HashSet<>.EnsureCapacity))?.Invoke(instance, [all.Count])
+        var buckets = (int?)
+            typeof(TCollection).GetMethod(nameof(HashSet<>.EnsureCapacity))?.Invoke(instance, [all.Count])
             ?? new HashSet<int>().EnsureCapacity(all.Count);
         if (
             all.CountBy(item => (uint)items.HashOf(item, comparer) % (uint)buckets)

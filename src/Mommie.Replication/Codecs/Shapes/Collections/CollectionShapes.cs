@@ -55,12 +55,10 @@ internal sealed class CollectionShapes(ShapeSet shapes)
 
     /// <summary>Whether a type has items by index, and so is more than a query or a view of keys.</summary>
     public static bool IsList(Type type) =>
-        Lists.GetOrAdd(
-            type,
-            t =>
-                t.GetInterfaces()
-                    .Append(t)
-                    .Any(i => DefinitionOf(i) == typeof(IList<>) || DefinitionOf(i) == typeof(IReadOnlyList<>))
+        Lists.GetOrAdd(type, t =>
+            t.GetInterfaces()
+                .Append(t)
+                .Any(i => DefinitionOf(i) == typeof(IList<>) || DefinitionOf(i) == typeof(IReadOnlyList<>))
         );
 
     /// <summary>The type that a variable holds unless a discriminator names another; null if it is no collection interface.</summary>

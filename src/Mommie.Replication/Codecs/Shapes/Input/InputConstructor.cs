@@ -175,10 +175,8 @@ internal sealed class InputConstructor<T>
         binding.Constructor.Invoke(
             BindingFlags.DoNotWrapExceptions,
             null,
-            Array.ConvertAll(
-                binding.Sources,
-                one =>
-                    one.Member is { } member ? Argument(member.Member.Field!.GetValue(source), one.Type) : one.Default
+            Array.ConvertAll(binding.Sources, one =>
+                one.Member is { } member ? Argument(member.Member.Field!.GetValue(source), one.Type) : one.Default
             ),
             null
         );
@@ -289,21 +287,15 @@ internal sealed class InputConstructor<T>
     private Binding? Bind(ConstructorInfo constructor)
     {
         var parameters = constructor.GetParameters();
-        var named = Array.ConvertAll(
-            parameters,
-            p =>
-                Array.Find(
-                    members,
-                    one =>
-                        StoredMember.AreAlike(p.Name ?? "", one.Member.SourceName)
-                        && (Takes(p, one) || Converts(p, one))
-                )
+        var named = Array.ConvertAll(parameters, p =>
+            Array.Find(members, one =>
+                StoredMember.AreAlike(p.Name ?? "", one.Member.SourceName) && (Takes(p, one) || Converts(p, one))
+            )
         );
         var sources = new (MemberAccess<T>? Member, object? Default, Type Type)[parameters.Length];
         foreach (var (i, parameter) in parameters.Index())
         {
-            var member =
-                named[i]
+            var member = named[i]
                 ?? Unnamed(
                     parameter,
                     [.. members.Except(named.Concat(sources.Select(s => s.Member))).OfType<MemberAccess<T>>()]

@@ -147,8 +147,8 @@ internal sealed class ObjectComparer(bool freezesQueries, Func<object, object, b
         var root = type.IsArray ? type : TypeTraits.FrameworkBase(type);
         if (root.IsAssignableTo(typeof(IEnumerable)))
         {
-            var difference =
-                Compare(ComparerOf(a), ComparerOf(b), path) ?? CompareItems((IEnumerable)a, (IEnumerable)b, path);
+            var difference = Compare(ComparerOf(a), ComparerOf(b), path)
+                ?? CompareItems((IEnumerable)a, (IEnumerable)b, path);
             return difference ?? (root == type ? null : CompareFields(a, b));
         }
 

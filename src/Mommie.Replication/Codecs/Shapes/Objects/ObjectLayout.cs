@@ -165,10 +165,11 @@ internal sealed class ObjectLayout<T>
         var coding = reader.Coding;
         var old =
             conversions.IsNeeded || coding.Usage == Usage.Command
-                ? Array.ConvertAll(
-                    removedFields,
-                    one => new RemovedValue(instance, one.Field, one.Field.GetValue(instance))
-                )
+                ? Array.ConvertAll(removedFields, one => new RemovedValue(
+                    instance,
+                    one.Field,
+                    one.Field.GetValue(instance)
+                ))
                 : [];
         var values = new object?[Members.Length];
         for (var i = 0; i < values.Length; i++)
@@ -176,9 +177,8 @@ internal sealed class ObjectLayout<T>
             values[i] = Members[i].Member.Field is { } field ? field.GetValue(instance) : properties?[i];
         }
 
-        var arguments = Array.ConvertAll(
-            parameters,
-            p => p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
+        var arguments = Array.ConvertAll(parameters, p =>
+            p.Member >= 0 && IsRead(p.Member) ? values[p.Member] : p.Default
         );
 
         TakeRemoved(instance, isMissing is null ? null : arguments);
@@ -389,9 +389,8 @@ internal sealed class ObjectLayout<T>
         try
         {
             Constructor!.Invoke(
-                Array.ConvertAll(
-                    parameters,
-                    p => p.Member >= 0 ? Members[p.Member].Member.Field!.GetValue(value) : p.Default
+                Array.ConvertAll(parameters, p =>
+                    p.Member >= 0 ? Members[p.Member].Member.Field!.GetValue(value) : p.Default
                 )
             );
             return true;

@@ -118,8 +118,7 @@ internal sealed class Variants
     public Shape Named(object discriminator, ValueReader reader)
     {
         var isInput = reader.Coding.IsGuarded;
-        var variant =
-            Known.ByName.GetValueOrDefault(discriminator)
+        var variant = Known.ByName.GetValueOrDefault(discriminator)
             ?? (discriminator is string name ? Generic(name, isInput) : null)
             ?? Rescan().ByName.GetValueOrDefault(discriminator);
         if (variant is null || (variant.IsAbsent && reader.Usage == Usage.Command))

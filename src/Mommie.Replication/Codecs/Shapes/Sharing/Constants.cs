@@ -253,12 +253,10 @@ internal sealed class Constants
 
     // The copies keep the contents on which the members agreed at the upgrade, even if a later build changes the constant.
     private ILookup<string?, Candidate> ByContents(StaticTable table) =>
-        byContents.GetValue(
-            table,
-            _ =>
-                Instances
-                    .Where(one => !shapes.View.IsBefore(one.Member.Versions))
-                    .ToLookup(one => DigestOf(agreed(one.FullName, table) ?? one.Value!))
+        byContents.GetValue(table, _ =>
+            Instances
+                .Where(one => !shapes.View.IsBefore(one.Member.Versions))
+                .ToLookup(one => DigestOf(agreed(one.FullName, table) ?? one.Value!))
         );
 
     private string? DigestOf(object value)

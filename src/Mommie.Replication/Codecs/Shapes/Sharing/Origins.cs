@@ -30,15 +30,13 @@ internal static class Origins
 
     private static bool Reads(Type type, Type other) =>
         ReadClasses
-            .GetValue(
-                type,
-                one =>
-                    [
-                        .. MethodBodies
-                            .UsedBy(one.TypeInitializer)
-                            .Where(used => used is FieldInfo { IsStatic: true })
-                            .Select(used => used.DeclaringType),
-                    ]
+            .GetValue(type, one =>
+                [
+                    .. MethodBodies
+                        .UsedBy(one.TypeInitializer)
+                        .Where(used => used is FieldInfo { IsStatic: true })
+                        .Select(used => used.DeclaringType),
+                ]
             )
             .Contains(other);
 }

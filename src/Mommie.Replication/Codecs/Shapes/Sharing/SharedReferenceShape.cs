@@ -57,9 +57,8 @@ internal sealed class SharedReferenceShape<T>(ShapeSet shapes, Type[] further) :
         ValueReader.ReadEndOfObject(ref json);
         if (held is not null)
         {
-            reader.WhenComplete(
-                (Shapes, held, copy),
-                static found => HeldObjects.Restore(found.Shapes, found.held, found.copy)
+            reader.WhenComplete((Shapes, held, copy), static found =>
+                HeldObjects.Restore(found.Shapes, found.held, found.copy)
             );
         }
         else if (Shapes.IsPortable)

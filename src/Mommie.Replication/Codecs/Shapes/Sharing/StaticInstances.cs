@@ -22,12 +22,10 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
 
     // Outside a state, a template such as `Ledger.Initial` must come back as a copy: its reader is about to change it.
     private bool IsEnumeration =>
-        Array.TrueForAll(
-            layout.Members,
-            one =>
-                one.Shape.IsImmutable
-                || one.Member.Type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
-                || (one.Member.Type.IsArray && typeof(T).GetConstructors().Length == 0)
+        Array.TrueForAll(layout.Members, one =>
+            one.Shape.IsImmutable
+            || one.Member.Type.Name.StartsWith("IReadOnly", StringComparison.Ordinal)
+            || (one.Member.Type.IsArray && typeof(T).GetConstructors().Length == 0)
         );
 
     private PortableStatics<T> Portable => field ??= PortableStatics<T>.In(shapes.Portable);
@@ -63,8 +61,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
     /// <summary>The object that a name alone stands for, in any format.</summary>
     public T Named(string name, ValueReader reader)
     {
-        var found =
-            (reader.Coding.IsPortable ? Portable.Constants.Named(name, reader) : null)
+        var found = (reader.Coding.IsPortable ? Portable.Constants.Named(name, reader) : null)
             ?? (reader.Coding.Table is { } table ? Agreed(name, table, reader) : Own(name, reader));
         return found is T value
             ? value
@@ -169,8 +166,7 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
     {
         var declared = Portable.Constants.Declared(name);
         var fullName = declared?.FullName ?? name;
-        var agreed =
-            Portable.Agreed(fullName, table, reader)
+        var agreed = Portable.Agreed(fullName, table, reader)
             ?? throw new UnsupportedValueException(
                 $"{Cautions.Quote(fullName)} is not a constant of {TypeNames.Short(typeof(T))}"
                     + (
@@ -201,9 +197,8 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
             return mark.IsHint ? mark with { Name = Portable.AgreedName(mark.Name, table) } : mark;
         }
 
-        var field = Array.Find(
-            layout.Singletons,
-            one => one.Name == mark.Name || StaticObjects.NameOf(StoredMember.OfStatic(one)) == mark.Name
+        var field = Array.Find(layout.Singletons, one =>
+            one.Name == mark.Name || StaticObjects.NameOf(StoredMember.OfStatic(one)) == mark.Name
         );
 
         // Format 4 needs a hint for a constant such as `Plans.Free`, which holds a list and is declared in another class.

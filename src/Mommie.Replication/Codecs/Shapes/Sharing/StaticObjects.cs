@@ -85,9 +85,8 @@ internal sealed class StaticObjects(ShapeSet shapes)
     public HeldObjects ForState(Shape state, object? machine)
     {
         var statics = byState
-            .GetOrAdd(
-                state,
-                _ => new(() => Reaching(Shareable(state), null, held => shapes.IsPortable || !IsNamed(held)))
+            .GetOrAdd(state, _ =>
+                new(() => Reaching(Shareable(state), null, held => shapes.IsPortable || !IsNamed(held)))
             )
             .Value;
         var fields = machine is null ? [] : StoredMember.Of(machine.GetType()).Where(IsFixed).ToList();

@@ -49,19 +49,14 @@ internal static class Audits
 
     /// <summary>A node must not also be stored as a part of its parent.</summary>
     public static Audit JsonNode { get; } =
-        new(
-            "holds a JsonNode",
-            "store its text, or a DeepClone()",
-            (comparer, a, b) =>
-                System.Text.Json.Nodes.JsonNode.DeepEquals((JsonNode)a, (JsonNode)b)
-                && HasNoStoredAncestor(comparer, (JsonNode)a)
+        new("holds a JsonNode", "store its text, or a DeepClone()", (comparer, a, b) =>
+            System.Text.Json.Nodes.JsonNode.DeepEquals((JsonNode)a, (JsonNode)b)
+            && HasNoStoredAncestor(comparer, (JsonNode)a)
         );
 
     public static Audit ListView { get; } =
-        new(
-            "holds a view of another collection",
-            "store a copy, with ToList()",
-            (comparer, view, _) => !comparer.IsStored(view) && !comparer.ShowsStoredCollection(view)
+        new("holds a view of another collection", "store a copy, with ToList()", (comparer, view, _) =>
+            !comparer.IsStored(view) && !comparer.ShowsStoredCollection(view)
         )
         {
             Usages = [Usage.State],
@@ -69,10 +64,8 @@ internal static class Audits
         };
 
     public static Audit UnstableKeys(Func<object, bool> findsItsItems) =>
-        new(
-            UnstableKeysReason,
-            "use scalars, or immutable records of them, as keys",
-            (_, _, copy) => findsItsItems(copy)
+        new(UnstableKeysReason, "use scalars, or immutable records of them, as keys", (_, _, copy) =>
+            findsItsItems(copy)
         );
 
     public static Audit ConstructedCache(Func<object, object, bool> hasCaches) =>
@@ -123,10 +116,8 @@ internal static class Audits
     }
 
     public static Audit Memory<T>() =>
-        new(
-            "holds a Memory, which may show another array",
-            "use an array",
-            (comparer, a, _) => IsExclusive<T>(comparer, (Memory<T>)a, isWritable: true)
+        new("holds a Memory, which may show another array", "use an array", (comparer, a, _) =>
+            IsExclusive<T>(comparer, (Memory<T>)a, isWritable: true)
         )
         {
             Usages = Stored,

@@ -20,9 +20,8 @@ internal sealed class CopyComparer
     public CopyComparer(Dictionary<object, long> originals, Dictionary<object, long> copies)
     {
         this.originals = originals;
-        fields = new(
-            freezesQueries: false,
-            (a, b) => originals.TryGetValue(a, out var offset) ? copies.GetValueOrDefault(b, -1) == offset : null
+        fields = new(freezesQueries: false, (a, b) =>
+            originals.TryGetValue(a, out var offset) ? copies.GetValueOrDefault(b, -1) == offset : null
         );
     }
 

@@ -93,18 +93,12 @@ internal static class VersionedEnums
     }
 
     private static (Enum Value, bool IsFlag, VersionedAttribute Versions)[] ValuesOf(Type type) =>
-        Values.GetOrAdd(
-            type,
-            static one =>
-                [
-                    .. from field in one.GetFields(BindingFlags.Public | BindingFlags.Static)
-                    from versions in field.GetCustomAttributes<VersionedAttribute>()
-                    let value = (Enum)field.GetValue(null)!
-                    select (
-                        value,
-                        one.IsDefined(typeof(FlagsAttribute)) && !value.Equals(Enum.ToObject(one, 0)),
-                        versions
-                    ),
-                ]
+        Values.GetOrAdd(type, static one =>
+            [
+                .. from field in one.GetFields(BindingFlags.Public | BindingFlags.Static)
+                from versions in field.GetCustomAttributes<VersionedAttribute>()
+                let value = (Enum)field.GetValue(null)!
+                select (value, one.IsDefined(typeof(FlagsAttribute)) && !value.Equals(Enum.ToObject(one, 0)), versions),
+            ]
         );
 }
