@@ -28,9 +28,11 @@ internal static class PreviousRelease
         var store = Path.Combine(source, "store", "KeyValueStore.dll");
         if (!File.Exists(store))
         {
+            // Those releases pin an older SDK. Ours builds them, and they run on our runtime if their own is not installed.
             const string Script = """
-                mkdir -p "$1" && git archive "$0" | tar -x -C "$1" && cd "$1" &&
-                scripts/with-packages.sh dotnet build samples/KeyValueStore -c Release -o store -p:RunAnalyzers=false -nodeReuse:false
+                mkdir -p "$1" && git archive "$0" | tar -x -C "$1" && cp global.json "$1" && cd "$1" &&
+                scripts/with-packages.sh dotnet build samples/KeyValueStore -c Release -o store -nodeReuse:false \
+                    -p:RunAnalyzers=false -p:TreatWarningsAsErrors=false -p:UseAppHost=false -p:RollForward=Major
                 """;
             await Tool.RunAsync("sh", "-c", Script, commit, source);
         }
