@@ -69,7 +69,11 @@ internal sealed partial class Node
     /// <summary>Passes on a call that the application's counters and backpressure do not include.</summary>
     public void Pass(AdmittedCall call, bool expectsAnswer)
     {
-        if (durable is null)
+        if (early is not null)
+        {
+            PassAfterStart(call, expectsAnswer);
+        }
+        else if (durable is null)
         {
             core.Call(call.Call);
         }
@@ -80,6 +84,9 @@ internal sealed partial class Node
 
         loop.Ready(this);
     }
+
+    // A method of its own, so that Pass allocates no closure for each call.
+    private void PassAfterStart(AdmittedCall call, bool expectsAnswer) => Run(() => Pass(call, expectsAnswer));
 
     /// <inheritdoc cref="DurableCore.Abandon"/>
     public void Abandon()

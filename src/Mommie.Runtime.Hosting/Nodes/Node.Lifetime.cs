@@ -24,6 +24,10 @@ internal sealed partial class Node
     private readonly TaskCompletionSource ended = new(Tasks.Asynchronous);
     private bool isWithdrawn;
 
+    // Work that came before the start; null afterwards. It would see a state that lacks what the log holds, and its entries
+    // would be logged out of order, or before the log is open for writing. For the same reason there is no turn until then.
+    private List<Action>? early = [];
+
     /// <summary>Ends when the node has ended; fails where it had to stop.</summary>
     public Task Ended => ended.Task;
 
@@ -61,6 +65,8 @@ internal sealed partial class Node
             }
 
             core.Start(loop.Now);
+            (var waiting, early) = (early, null);
+            waiting?.ForEach(work => work());
         }
         catch
         {
@@ -79,6 +85,24 @@ internal sealed partial class Node
         loop.Ready(this);
         Beat();
         HostLog.Started(setup.Logger, Me, setup.Plan.Program, setup.Plan.Deployment);
+    }
+
+    /// <summary>Runs something once the node has started, and then gives it a turn. It is dropped if the node has ended.</summary>
+    public void Run(Action work)
+    {
+        if (ended.Task.IsCompleted)
+        {
+            return;
+        }
+
+        if (early is not null)
+        {
+            early.Add(work);
+            return;
+        }
+
+        work();
+        loop.Ready(this);
     }
 
     /// <summary>Ends the node.</summary>

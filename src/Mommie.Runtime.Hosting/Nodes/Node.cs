@@ -159,7 +159,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     /// <inheritdoc/>
     public void Turn()
     {
-        if (ended.Task.IsCompleted)
+        if (early is not null || ended.Task.IsCompleted)
         {
             return;
         }

@@ -118,19 +118,8 @@ public sealed class NodeHost : IAsyncDisposable
     /// <summary>Stops the node as a crash would, for an owner that is about to delete its directory.</summary>
     internal void SkipFinalSnapshot() => loop.Post(_ => node.Stop(), null);
 
-    /// <summary>Runs something on the event loop, and then gives the node a turn. It is dropped if the node has ended.</summary>
-    internal void Post(Action work) =>
-        loop.Post(
-            _ =>
-            {
-                if (!node.Ended.IsCompleted)
-                {
-                    work();
-                    loop.Ready(node);
-                }
-            },
-            null
-        );
+    /// <inheritdoc cref="Node.Run"/>
+    internal void Post(Action work) => loop.Post(_ => node.Run(work), null);
 
     /// <inheritdoc cref="Node.Confirm"/>
     internal void Confirm(int count) => loop.Post(_ => node.Confirm(count), null);
