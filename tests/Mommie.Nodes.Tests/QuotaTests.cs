@@ -39,8 +39,8 @@ public sealed class QuotaTests
 
     private readonly SingleNode node = new(Program, "me");
 
-    private static Runtime.Nodes.Matching.Ledger CurrentLedger =>
-        Runtime.Nodes.Matching.Ledger.Of(new("me"), [], Program.Setting.Members);
+    private Runtime.Nodes.Matching.Ledger CurrentLedger =>
+        Runtime.Nodes.Matching.Ledger.Of(node.Core, [], Program.Setting.Members);
 
     public QuotaTests() => node.Core.Revise(Program.Setting.Durations, Quota);
 

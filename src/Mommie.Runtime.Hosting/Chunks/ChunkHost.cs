@@ -54,7 +54,7 @@ internal sealed class ChunkHost : IDisposable
 
         outboxes = courier.Outboxes.ToDictionary(outbox => outbox.Verifier);
         log = new(setup.Logger, setup.Self, loop);
-        (ledger, backpressure) = (setup.Ledger(), courier.Backpressure);
+        (ledger, backpressure) = (setup.LedgerOf(core), courier.Backpressure);
         leases = new(loop);
         handoff = content.Handoff?.Receiver == setup.Self ? content.Handoff : null;
         pusher = new(setup, content.Store, LinkTo);

@@ -42,7 +42,7 @@ internal sealed class Backpressure(NodeSetup setup, ILoop loop, List<(Link Link,
         }
 
         var congested = links.Select(c => c.Outbox).Where(outbox => outbox.IsCongested).ToList();
-        congested.ForEach(outbox => outbox.Compact());
+        congested.ForEach(outbox => outbox.Sweep(loop.Now, blocksCalls: true));
         congested.RemoveAll(outbox => !outbox.IsCongested);
         if (congested.Count > 0 && loop.Now - since >= setup.Limits.GiveUpTime)
         {

@@ -72,6 +72,7 @@ internal sealed class Courier
                 limits,
                 setup.Content?.Store,
                 ChunkQuota.LimitsOf(setup.Plan, limits),
+                core.LinkOf,
                 setup.Notary.Attestations is not null
             )
         )
@@ -162,7 +163,7 @@ internal sealed class Courier
     public void LoadPromises(SnapshotReader reader) => journal.LoadPromises(reader);
 
     /// <summary>Up to where verifiers have acknowledged what was published, where that has changed since the last time.</summary>
-    public IEnumerable<DeliveryMark> Marks() => journal.Marks();
+    public IEnumerable<DeliveryMark> Marks() => journal.Marks(loop.Now);
 
     /// <summary>What a verifier had acknowledged before the node started again.</summary>
     public void Recall(DeliveryMark mark) => journal.Recall(mark);

@@ -204,8 +204,8 @@ internal sealed class Journal
     }
 
     /// <summary>Up to where each verifier has acknowledged what was published.</summary>
-    public IEnumerable<DeliveryMark> Marks() =>
-        outboxes.Values.Select(o => o.Mark(Staging?.FirstFor(o) ?? number + 1)).OfType<DeliveryMark>();
+    public IEnumerable<DeliveryMark> Marks(TimeSpan now) =>
+        outboxes.Values.Select(o => o.Mark(Staging?.FirstFor(o) ?? number + 1, now)).OfType<DeliveryMark>();
 
     /// <summary>Owes a verifier no more what it had acknowledged before the node started again.</summary>
     public void Recall(DeliveryMark mark)

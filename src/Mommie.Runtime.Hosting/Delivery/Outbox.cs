@@ -42,6 +42,7 @@ internal sealed partial class Outbox(
     private TimeSpan lastProgress;
     private TimeSpan lastResponse;
     private TimeSpan lastSweep;
+    private TimeSpan lastMark;
     private bool hasBulkyRetirement;
     private bool isAddressed;
     private bool isTurnOfCitations;
@@ -131,6 +132,10 @@ internal sealed partial class Outbox(
     private int Queued =>
         windows.ParkedCount + waiting.Count + whole.Count + sent.Count + postponed.Count + citations.Count;
 
+    // A pass over the queues takes time in proportion to their length. Periodic passes wait this long, so that a large backlog
+    // does not take over the event loop.
+    private TimeSpan PauseBetweenPasses => Queued * SweepDelayPerEntry;
+
     private long CongestionBytes => limits.OwedBytes / 4;
 
     private bool IsFarBehind => OwedBytes > CongestionBytes;
@@ -207,12 +212,15 @@ internal sealed partial class Outbox(
 
     /// <summary>Up to where it has acknowledged what was published; null where nothing has changed since the last time.</summary>
     /// <param name="next">The number of the first publication that it is owed and that is not here, or of the next one.</param>
-    public DeliveryMark? Mark(long next)
+    /// <param name="now">The time. A mark may be late, since that only causes retransmissions after a restart.</param>
+    public DeliveryMark? Mark(long next, TimeSpan now)
     {
-        if (GivenUp is not null || Incarnation is not { } incarnation)
+        if (GivenUp is not null || Incarnation is not { } incarnation || now - lastMark < PauseBetweenPasses)
         {
             return null;
         }
+
+        lastMark = now;
 
         // No queue is in order: what was refused, or was not accepted in its stages, comes behind what was published later.
         var mark = new DeliveryMark(
@@ -250,35 +258,29 @@ internal sealed partial class Outbox(
             return null;
         }
 
-        if (OwedBytes > limits.OwedBytes)
+        // Retired statements count until a compaction, and must not be the reason.
+        isCatchingUp &= IsFarBehind;
+        if (OwedBytes > limits.OwedBytes && IsOverwhelmed(now))
         {
             Compact();
+            isCatchingUp &= IsFarBehind;
         }
 
-        // Giving up closes the connection, so a burst of large statements must not cause it while the verifier keeps acknowledging.
-        isCatchingUp &= IsFarBehind;
-        var unacknowledged = OwedBytes + retiredBytes;
-        var isDraining =
-            Link is not null
-            && now - lastProgress < limits.GiveUpTime
-            && (isCatchingUp ? retiredBytes : unacknowledged) / BurstFactor <= limits.OwedBytes;
-
-        // Nor must a verifier that slows the node's calls be given up for the calls that had a slot already: that would end the wait.
-        var isExcused =
-            unacknowledged <= limits.OwedBytes
-            || isDraining
-            || (Link is not null && !isCatchingUp && IsBottleneck(now));
-        return !isExcused ? $"has {unacknowledged >> 20} MiB pending"
+        return IsOverwhelmed(now) ? $"has {(OwedBytes + retiredBytes) >> 20} MiB pending"
             : Stranded is { } since && now - since >= limits.GiveUpTime
                 ? $"has {Owed} statements pending and had no connection for {limits.GiveUpTime.TotalSeconds:0.#} s"
             : null;
     }
 
     /// <summary>Whether it still responds, and is far behind on statements that no other verifier keeps up with.</summary>
-    public bool IsBottleneck(TimeSpan now) =>
-        now - lastResponse < limits.GiveUpTime
-        && Queues.SelectMany(queue => queue).Where(p => !p.IsAttestation && !ReachesAnother(p)).Sum(p => p.Size)
-            > CongestionBytes;
+    public bool IsBottleneck(TimeSpan now)
+    {
+        var bytes = 0L;
+        return now - lastResponse < limits.GiveUpTime
+            && Queues
+                .SelectMany(queue => queue)
+                .Any(p => !p.IsAttestation && !ReachesAnother(p) && (bytes += p.Size) > CongestionBytes);
+    }
 
     /// <summary>The application no longer waits for it, until it has caught up.</summary>
     public void LeaveBehind() => isCatchingUp = true;
@@ -362,11 +364,12 @@ internal sealed partial class Outbox(
     /// Compacts about once a second, and less often for a long queue. Sizes cannot say when that is due: a small publication may
     /// pin any amount of evidence and chunks.
     /// </summary>
-    public void Sweep(TimeSpan now)
+    /// <param name="now">The time.</param>
+    /// <param name="blocksCalls">Whether calls wait for this verifier, which cannot take a second.</param>
+    public void Sweep(TimeSpan now, bool blocksCalls = false)
     {
-        var count = Queued;
-        var interval = NeedsSweep ? TimeSpan.Zero : SweepInterval;
-        if (count > 0 && now - lastSweep >= interval + (count * SweepDelayPerEntry))
+        var interval = NeedsSweep || blocksCalls ? TimeSpan.Zero : SweepInterval;
+        if (Queued > 0 && now - lastSweep >= interval + PauseBetweenPasses)
         {
             (lastSweep, hasBulkyRetirement) = (now, false);
             Compact();
@@ -400,6 +403,21 @@ internal sealed partial class Outbox(
 
         Release();
         compactedBytes = OwedBytes;
+    }
+
+    private bool IsOverwhelmed(TimeSpan now)
+    {
+        // Giving up closes the connection, so a burst of large statements must not cause it while the verifier keeps acknowledging.
+        var unacknowledged = OwedBytes + retiredBytes;
+        var isDraining =
+            Link is not null
+            && now - lastProgress < limits.GiveUpTime
+            && (isCatchingUp ? retiredBytes : unacknowledged) / BurstFactor <= limits.OwedBytes;
+
+        // Nor must a verifier that slows the node's calls be given up for the calls that had a slot already: that would end the wait.
+        return unacknowledged > limits.OwedBytes
+            && !isDraining
+            && !(Link is not null && !isCatchingUp && IsBottleneck(now));
     }
 
     // The verifier keeps what it has acknowledged, so the windows stay where they are. Otherwise each new connection would let

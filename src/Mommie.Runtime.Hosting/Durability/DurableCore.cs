@@ -141,6 +141,8 @@ internal sealed class DurableCore : INodeCore
     /// <inheritdoc/>
     public IEnumerable<WireStatement> HeldStatements => core.HeldStatements;
 
+    string? INodeCore.LinkOf(int recordType) => core.LinkOf(recordType);
+
     /// <inheritdoc cref="GroupCommit.Guard"/>
     public RollbackGuard Guard => commit.Guard;
 

@@ -101,6 +101,6 @@ internal sealed class LedgerRule : IDurablePart
             throw reader.Malformed("quota accounts that do not match the plan");
         }
 
-        core.Use(Ledger.Of(setup.Self, rights, core.Setting.Members));
+        core.Use(Ledger.Of(core, rights, core.Setting.Members));
     }
 }

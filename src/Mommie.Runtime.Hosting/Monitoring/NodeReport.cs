@@ -1,4 +1,5 @@
 using System.Text.Json.Serialization;
+using Mommie.Runtime.Nodes.Matching;
 
 namespace Mommie.Runtime.Hosting.Monitoring;
 
@@ -90,6 +91,9 @@ internal sealed record NodeFigures(
 internal sealed record QuotaReport(string Name, long Used, long Limit)
 {
     public double Share() => (double)Used / Math.Max(Limit, 1);
+
+    /// <summary>The peer whose row of a status shows it.</summary>
+    public string Peer() => Ledger.WithoutLink(Name);
 }
 
 /// <summary>A peer as one node sees it.</summary>

@@ -49,7 +49,7 @@ internal sealed class Inbox(
 
     private DelayedReceipts Receipts => delayed ??= new(loop, Receipt);
 
-    private Ledger Ledger => ledger ??= setup.Ledger();
+    private Ledger Ledger => ledger ??= setup.LedgerOf(core);
 
     // The last statement of a message has the issuer that cites the others.
     private Principal Issuer => opened[^1].Statement.Issuer;

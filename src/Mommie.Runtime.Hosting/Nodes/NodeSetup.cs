@@ -269,7 +269,7 @@ public sealed record NodeSetup
         };
 
     /// <summary>Names the account of each statement that the node receives.</summary>
-    internal Ledger Ledger() => Runtime.Nodes.Matching.Ledger.Of(Self, CitingRights(), Members());
+    internal Ledger LedgerOf(INodeCore core) => Ledger.Of(core, CitingRights(), Members());
 
     /// <summary>The timeouts of a plan, with this node's jitter. CLOCK was proved for the exact durations of DEADLINEs.</summary>
     internal Dictionary<string, TimeSpan> DurationsOf(Plan plan) =>

@@ -47,6 +47,9 @@ public interface INodeCore
     /// <summary>Null unless the node may RESTART without a bound and its application can be emptied.</summary>
     internal IRestartable? Restartable => null;
 
+    /// <summary>The name of the LINK on which the node sends or receives a record type; null if there is none.</summary>
+    internal string? LinkOf(int recordType) => null;
+
     /// <summary>Saves the state of the node and of its application, then does what <see cref="Rebuild"/> does.</summary>
     /// <returns>The snapshot.</returns>
     /// <exception cref="InvalidOperationException">The node takes no snapshots, or <see cref="Run"/> has more to do.</exception>

@@ -7,13 +7,16 @@ namespace Mommie.Simulation;
 /// <summary>Records of one type, as bytes and as the language writes them.</summary>
 internal abstract class RecordText
 {
+    /// <summary>The name of the type's LINK; null if it is on none.</summary>
+    internal string? Link { get; private init; }
+
     /// <summary>Whether the type is on a LINK, so that its bytes end with a sequence number.</summary>
-    internal bool IsMessage { get; private init; }
+    internal bool IsMessage => Link is not null;
 
     /// <summary>For a type whose format is known.</summary>
     internal static RecordText Of<TRecord>(Format<TRecord> format, PrincipalTable principals)
         where TRecord : class, IRecord =>
-        new Typed<TRecord>(format, principals) { IsMessage = format is MessageFormat<TRecord> };
+        new Typed<TRecord>(format, principals) { Link = (format as MessageFormat<TRecord>)?.Link };
 
     /// <summary>The text of a record.</summary>
     internal abstract string? Show(ReadOnlySpan<byte> bytes);

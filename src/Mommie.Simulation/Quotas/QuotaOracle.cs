@@ -7,10 +7,17 @@ namespace Mommie.Simulation;
 
 /// <summary>
 /// Checks the duty QUOTA. A node may refuse what a correct sender gives it only if the statements that it holds of that issuer,
-/// through that sender, fill the quota. It may block a call only for calls of the same INPUT, or for unretired publications.
+/// through that sender and on the same LINK or on none, fill the quota. It may block a call only for calls of the same INPUT, or
+/// for unretired publications.
 /// </summary>
 /// <remarks>It adds up what the cores hold, and reads none of the runtime's accounts.</remarks>
-internal sealed class QuotaOracle(SimulatedSystem system, HostLimits limits, Faults faults, StatementNames names)
+internal sealed class QuotaOracle(
+    SimulatedSystem system,
+    Judge judge,
+    HostLimits limits,
+    Faults faults,
+    StatementNames names
+)
 {
     // As docs/limits.md states them.
     private const int StatementOverhead = 512;
@@ -76,17 +83,20 @@ internal sealed class QuotaOracle(SimulatedSystem system, HostLimits limits, Fau
         var held = ((INodeCore)core)
             .Received.Where(each => each.Payer == sender && each.Statement.Issuer == statement.Issuer)
             .Select(each => each.Statement)
-            .Where(each => !replayed.Contains((each, core.Me)))
+            .Where(each => LinkOf(each) == LinkOf(statement) && !replayed.Contains((each, core.Me)))
             .ToList();
         return held.Append(statement).Sum(each => CostOf(core, each)) + CostOfSets(held) > limits.IssuerBytes;
     }
 
-    /// <summary>Whether a node still has no space for a statement that it has refused, so that later ones may wait behind it.</summary>
-    internal bool IsDeferring(NodeCore core, Principal sender, Principal issuer) =>
-        deferred.Any(each =>
-            (each.Holder, each.Sender, each.Statement.Issuer) == (core.Me, sender, issuer)
-            && IsFull(core, each.Statement, sender)
-        );
+    /// <summary>The refused statements for which a node still has no space. Later ones of the same quota may wait behind them.</summary>
+    internal IEnumerable<WireStatement> DeferredAt(NodeCore core, Principal sender, Principal issuer) =>
+        from each in deferred
+        where (each.Holder, each.Sender, each.Statement.Issuer) == (core.Me, sender, issuer)
+        where IsFull(core, each.Statement, sender)
+        select each.Statement;
+
+    /// <summary>The name of a statement's LINK; null if it is on none.</summary>
+    internal string? LinkOf(WireStatement statement) => judge.Records.ElementAtOrDefault(statement.RecordType)?.Link;
 
     /// <summary>Judges a call that has had no slot for long, although the network is healthy.</summary>
     /// <param name="core">The node.</param>

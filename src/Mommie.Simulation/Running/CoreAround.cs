@@ -33,6 +33,8 @@ internal abstract class CoreAround(INodeCore core) : INodeCore
 
     IEnumerable<(WireStatement Statement, Principal Payer)> INodeCore.Received => core.Received;
 
+    string? INodeCore.LinkOf(int recordType) => core.LinkOf(recordType);
+
     /// <summary>The core learns the time only at this interval, so its timers are late. A program must allow for that.</summary>
     internal TimeSpan TimerGap { get; set; }
 

@@ -409,7 +409,7 @@ internal sealed class SimulatedRun
         {
             // A verifier may have a statement from a replay, while its issuer holds it back behind a deferred one.
             var verifiers = seats.Where(s => living.Contains(s.Me) && s.Node.Core is TapedCore);
-            if (!verifiers.Any(verifier => statements.Quotas.IsDeferring(CoreOf(verifier.Me), seat.Me, seat.Me)))
+            if (!verifiers.Any(verifier => statements.Quotas.DeferredAt(CoreOf(verifier.Me), seat.Me, seat.Me).Any()))
             {
                 statements.Quotas.Blocked(seat.Node.Core, call.Input, statements.BacklogOf(seat.Me, living));
             }

@@ -37,7 +37,7 @@ internal sealed class StatementWatch
         var receivers = system.Nodes.Select(node => node.Principal).Where(IsHonest).ToHashSet();
         promises = new(receivers.Contains, HasBelieved);
         names = new(system, judge);
-        Quotas = new(system, limits, faults, names);
+        Quotas = new(system, judge, limits, faults, names);
         attestation = system.Program.RecordTypes.Count;
     }
 
@@ -208,25 +208,33 @@ internal sealed class StatementWatch
 
     /// <summary>
     /// The network has been whole for long: whoever lives has to have been convinced of what those who live have published,
-    /// unless its quota for that issuer and sender is full, or that for the sender's own statements, which carry the citations.
+    /// unless its quota for that issuer, sender and LINK is full, or that for the sender's own statements, which carry the citations.
     /// </summary>
     internal void LookAtDelivery(IReadOnlySet<Principal> living, Func<Principal, NodeCore> coreOf)
     {
         var accounts = promises
             .OpenAmong(living)
-            .ToLookup(promise => (promise.Receiver, Sender: promise.Carrier.Issuer, promise.Statement.Issuer));
+            .ToLookup(promise =>
+                (
+                    promise.Receiver,
+                    Sender: promise.Carrier.Issuer,
+                    promise.Statement.Issuer,
+                    Link: Quotas.LinkOf(promise.Statement)
+                )
+            );
         var due = accounts.Where(account =>
-            !IsFull(account.Key.Receiver, account.Key.Sender, account.Key.Issuer)
-            && !IsFull(account.Key.Receiver, account.Key.Sender, account.Key.Sender)
+            !IsFull(account.Key.Receiver, account.Key.Sender, account.Key.Issuer, account.Key.Link)
+            && !IsFull(account.Key.Receiver, account.Key.Sender, account.Key.Sender, account.Key.Link)
         );
         if (due.SelectMany(account => account).MinBy(promise => promise.IsCitation) is { } open)
         {
             Violation ??= Undelivered(open);
         }
 
-        bool IsFull(Principal receiver, Principal sender, Principal issuer) =>
-            Quotas.IsDeferring(coreOf(receiver), sender, issuer)
-            || accounts[(receiver, sender, issuer)].Any(p => Quotas.IsFull(coreOf(receiver), p.Statement, sender));
+        bool IsFull(Principal receiver, Principal sender, Principal issuer, string? link) =>
+            Quotas.DeferredAt(coreOf(receiver), sender, issuer).Any(statement => Quotas.LinkOf(statement) == link)
+            || accounts[(receiver, sender, issuer, link)]
+                .Any(p => Quotas.IsFull(coreOf(receiver), p.Statement, sender));
     }
 
     /// <inheritdoc cref="PromiseLedger.BacklogOf"/>

@@ -73,6 +73,21 @@ public sealed class JournalTests : IAsyncDisposable
         Assert.InRange(journal.Statements.Count(), 1, 4);
     }
 
+    [Fact]
+    public void A_long_queue_is_not_searched_for_its_mark_at_every_beat()
+    {
+        var journal = NewJournal();
+        journal.Recall(new(Absent, Guid.NewGuid(), 0));
+        for (var number = 1; number <= 50_000; number++)
+            journal.Publish(Statement(number), [], [], TimeSpan.Zero, isCounted: true);
+        var first = Assert.Single(journal.Marks(TimeSpan.FromSeconds(1)));
+
+        journal.Retire(Statement(1));
+        journal.Outboxes[Absent].Compact();
+        Assert.Empty(journal.Marks(TimeSpan.FromSeconds(1.25)));
+        Assert.Equal(first.Below + 1, Assert.Single(journal.Marks(TimeSpan.FromSeconds(2))).Below);
+    }
+
     private static WireStatement Statement(int number) =>
         EchoProgram.Statement(Me, [Absent], EchoProgram.Request, number);
 
@@ -89,7 +104,7 @@ public sealed class JournalTests : IAsyncDisposable
             new(cluster.Plan, types, null!, limits),
             new(notary),
             new(cluster.Plan, types, Me),
-            new(limits, null, _ => limits.ChunkBytes, mayAwaitParties: false)
+            new(limits, null, _ => limits.ChunkBytes, _ => null, mayAwaitParties: false)
         );
     }
 }

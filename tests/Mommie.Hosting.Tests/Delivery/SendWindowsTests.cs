@@ -36,5 +36,5 @@ public sealed class SendWindowsTests
     }
 
     private static Demand Draw(Random random) =>
-        new(new(new($"p{random.Next(3)}"), null, default), random.NextInt64(1, SendWindows.Size * 3 / 2));
+        new(new(new($"p{random.Next(3)}"), null, null, default), random.NextInt64(1, SendWindows.Size * 3 / 2));
 }

@@ -61,6 +61,25 @@ public sealed class QuotaSimulationTests
               TRANSITION Say ON say() @@{ RETIRE [ME, _, _] Word; next <- next + 1; PUBLISH [ME, A, NOONE] Word(next); @@}
             }
             """,
+
+        // Nobody ever takes a Word, which must hold up neither the other link nor the statements.
+        ["Deferred"] = """
+            RECORD Word { Int n; } RECORD Note { Int n; } RECORD Remark { Int n; }
+            LINK Word; LINK Note;
+            NODE Alpha IN A {
+              TRANSITION Read WHEN [_, ME, NOONE] Word w WHERE w.n < 0 @@{ @@}
+              TRANSITION Take WHEN [_, ME, NOONE] Note x @@{ @@}
+              TRANSITION Hear WHEN [_, ME, NOONE] Remark r @@{ RETIRE [_, _, _] Remark; @@}
+            }
+            NODE Beta IN B {
+              INPUT say(Int n);
+              TRANSITION Say ON say(n) @@{
+                FOREACH (i IN SORT k IN 0 .. 9 BY k) { PUBLISH [ME, A, NOONE] Word(i); }
+                PUBLISH [ME, A, NOONE] Note(n);
+                PUBLISH [ME, A, NOONE] Remark(n);
+              @@}
+            }
+            """,
     };
 
     private static readonly Lazy<Dictionary<string, NodeProgram>> Code = new(() =>
@@ -79,6 +98,8 @@ public sealed class QuotaSimulationTests
     [InlineData("Cited", "[Batching] * -> * : 4 / 5ms;", true)]
     [InlineData("Retained", "", false)]
     [InlineData("Replaced", "", false)]
+    [InlineData("Deferred", "", true)]
+    [InlineData("Deferred", "[Batching] * -> * : 4 / 5ms;", true)]
     public void No_run_breaks_the_rule_of_quotas(string name, string sections, bool fillsQuotas) =>
         Assert.InRange(RefusalsIn(name, sections, alphas: 3, Runs), fillsQuotas ? Runs : 0, long.MaxValue);
 

@@ -94,7 +94,7 @@ internal static class StatusText
     private static IEnumerable<string> Peers(NodeFigures figures, Style style)
     {
         var table = new Table("PEER", "LINK", "PENDING>", "BYTES>", "OLDEST>", "QUOTA>");
-        var quotas = figures.Quotas().ToLookup(quota => quota.Name);
+        var quotas = figures.Quotas().ToLookup(quota => quota.Peer());
         var peers = figures
             .Peers.Where(p => !p.IsClient || p.IsConnected || p.Pending > 0 || quotas.Contains(p.Name))
             .ToList();

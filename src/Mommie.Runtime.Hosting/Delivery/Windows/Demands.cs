@@ -7,9 +7,10 @@ namespace Mommie.Runtime.Hosting.Delivery.Windows;
 
 /// <summary>One of the quotas that a verifier keeps for this sender.</summary>
 /// <param name="Issuer">Whose statements it holds.</param>
+/// <param name="Link">The LINK whose messages it holds; null for other statements.</param>
 /// <param name="ChunkedType">The TYPE whose chunks it holds; null for the statements themselves.</param>
 /// <param name="RecordTypes">The types of carrier and statement, if each pair has a window of its own.</param>
-internal readonly record struct Resource(Principal Issuer, string? ChunkedType, (int, int) RecordTypes);
+internal readonly record struct Resource(Principal Issuer, string? Link, string? ChunkedType, (int, int) RecordTypes);
 
 /// <summary>How much of a resource's window a message takes, out of <see cref="SendWindows.Size"/>.</summary>
 internal readonly record struct Demand(Resource Resource, long Share);
@@ -18,6 +19,7 @@ internal readonly record struct Demand(Resource Resource, long Share);
 /// <param name="limits">This node's limits.</param>
 /// <param name="chunks">Its chunks; null if the deployment chunks no TYPE.</param>
 /// <param name="chunkLimitOf">An issuer's quota for the chunks of one TYPE.</param>
+/// <param name="linkOf">The LINK of a record type, if it has one.</param>
 /// <param name="mayAwaitParties">
 /// Whether a statement can be deferred for lack of attestations. A party that is down must not stop the types that do without it.
 /// </param>
@@ -25,6 +27,7 @@ internal sealed class DemandMeter(
     HostLimits limits,
     ChunkStore? chunks,
     Func<Principal, long> chunkLimitOf,
+    Func<int, string?> linkOf,
     bool mayAwaitParties
 )
 {
@@ -57,7 +60,7 @@ internal sealed class DemandMeter(
     private Demand[] Of(WireStatement carrier, WireStatement statement)
     {
         var types = mayAwaitParties ? (carrier.RecordType, statement.RecordType) : default;
-        var resource = new Resource(statement.Issuer, null, types);
+        var resource = new Resource(statement.Issuer, linkOf(statement.RecordType), null, types);
         Demand[] demands = [new(resource, ShareOf(Budgets.Cost(statement), limits.IssuerBytes))];
         if (chunks?.RootsOf(statement) is [_, ..] roots)
         {

@@ -40,7 +40,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         Promises = setting.UntilTypes is null ? null : new(this, host);
         effects = new(this, Promises ?? host);
         Readers = new(this);
-        Ledger = setting.CitingRights is { } rights ? Ledger.Of(me, rights, setting.Members) : RelayedLedger;
+        Ledger = setting.CitingRights is { } rights ? Ledger.Of(this, rights, setting.Members) : RelayedLedger;
         Budgets = new(setting.BudgetPerIssuer);
         JoinQuotas = new(Budgets, () => Ledger);
         Collector = new(this);
@@ -126,7 +126,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     internal Ledger Ledger { get; private set; }
 
     /// <inheritdoc cref="Ledger.OfRelayed"/>
-    internal Ledger RelayedLedger => Ledger.OfRelayed(Me, type => TableOf(type)?.IsOfRelayedType == true);
+    internal Ledger RelayedLedger => Ledger.OfRelayed(this, type => TableOf(type)?.IsOfRelayedType == true);
 
     internal Budgets Budgets { get; }
 
@@ -221,6 +221,8 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     /// <inheritdoc/>
     public IEnumerable<Statement> Statements(Type recordType) =>
         tables.TryGetValue(recordType, out var table) ? table.Statements : [];
+
+    string? INodeCore.LinkOf(int recordType) => TableOf(recordType)?.Link?.Link;
 
     object? IInternedRecords.FindAtStart(int recordType, ReadOnlySpan<byte> bytes, out int length)
     {

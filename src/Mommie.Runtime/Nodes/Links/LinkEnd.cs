@@ -23,6 +23,9 @@ internal sealed class LinkEnd(NodeCore core, string name, bool isOrdered) : Vari
 
     private readonly Dictionary<(Principal Issuer, long Number), IHeldMessage> held = [];
 
+    /// <summary>The first type of the LINK, which names it.</summary>
+    internal string Link { get; } = name;
+
     /// <summary>The statements for the verifiers of a PUBLISH.</summary>
     internal IEnumerable<WireStatement> Number(WireStatement published)
     {
@@ -132,7 +135,8 @@ internal sealed class LinkEnd(NodeCore core, string name, bool isOrdered) : Vari
     {
         if (intervals != 0 && issuer != core.Me)
         {
-            core.Budgets.Charge(core.Budgets.Of(issuer), (long)intervals * IntervalCost);
+            var quota = core.Budgets.Of(Account.Of(issuer, Link), core.Ledger);
+            core.Budgets.Charge(quota, (long)intervals * IntervalCost);
         }
     }
 }

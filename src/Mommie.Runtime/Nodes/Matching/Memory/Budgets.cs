@@ -33,7 +33,7 @@ internal sealed class Budgets(long limit)
 
     internal Quota Of(Account account, Ledger ledger)
     {
-        if (account.Sender == account.Issuer)
+        if (account == Account.Of(account.Issuer, link: null))
         {
             return Of(account.Issuer);
         }
