@@ -187,8 +187,9 @@ type Promises(top: Env, endless: Transition list) =
             readsLies <- readsLies || Patterns.admitsLies program pattern
             apply (heldSymbol env.Role.Value pattern) (env.Me :: issuer :: fields)
 
-    /// True if the statement's UNTIL has ended. The issuer then holds the match, which a monotone pattern still has in the end.
-    let mayHaveEnded (record: string) (issuer: Term) (fields: Term list) : Term =
+    /// True if the UNTIL of the statement to this node has ended. The issuer then holds the match, which a monotone pattern still has
+    /// in the end. The verifiers are part of a statement, so a PUBLISH of the same record to other nodes ends nothing here.
+    let mayHaveEnded (record: string) (node: Term) (issuer: Term) (fields: Term list) : Term =
         disj
             [
                 for role, publish in publishersOf program record do
@@ -197,10 +198,15 @@ type Promises(top: Env, endless: Transition list) =
                             let isMatched =
                                 Expressions.formula { env with Sure = Some held } (Build.make TBool (Known until))
 
-                            if isExact isMatched && isMonotone true isMatched then
-                                isMatched
-                            else
-                                yes)
+                            let verifiers =
+                                coerce (Sort.Set Sort.Principal) (Expressions.translate env publish.Verifiers)
+
+                            conj
+                                [
+                                    weakened ((domainOf verifiers).At node)
+                                    if isExact isMatched && isMonotone true isMatched then
+                                        isMatched
+                                ])
             ]
 
     /// The issuer has published the fields with the node among the verifiers.
@@ -229,7 +235,11 @@ type Promises(top: Env, endless: Transition list) =
                     disj
                         [
                             equal issuer node
-                            conj [ isCorrect program issuer; neg (mayHaveEnded pattern.Record issuer fields) ]
+                            conj
+                                [
+                                    isCorrect program issuer
+                                    neg (mayHaveEnded pattern.Record node issuer fields)
+                                ]
                         ]
                 else
                     isCorrect program issuer
@@ -259,7 +269,7 @@ type Promises(top: Env, endless: Transition list) =
                 isSettled
                 reaches record node issuer fields
                 isCorrect program issuer
-                neg (mayHaveEnded record issuer fields)
+                neg (mayHaveEnded record node issuer fields)
             ]
 
     /// Whether some relation may hold lies. Endless lies would keep it from settling.

@@ -80,10 +80,21 @@ let private publishing (random: Random) (style: Style) (stage: int) (values: str
         $"""[{pick random [ "_"; "_"; "U" ]}, {mostly random 80 "_" [ "ME" ]}, {mostly random 70 "R" [ "_"; "ANYONE" ]}] """
         + pick random [ $"X{max 0 (stage - 1)}"; "X0"; "X0 {{ last; }}"; "X0 {{ v == n; }}" ]
 
-    $"""PUBLISH [ME, {verifiers}, {auditors}] X{stage}({pick random ("0" :: "0" :: "n" :: values)})"""
-    + sometimes random 20 $" UNTIL {until}"
-    + sometimes random (if style.Cites && stage > 0 then 80 else 0) $" CITING {citation}"
-    + ";"
+    let value = pick random ("0" :: "0" :: "n" :: values)
+
+    let citing =
+        sometimes random (if style.Cites && stage > 0 then 80 else 0) $" CITING {citation}"
+
+    let publish (verifiers: string) (until: string) : string =
+        $"PUBLISH [ME, {verifiers}, {auditors}] X{stage}({value}){until}{citing};"
+
+    if chance random 15 then
+        // Each receiver has a statement of its own, which usually only its own answer ends.
+        let answerer = mostly random 60 "to" [ "U"; "V"; "_" ]
+        let answer = $" UNTIL [{answerer}, ME, NOONE] X{min style.Stages (stage + 1)}"
+        $"""FOREACH (to IN R) {{ {publish (mostly random 70 "to" [ "{ to, V }"; "R MINUS { to }" ]) answer} }}"""
+    else
+        publish verifiers (sometimes random 20 $" UNTIL {until}")
 
 let private transition (random: Random) (style: Style) (stage: int) : string =
     let source =
