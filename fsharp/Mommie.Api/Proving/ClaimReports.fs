@@ -308,6 +308,10 @@ let private obstacle (options: ProveOptions) (subject: Subject) (failure: Outcom
             subject
             "MOM3208"
             $"""its proof depends on lemmas that are not proved yet: {String.concat ", " lemmas}"""
+    | Outcome.Obstacle.OutOfTime when subject.IsProperty ->
+        warning subject "MOM3203" "no proof was found in time"
+        |> Diagnostic.withMend
+            "Check it with `mommie verify`, since `prove` does not refute a PROPERTY. If it holds, raise --time-limit or write a lemma."
     | Outcome.Obstacle.OutOfTime ->
         warning subject "MOM3203" "neither a proof nor a run to a violation was found in time"
         |> Diagnostic.withMend "Raise --time-limit, select it with --invariant, or write a lemma as an INVARIANT."

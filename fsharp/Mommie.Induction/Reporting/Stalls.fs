@@ -29,6 +29,22 @@ let outsideRule (program: Program) : (Claim * Obstacle) list =
                 Claim.Invariant property.Name, Obstacle.OutsideRule(refusal program property)
     ]
 
+/// The relays, whose carriers are no part of the prover's state.
+let private relays (program: Program) : Approximation list =
+    [
+        for record in program.Records do
+            match record.Origin with
+            | Origin.Carrier(relayed, _) ->
+                {
+                    Construct =
+                        $"this RELAY or GOSSIP of {relayed}: write it as a PUBLISH with CITING if the PROPERTY needs it"
+                    Span = record.Span
+                }
+            | Origin.Declared
+            | Origin.Union _
+            | Origin.Companion _ -> ()
+    ]
+
 /// The transitions that the proof does not count on, with the reason. Nobody expects it to count on an input that FAIR does not list.
 let private doubts (system: TransitionSystem) (eventuality: Eventuality) : Approximation list =
     let program, actions = system.Program, Finiteness.actionsOf system
@@ -67,14 +83,14 @@ let private doubts (system: TransitionSystem) (eventuality: Eventuality) : Appro
                 }
     ]
 
-/// Gives the PROPERTYs with an open duty the transitions that their proofs do not count on.
+/// Gives the PROPERTYs with an open duty the transitions and relays that their proofs do not count on.
 let explained (system: TransitionSystem) (result: Result) : Result =
     let explain (claim: Claim) (verdict: Verdict) : Verdict =
         match verdict, system.Eventualities |> List.tryFind (fun found -> found.Property = claim.Title) with
         | Verdict.Undecided failure, Some found when failure.Obstacle.IsNotInductive ->
             Verdict.Undecided
                 { failure with
-                    Obstacle = Obstacle.Stalls(doubts system found)
+                    Obstacle = Obstacle.Stalls(doubts system found @ relays system.Program)
                 }
         | _ -> verdict
 

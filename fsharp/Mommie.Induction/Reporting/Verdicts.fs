@@ -311,7 +311,12 @@ type Reporter
                         found.Construct, found.Span.File, found.Span.StartLine, found.Span.StartColumn)
                     |> List.ofSeq
                 Open = []
-                Inductive = supply.All |> List.filter _.IsEstablished |> List.map lemmaOf
+                // A proved PROPERTY is established too, but its text is no invariant.
+                Inductive =
+                    supply.All
+                    |> List.filter _.IsEstablished
+                    |> List.map lemmaOf
+                    |> List.filter (fun lemma -> not (List.contains lemma.Name program.Pursued))
                 Conjectures = List.map lemmaOf (scheduler.Unproved goal)
             }
 

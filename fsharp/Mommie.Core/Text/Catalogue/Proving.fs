@@ -128,9 +128,10 @@ let entries: CatalogueEntry list =
             "liveness.md, When a proof is stuck"
         entry
             "MOM3222"
-            "transition is not counted on"
+            "transition or relay is not counted on"
             "The proof of a PROPERTY does not rely on this transition. Either it may fire for ever and no ranking \
-             names it, or the prover cannot tell when it is due."
+             names it, or the prover cannot tell when it is due. Nor does a proof rely on a RELAY or GOSSIP: write it \
+             as a PUBLISH with CITING if the PROPERTY needs it."
             "PROPERTY Heard { RANK 1 .. p.left BY Tick; }"
             "liveness.md, Rankings"
     ]

@@ -213,6 +213,7 @@ public sealed class ProveTests : IDisposable
         var claims = report["properties"]!.AsArray();
         Assert.Equal(["proved", "undecided"], claims.Select(claim => (string?)claim!["verdict"]));
         Assert.Equal("MOM3221", (string?)claims[1]!["code"]);
+        Assert.DoesNotContain("Noted", claims[1]!["inductive"]!.AsArray().Select(lemma => (string?)lemma!["name"]));
         Assert.Equal(ExitCode.Ok, Tool.Run("prove", program, "--property", "Noted").Code);
     }
 

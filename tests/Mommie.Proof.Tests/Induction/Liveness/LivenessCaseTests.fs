@@ -120,6 +120,23 @@ let tests: Test =
                     Expect.stringContains (reasonOf text) reason text
             }
 
+            test "an undecided proof says that it does not count on a GOSSIP" {
+                let text =
+                    "PROGRAM Gossip ROLE Peer P; CONST Peer A; FAULTS { P CRASH; } RECORD Note { }
+                     NODE Peer IN P {
+                       VAR Bool got <- FALSE;
+                       INIT @@{ IF (ME == A) { PUBLISH [ME, P, P] Note(); } @@}
+                       GOSSIP Note TO P;
+                       TRANSITION Hear WHEN [A, _, P] Note @@{ got <- TRUE; @@}
+                     }
+                     PROPERTY Right : FORALL p IN CORRECT(P), q IN CORRECT(P) : p.got LEADSTO q.got"
+
+                match Judges.attempted ample (Support.program text) "Right" with
+                | Verdict.Undecided { Obstacle = Obstacle.Stalls doubts } ->
+                    Expect.exists doubts (fun doubt -> doubt.Construct.Contains "GOSSIP of Note") $"%A{doubts}"
+                | other -> failtest $"%A{other}"
+            }
+
             test "a proof file's mistakes about a PROPERTY are errors" {
                 for item, code in
                     [
