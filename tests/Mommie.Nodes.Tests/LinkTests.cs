@@ -105,6 +105,42 @@ public sealed class LinkTests
     }
 
     [Fact]
+    public void Joins_of_messages_and_statements_of_one_issuer_have_the_quota_of_a_single_issuer()
+    {
+        // 4,000 joins. This quota holds 4,096 of a single issuer, and 1,024 of several.
+        var program = Generated.Of(
+            """
+            PROGRAM Slots
+            ROLE T N;
+            RECORD Slot { Int k; }
+            RECORD Item { Int n; }
+            LINK Item UNORDERED;
+            NODE T IN N {
+              VAR Int current <- 0;
+              INPUT slot(Int k);
+              INPUT item(Int n);
+              INPUT open(Int k);
+              OUTPUT got(Int n);
+              TRANSITION Offer ON slot(k) @@{ PUBLISH [ME, N MINUS { ME }, NOONE] Slot(k); @@}
+              TRANSITION Send ON item(n) @@{ PUBLISH [ME, N MINUS { ME }, NOONE] Item(n); @@}
+              TRANSITION Open ON open(k) @@{ current <- k; @@}
+              TRANSITION Take WHEN [_, ME, NOONE] Item m ANDWHEN [_, ME, NOONE] Slot s
+              WHERE (current + 100 * m.n + s.k) % 100 == 99 @@{ EMIT got(m.n); @@}
+            }
+            """,
+            "N=n1 n2"
+        );
+        var source = new SingleNode(program, "n1");
+        Enumerable.Range(0, 20).Select(k => $"slot({k})").ToList().ForEach(call => source.Call(call));
+        Enumerable.Range(0, 200).Select(n => $"item({n})").ToList().ForEach(call => source.Call(call));
+        var sink = new SingleNode(program, "n2");
+        sink.Core.Revise(program.Setting.Durations, 1 << 20);
+        Assert.Empty(source.Published.Aggregate(sink, Deliver).Outputs);
+        Assert.Equal(200, sink.Call("open(80)").Outputs.Count);
+        Assert.Equal(0, sink.Core.Counters.Cuts);
+    }
+
+    [Fact]
     public void A_snapshot_keeps_early_messages_and_used_numbers()
     {
         sender.Call("send(7)").Call("send(8)").Call("scatter(1)").Call("scatter(2)");

@@ -131,7 +131,7 @@ internal sealed class JoinQuotas(Budgets budgets, Func<Ledger> ledger)
     {
         if (from == match.ElementCount)
         {
-            return account.Joins < Capacity(account.Payers) ? account : null;
+            return account.Joins < Capacity(account) ? account : null;
         }
 
         var element = match.ElementAt(from);
@@ -159,8 +159,8 @@ internal sealed class JoinQuotas(Budgets budgets, Func<Ledger> ledger)
         return extended;
     }
 
-    private long Capacity(ValueSet<Principal> payers) =>
-        payers.Count switch
+    private long Capacity(Account account) =>
+        account.Suppliers switch
         {
             0 => long.MaxValue,
             1 => Math.Max(MinJoins, budgets.Limit / JoinBytes),
@@ -191,6 +191,9 @@ internal sealed class JoinQuotas(Budgets budgets, Func<Ledger> ledger)
     internal sealed class Account(ValueSet<Principal> payers)
     {
         internal ValueSet<Principal> Payers => payers;
+
+        /// <summary>The number of payers, if an issuer and its LINKs count as one.</summary>
+        internal int Suppliers { get; } = payers.DistinctBy(payer => Ledger.WithoutLink(payer.Name)).Count();
 
         internal long Joins { get; set; }
 

@@ -57,7 +57,7 @@ internal sealed class Ledger
         : account.Sender == me ? new($"{account.Issuer} via relays")
         : new($"{account.Issuer} via {account.Sender}");
 
-    /// <summary>An account's name without its LINK, so that reports can group the accounts of one peer.</summary>
+    /// <summary>An account's name without its LINK, which groups the accounts of one peer.</summary>
     internal static string WithoutLink(string name) => name.Split(OnLink)[0];
 }
 
