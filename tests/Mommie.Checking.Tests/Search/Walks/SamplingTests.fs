@@ -67,6 +67,22 @@ let tests: Test =
                 Expect.containsAll (samples.Value |> List.map size |> List.distinct) [ 1, 0; 4, 1; 5, 1; 7, 2 ] "sizes"
             }
 
+            testIn
+                Tier.integration
+                "a body with too many combinations of EXTERN results to list does not stop the sampling" {
+                let text =
+                    "PROGRAM Coins ROLE Node N; EXTERN Bool toss();
+                     NODE Node IN N {
+                       VAR Bool done <- FALSE;
+                       TRANSITION Toss WHERE !done
+                       @@{ done <- TRUE; FOREACH (i IN SORT k IN 1 .. 50 BY k) { Bool heads <- toss(); } @@}
+                     }"
+
+                let sampling = Tasks.Task.Run(fun () -> few text)
+                Expect.isTrue (sampling.Wait(System.TimeSpan.FromSeconds 30.0)) "it ends"
+                Expect.isNonEmpty sampling.Result "samples"
+            }
+
             testIn Tier.integration "the first samples already falsify plausible lemmas" {
                 let first = List.truncate 300 samples.Value
 

@@ -18,6 +18,9 @@ type Used =
         Lie: bool
     }
 
+/// This many combinations of a body's choices are part of the match that fired it. Further ones count as work of their own.
+let private freeCombinations: int64 = 1024L
+
 /// Memoises parts of a move for the model checker.
 type IMemoiser =
     /// The result of `evaluate`, or of an earlier call in the same move of the same node, whose successors are then visited again. Both must
@@ -178,8 +181,14 @@ type Context(world: World, liar: Universe.Liar) =
     member _.EveryChoice(action: unit -> unit) =
         script.Clear()
         let mutable go = true
+        let mutable runs = 0L
 
         while go do
+            // The combinations are exponential in the number of choices, so they must not outlast a budget or an interrupt.
+            if runs >= freeCombinations then
+                goOn world
+
+            runs <- runs + 1L
             position <- 0
             action ()
             // Advance the last choice that has an alternative left.
