@@ -67,13 +67,13 @@ let private passedOn
         AllAuditors(Build.make (TSet TPrincipal) (SetLiteral [ Build.make TPrincipal Me ]))
 
     let arrives (env: Env) (pattern: Pattern) (issuer: Term) (fields: Term list) : Term =
-        let isCited =
-            [ citer, citation.Auditor; receiver, itself; receiver, holding.Slots.Auditor ]
-            |> List.map (audits citing (citer, used.Auditor))
-            |> List.append [ neg (equal receiver citer); neg (equal receiver issuer) ]
-            |> List.append [ Patterns.cites Expressions.translate citing citation issuer fields ]
-
         if obj.ReferenceEquals(pattern, used) then
+            let isCited =
+                [ citer, citation.Auditor; receiver, itself; receiver, holding.Slots.Auditor ]
+                |> List.map (audits citing (citer, used.Auditor))
+                |> List.append [ neg (equal receiver citer); neg (equal receiver issuer) ]
+                |> List.append [ Patterns.cites Expressions.translate citing citation issuer fields ]
+
             let isHeld = apply holding.Symbol (receiver :: issuer :: fields)
 
             conj
