@@ -365,7 +365,7 @@ internal sealed partial class Outbox(
     /// pin any amount of evidence and chunks.
     /// </summary>
     /// <param name="now">The time.</param>
-    /// <param name="blocksCalls">Whether calls wait for this verifier, which cannot take a second.</param>
+    /// <param name="blocksCalls">Whether calls wait for this verifier. The one-second interval is then skipped.</param>
     public void Sweep(TimeSpan now, bool blocksCalls = false)
     {
         var interval = NeedsSweep || blocksCalls ? TimeSpan.Zero : SweepInterval;
