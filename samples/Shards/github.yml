@@ -18,7 +18,7 @@ jobs:
         with:
           dotnet-version: 11.0.x
       - run: sudo apt-get update && sudo apt-get install --yes libz3-4
-      - run: dotnet tool install --global Mommie --version 0.7.0 --source ./packages
+      - run: dotnet tool install --global Mommie --version 0.8.0 --source ./packages
       - run: mommie gate specs --long --shard ${{ matrix.shard }}/4 --results results
       - uses: actions/upload-artifact@v7
         with:
@@ -37,7 +37,7 @@ jobs:
         with:
           dotnet-version: 11.0.x
       - run: sudo apt-get update && sudo apt-get install --yes libz3-4
-      - run: dotnet tool install --global Mommie --version 0.7.0 --source ./packages
+      - run: dotnet tool install --global Mommie --version 0.8.0 --source ./packages
       - uses: actions/download-artifact@v8
         with:
           pattern: shard-*

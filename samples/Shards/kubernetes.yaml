@@ -15,7 +15,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: mommie
-          image: registry.example/mommie:0.7.0
+          image: registry.example/mommie:0.8.0
           workingDir: /checkout
           # Kubernetes counts from 0, and reads $$ as one dollar sign.
           command:
@@ -44,7 +44,7 @@ spec:
       restartPolicy: Never
       containers:
         - name: mommie
-          image: registry.example/mommie:0.7.0
+          image: registry.example/mommie:0.8.0
           workingDir: /checkout
           command:
             - sh

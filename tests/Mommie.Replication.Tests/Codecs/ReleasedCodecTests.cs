@@ -16,7 +16,7 @@ public sealed class ReleasedCodecTests
     {
         var format3 = await LibraryAsync("RELEASE_0_4", PreviousRelease.Format3Commit);
         var format4 = await LibraryAsync("RELEASE_0_5", PreviousRelease.Format4Commit);
-        var format5 = await LibraryAsync("RELEASE_0_6", PreviousRelease.Commit);
+        var format5 = await LibraryAsync("RELEASE_0_6", PreviousRelease.Format5Commit);
         Seeded.Each(1, seed => Compare(seed, format3, format4, format5), first: 101);
     }
 

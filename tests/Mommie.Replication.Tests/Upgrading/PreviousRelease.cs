@@ -6,8 +6,11 @@ namespace Mommie.Replication.Tests;
 /// <summary>The key-value store as an earlier release built it, from the repository's history.</summary>
 internal static class PreviousRelease
 {
-    /// <summary>Release 0.6.0, whose services start in format 5.</summary>
-    public const string Commit = "d33642fc";
+    /// <summary>Release 0.7.0, whose services start in format 5.</summary>
+    public const string Commit = "aea88bdf";
+
+    /// <summary>Release 0.6.0, which defined the bytes of format 5.</summary>
+    public const string Format5Commit = "d33642fc";
 
     /// <summary>Release 0.5.0, whose services start in format 4.</summary>
     public const string Format4Commit = "6af18e15";
