@@ -21,7 +21,12 @@ internal sealed class Scratch : IDisposable
         while (true)
         {
             var first = Interlocked.Add(ref nextPort, PortsPerCluster);
-            if (Enumerable.Range(first, PortsPerCluster).All(IsFree))
+
+            // The stored services of SpecimenTests listen in between.
+            if (
+                first is < 23_000 - PortsPerCluster or >= 25_000
+                && Enumerable.Range(first, PortsPerCluster).All(IsFree)
+            )
             {
                 return $"127.0.0.1:{first}";
             }
