@@ -78,10 +78,13 @@ module Verify =
     /// The effort of each search for a warning, in percent of the usual.
     let warnings: Budget = { Name = "warnings"; Usual = 100L }
 
-    /// The states of each search with more integers.
+    /// The states that the search beyond unwritten bounds may always take.
+    let wider: Budget = { Name = "wider"; Usual = 50_000L }
+
+    /// If that one is too large: the states of each search with a few more integers.
     let integers: Budget = { Name = "integers"; Usual = 2_000L }
 
-    let all: Budget list = [ warnings; integers ]
+    let all: Budget list = [ warnings; wider; integers ]
 
 /// The budget of `emit-asserts --tests`: the effort of its walks and searches, in percent of the usual.
 let sampling: Budget = { Name = "sampling"; Usual = 100L }

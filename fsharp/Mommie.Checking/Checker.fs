@@ -46,6 +46,7 @@ let private nothing (options: Options) (plan: Plan) (lines: BoundLines.Lines) (r
         ByWalk = false
         Unmet = []
         Spent = []
+        LackedIntegers = []
         LeftOut = []
         Explosion = None
         CollisionProbability = 0.0
@@ -219,10 +220,16 @@ let private explored
         else
             Recurrence.BlockedLinks.find allowance plan options.Cancel (List.map snd e.Sample)
 
-    let sampled =
+    let lacking =
         if verdict.IsHolds && not options.SafetyOnly then
             Omissions.unpassed model lies
             @ MissedIntegers.find allowance started placements lies sample
+        else
+            []
+
+    let sampled =
+        if verdict.IsHolds && not options.SafetyOnly then
+            Omissions.withIntItem lacking
             @ RetiredReads.find allowance started sample
             @ RepeatedResults.find plan
             @ Recurrence.RepeatedStatements.find allowance resolved plan placements options.Cancel e
@@ -256,6 +263,14 @@ let private explored
                 "the reduction lazy is off, since the order of deadlines ties nodes together"
         ]
 
+    let cut =
+        [
+            if e.Cut then
+                $"{Mommie.Core.Model.Links.cutsIn model} cut off some runs: states outside it were checked, but not explored further"
+        ]
+
+    let timely = if answers.IsEmpty then [] else Timeouts.describe model
+
     let open' =
         if simulated then
             plan.Temporal
@@ -285,23 +300,24 @@ let private explored
         Depth = e.Depth
         Reductions = names e.Reductions
         Limits = lines.Limits
-        Remarks = lines.Remarks @ eager @ (answers |> List.collect (fun (_, a) -> a.Remarks))
+        // No limit of the search qualifies a violation.
+        Remarks =
+            (if violation.IsSome then lines.All else lines.Remarks)
+            @ eager
+            @ cut
+            @ timely
+            @ (answers |> List.collect (fun (_, a) -> a.Remarks))
         Bounds =
             lines.All
             @ eager
-            @ (if e.Cut then
-                   [
-                       $"{Mommie.Core.Model.Links.cutsIn model} cut off some runs: states outside it were checked, but not explored further"
-                   ]
-               else
-                   [])
+            @ cut
             @ (match e.FoundEarlier, e.Stopped with
                | true, Some _ ->
                    [
                        "the run may not be the shortest: the search for a shorter one was stopped early"
                    ]
                | _ -> [])
-            @ (if answers.IsEmpty then [] else Timeouts.describe model)
+            @ timely
             @ (answers |> List.collect (fun (_, a) -> a.Bounds))
         Coverage = covered
         Untaken =
@@ -312,6 +328,7 @@ let private explored
         ByWalk = e.ByWalk || (answers |> List.exists (fun (_, a) -> a.ByWalk))
         Unmet = unmet
         Spent = spent
+        LackedIntegers = List.collect snd lacking |> List.distinct
         LeftOut = beyondLimit @ allowance.Shortfalls
         Explosion =
             if violation.IsSome then
@@ -420,9 +437,6 @@ let internal searchBy (searches: Searches) (options: Options) (resolved: Resolve
     let searchSample (limited: Options) (sample: ResolvedModel) : ModelResult =
         searchPlan (onDemand sample) limited sample (sample.Plan(check, options.Reductions))
 
-    let searchWider (limited: Options) (wider: ResolvedModel) : ModelResult =
-        searchPlan (onDemand wider) limited wider (wider.Plan(check, limited.Reductions))
-
     let refuted: ModelResult option =
         if plan.PureChoices.IsEmpty then
             None
@@ -445,10 +459,6 @@ let internal searchBy (searches: Searches) (options: Options) (resolved: Resolve
         refuted
         |> Option.orElseWith refutedWithoutNesting
         |> Option.defaultWith (fun () -> searchPlan searches options resolved plan)
-        |> if check.IsInvariants then
-               Search.WiderIntegers.examine searchWider options (resolved, plan)
-           else
-               id
 
     { result with
         Diagnostics = result.Diagnostics @ Explosion.CollectedStatements.advice plan result

@@ -320,7 +320,7 @@ type ModelResult =
         Reductions: string list
         /// what was restricted, as sentences; includes BOUND when it cut
         Bounds: string list
-        /// those of `Bounds` that only say how the search was made, and restrict nothing
+        /// those of `Bounds` that a short report leaves out
         Remarks: string list
         /// those of the restrictions that a line of the MODEL widens
         Limits: Mommie.Core.Semantics.Restrictions.Limit list
@@ -335,6 +335,8 @@ type ModelResult =
         Unmet: Unmet list
         /// transitions that fire once where more may have been meant
         Spent: Spent list
+        /// where the MODEL holds: integers without which no lie gets to some place (MOM4034)
+        LackedIntegers: int64 list
         LeftOut: Budgets.Shortfall list
         /// present if the search for invariants stopped early without a violation
         Explosion: Explosion option

@@ -252,9 +252,6 @@ internal sealed class GateRun(
             Undivided = [.. names.Where(name => !IsWorthDividing(entry, name))],
             ExpectedStates = ExpectedStates(entry),
         };
-        // The searches with more integers only warn, which changes no verdict of a gate that is not strict.
-        if (!strict)
-            options.Budgets = new Dictionary<string, long>(options.Budgets) { ["integers"] = 0 };
         progress.Begin(Path.GetFileName(source.Path));
         var report = Verifier.Verify(source, texts, options, progress, cancel);
         if (cancel.IsCancellationRequested)
@@ -263,9 +260,7 @@ internal sealed class GateRun(
         // MODELs that are left out, and proofs of invariants, make it untrue that nothing was checked.
         var checksMore = searched.Count < names.Count || entry is { Proved.Count: > 0 };
         Findings.AddRange(
-            report
-                .Diagnostics.Where(d => d.Severity != Severity.Info && (d.Code != "MOM8005" || !checksMore))
-                .Select(d => strict && Doubts.Includes(d.Code) ? d.AsError() : d)
+            report.Diagnostics.Where(d => d.Severity != Severity.Info && (d.Code != "MOM8005" || !checksMore))
         );
         if (strict)
             RefuseVacuity(report, leftOut.Count > 0);

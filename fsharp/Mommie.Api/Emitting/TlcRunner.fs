@@ -83,14 +83,14 @@ type internal PreparedModel =
 [<AbstractClass; Sealed>]
 type TlcRunner =
 
-    /// The report of one MODEL.
+    /// What TLC says of one MODEL.
     static let run
         (tlc: Invocation.TlcOptions * Tools.Tools)
         (embedded: Result.Options)
         (source: SourceText)
         (emitted: Tla.Emit.ModelEmission list)
         (prepared: PreparedModel)
-        : ModelReport * Text.Diagnostic list =
+        : ModelChecks.Checked =
         let clock = Stopwatch.StartNew()
         let resolved = prepared.Resolved
 
@@ -112,10 +112,50 @@ type TlcRunner =
 
         let result, reachable = Reachables.run source witnesses resolved.Model own
 
-        { Convert.model source resolved.Program clock.Elapsed.TotalSeconds result with
-            Reachable = List.toArray (prepared.Scenarios @ reachable)
-        },
-        Conclusion.withoutVerdicts result.Diagnostics
+        {
+            Report =
+                { Convert.model source resolved.Program clock.Elapsed.TotalSeconds result with
+                    Reachable = List.toArray (prepared.Scenarios @ reachable)
+                }
+            Diagnostics = Conclusion.withoutVerdicts result.Diagnostics
+            Result = result
+            ToWrite = ""
+        }
+
+    /// TLC cannot tell what a MODEL leaves out. So if it holds, the embedded checker looks for its gaps, and beyond its unwritten bounds.
+    static let withGaps
+        (checker: ModelChecks.ModelChecker)
+        (prepared: PreparedModel)
+        (tlc: ModelChecks.Checked)
+        : ModelChecks.Checked =
+        if tlc.Report.Verdict <> ModelVerdict.Holds then
+            tlc
+        else
+            let own = checker.CheckClaims prepared.Resolved.Model
+
+            let report =
+                match own.Report.Verdict with
+                | ModelVerdict.Violated ->
+                    { own.Report with
+                        Reachable = tlc.Report.Reachable
+                    }
+                | ModelVerdict.Holds ->
+                    { tlc.Report with
+                        ChosenBounds = own.Report.ChosenBounds
+                        Vacuous = own.Report.Vacuous
+                    }
+                | _ ->
+                    { tlc.Report with
+                        Verdict = ModelVerdict.Undecided
+                        Reason = $"TLC found no violation, but the search for gaps did not finish: {own.Report.Reason}"
+                    }
+
+            { own with
+                Report = report
+                Diagnostics =
+                    own.Diagnostics @ tlc.Diagnostics
+                    |> List.distinctBy (fun d -> d.Code, d.Message, d.Span.File, d.Span.StartLine)
+            }
 
     /// Does what `verify` does before it searches a MODEL.
     static let prepare
@@ -247,9 +287,10 @@ type TlcRunner =
         : VerifyReport =
         let loaded = Load.program source
 
-        match loaded.Program with
-        | None -> Conclusion.refused source loaded loaded.Diagnostics
-        | Some program ->
+        match loaded.Written, loaded.Program with
+        | None, _
+        | _, None -> Conclusion.refused source loaded loaded.Diagnostics
+        | Some written, Some program ->
             let jar = if options.Jar = "" then None else Some options.Jar
 
             match Load.unknownModels source program options.Models, Tools.find jar with
@@ -288,22 +329,42 @@ type TlcRunner =
                 match Work.Until(cancel, prepareAll) with
                 | _, Error problems -> Conclusion.refused source loaded (loaded.Diagnostics @ problems)
                 | prepared, Ok emitted ->
-                    let models, found =
+                    let own =
+                        { embedded with
+                            Progress = (ModelChecks.request (VerifyOptions()) progress cancel source).Progress
+                        }
+
+                    let checker =
+                        ModelChecks.ModelChecker(Checker.check, VerifyOptions(), own, source, program)
+
+                    let checks =
                         prepared
                         |> List.filter (fun _ -> not cancel.IsCancellationRequested)
-                        |> List.map (run (request, tools) embedded source emitted.Models)
-                        |> List.unzip
+                        |> List.map (fun model ->
+                            run (request, tools) embedded source emitted.Models model
+                            |> withGaps checker model)
 
-                    Conclusion.report'
-                        source
-                        loaded
-                        (loaded.Diagnostics @ exposure options @ emitted.Remarks @ List.concat found)
-                        models
-                        []
-                        None
-                        []
-                        false
-                        cancel
+                    let scope: Gaps.Scope =
+                        {
+                            Written = written
+                            Typed = program
+                            Request = own
+                            ChecksModels = not cancel.IsCancellationRequested
+                            IsChanged = false
+                            ProvesInvariants = false
+                            IsStrict = false
+                        }
+
+                    let found = checks |> List.collect _.Diagnostics
+
+                    let settled =
+                        StatedGaps.settle
+                            (scope, false)
+                            (loaded.Diagnostics @ exposure options @ emitted.Remarks @ found)
+                            checks
+
+                    Conclusion.report' source loaded settled.Diagnostics settled.Models [] None cancel
+                    |> StatedGaps.conclude settled
 
     /// What speaks against these words as `Extra`: nothing, or the first option of TLC that is not passed on.
     static member Refusals(extra: IReadOnlyList<string>) : IReadOnlyList<Mommie.Api.Diagnostic> =

@@ -131,8 +131,14 @@ type VerifyOptions() =
     /// The checkpoint to go on from; empty for none.
     member val Resume = "" with get, set
 
-    /// Whether what comes up in none of the MODELs checked leaves the program undecided.
+    /// Whether stated gaps leave the program undecided too, and so does what only MODELs outside `Models` may exercise.
     member val Strict = false with get, set
+
+    /// Whether every gap counts as stated. A violation of the wider search still counts.
+    member val AcceptGaps: bool = false with get, set
+
+    /// For the searches of all MODELs together, and again for the deployments; zero for no limit.
+    member val TimeLimit: TimeSpan = TimeSpan.Zero with get, set
 
     /// Whether each MODEL that holds is searched again with reductions off.
     member val CrossCheck = false with get, set

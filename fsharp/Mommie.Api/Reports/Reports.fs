@@ -357,7 +357,7 @@ type ModelReport =
         Reductions: IReadOnlyList<string>
         /// What the MODEL and the tool's bounds leave out, in words.
         Restrictions: IReadOnlyList<string>
-        /// Those of the restrictions that only say how the search was made.
+        /// Those of the restrictions that a short report leaves out.
         Remarks: IReadOnlyList<string>
         /// What a budget has cut from the search, or from the searches for warnings.
         LeftOut: IReadOnlyList<Shortfall>
@@ -365,6 +365,14 @@ type ModelReport =
         HasByzantine: bool
         /// Those of the restrictions that a line of the program widens.
         Limits: IReadOnlyList<Limit>
+        /// Those of the limits that the tool has chosen, in a few words each, as wide as they were searched.
+        ChosenBounds: IReadOnlyList<string>
+        /// The items that its violation needs beyond the default bounds, on one line; empty if there are none.
+        Widened: string
+        /// Whether it is undecided only because of a gap that the program does not state.
+        HasGap: bool
+        /// Whether an EXPECT line states its violation.
+        IsViolationExpected: bool
         Coverage: IReadOnlyList<Coverage>
         /// Why it is undecided; null where it is not.
         Reason: string | null

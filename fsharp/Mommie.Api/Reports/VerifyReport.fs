@@ -2,6 +2,18 @@ namespace Mommie.Api
 
 open System.Collections.Generic
 
+/// Something that a check knows it has not covered.
+type Gap =
+    {
+        /// What states it: an EXPECT line of the program, or items of its MODEL.
+        Line: string
+        /// Empty if it is a gap of the whole program.
+        Model: string
+        What: string
+        Span: SourceSpan
+        IsStated: bool
+    }
+
 /// Everything that `verify` or `prove` found out about one program.
 type VerifyReport =
     {
@@ -18,5 +30,7 @@ type VerifyReport =
         /// What came up in none of the MODELs checked: transitions that never fired, left sides of `=>` and LEADSTO that were never true, members that
         /// there never were. Also each LIES that admits no record.
         Vacuous: IReadOnlyList<string>
+        /// One that is not stated leaves the program undecided.
+        Gaps: IReadOnlyList<Gap>
         Interrupted: bool
     }

@@ -12,6 +12,7 @@ let private ignored: Set<string> =
             "Workers"
             "Memory"
             "Strict"
+            "AcceptGaps"
             "UncheckedProof"
             "Shards"
             "ExpectedStates"

@@ -18,7 +18,6 @@ let private report
     models
     proofs
     (induction: InductionReport option)
-    vacuous
     interrupted
     : VerifyReport =
     {
@@ -29,17 +28,18 @@ let private report
         Models = List.toArray models
         Deployments = List.toArray proofs
         Induction = Option.toObj induction
-        Vacuous = Convert.strings vacuous
+        Vacuous = [||]
+        Gaps = [||]
         Interrupted = interrupted
     }
 
 /// The report on input that has errors.
 let refused source loaded diagnostics : VerifyReport =
-    report source loaded Verdict.Error diagnostics [] [] None [] false
+    report source loaded Verdict.Error diagnostics [] [] None false
 
 /// The report of a shard, which leaves the verdict to the merge.
 let pending (source: SourceText) (loaded: Load.Loaded) (diagnostics: Diagnostic list) : VerifyReport =
-    report source loaded Verdict.Undecided diagnostics [] [] None [] false
+    report source loaded Verdict.Undecided diagnostics [] [] None false
 
 /// The report on what was found out, with the worst verdict. Where nothing was checked, that is said.
 let report'
@@ -49,8 +49,6 @@ let report'
     (models: ModelReport list)
     (proofs: DeploymentReport list)
     (induction: InductionReport option)
-    (vacuous: string list)
-    (strict: bool)
     (cancel: CancellationToken)
     : VerifyReport =
     // A MODEL without properties can still fail: by an ASSERT, an evaluation error or the RETIRE check.
@@ -73,10 +71,6 @@ let report'
 
     let interrupted = cancel.IsCancellationRequested
 
-    let isDoubtful: bool =
-        not vacuous.IsEmpty
-        || diagnostics |> List.exists (fun d -> Doubts.Includes d.Code)
-
     let verdict =
         [
             if List.exists Diagnostic.isError diagnostics then
@@ -96,7 +90,7 @@ let report'
                 | ProofVerdict.Refuted -> Verdict.Refuted
                 | ProofVerdict.Undecided -> Verdict.Undecided
                 | _ -> Verdict.Ok
-            if nothing || interrupted || (strict && isDoubtful) then
+            if nothing || interrupted then
                 Verdict.Undecided
         ]
         |> List.fold max Verdict.Ok
@@ -123,14 +117,4 @@ let report'
         else
             diagnostics
 
-    let told =
-        if strict then
-            told
-            @ (vacuous
-               |> List.map (fun what ->
-                   Diagnostic.warning "MOM4019" (Load.wholeFile source.Path) $"no checked MODEL exercises this: {what}"
-                   |> Diagnostic.withMend "Add a MODEL that exercises it, or remove it from the program."))
-        else
-            told
-
-    report source loaded verdict told models proofs induction vacuous interrupted
+    report source loaded verdict told models proofs induction interrupted

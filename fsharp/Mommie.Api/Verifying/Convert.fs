@@ -373,6 +373,17 @@ let unmet (u: Result.Unmet) : string =
     else
         $"{u.Property}: {u.Text}"
 
+/// The limits that the tool has chosen. `item` gives an unwritten bound as it was searched.
+let chosenBounds (item: Restrictions.Unwritten -> string) (limits: Restrictions.Limit list) : IReadOnlyList<string> =
+    limits
+    |> List.choose (fun limit ->
+        match limit.Chosen with
+        | Restrictions.Chosen.ByUser -> None
+        | Restrictions.Chosen.ForNow bound -> Some((item bound).TrimEnd ';')
+        | Restrictions.Chosen.ByTool words -> Some words)
+    |> List.distinct
+    |> strings
+
 /// The result of a MODEL of the program in the text.
 let model
     (source: SourceText)
@@ -422,6 +433,10 @@ let model
         LeftOut = Shortfalls.convert r.LeftOut
         HasByzantine = program.Faults |> List.exists _.Kind.IsByzantine
         Limits = r.Limits |> list (fun l -> { Text = l.Text; Widen = l.Widen })
+        ChosenBounds = chosenBounds (Search.WiderBounds.item 1 []) r.Limits
+        Widened = ""
+        HasGap = false
+        IsViolationExpected = false
         Coverage =
             r.Coverage
             |> list (fun c ->

@@ -1,4 +1,4 @@
-/// Checks one MODEL for `verify`: its SCENARIOs, its search, the cross-check and its REACHABLEs.
+/// Checks one MODEL for `verify`: its SCENARIOs, its search, the cross-check, its REACHABLEs and the wider search.
 module internal Mommie.Api.ModelChecks
 
 open System
@@ -94,7 +94,10 @@ type Checked =
         Report: ModelReport
         /// without the verdicts, which the report has
         Diagnostics: Diagnostic list
+        /// of the MODEL as it is written, even if the report has a violation of the wider search
         Result: Result.ModelResult
+        /// the items that it needs if the wider search has not finished
+        ToWrite: string
     }
 
 /// Checks the MODELs of one program. `search` is the first search of a whole MODEL.
@@ -127,6 +130,53 @@ type ModelChecker
                 Conclusion.withoutVerdicts result.Diagnostics
                 |> List.map (ModelChanges.blame (Option.toList (source.Changed model.Name)))
             Result = result
+            ToWrite = ""
+        }
+
+    let widened (model: Model) (own: Checked) : Checked =
+        match Search.WiderBounds.examine request program model own.Result with
+        | None -> own
+        | Some(Search.WiderBounds.Outcome.Holds(widening, states)) ->
+            { own with
+                Report = WiderSearch.holding (widening, states) own.Result own.Report
+            }
+        | Some(Search.WiderBounds.Outcome.Unfinished _) when request.Cancel.IsCancellationRequested -> own
+        | Some(Search.WiderBounds.Outcome.Unfinished(tried, bounds, reason)) ->
+            { own with
+                Diagnostics = WiderSearch.unfinished model (tried, reason) :: own.Diagnostics
+                ToWrite = WiderSearch.asWritten own.Result.LackedIntegers bounds
+            }
+        | Some(Search.WiderBounds.Outcome.Violated(widening, wider, result)) ->
+            let report, explanation =
+                WiderSearch.violated (source, program, request) (widening, wider, result)
+
+            { own with
+                Report =
+                    { report with
+                        CrossCheck = own.Report.CrossCheck
+                        Reachable = own.Report.Reachable
+                    }
+                Diagnostics = explanation
+            }
+
+    let finish (clock: Stopwatch) (model: Model) (own: Checked) : Checked =
+        let whole = widened model own
+
+        let report =
+            { whole.Report with
+                Seconds = clock.Elapsed.TotalSeconds
+            }
+
+        // The searches for gaps and beyond the bounds end quietly when they are cancelled, so what they missed is unknown.
+        { whole with
+            Report =
+                if report.Verdict = ModelVerdict.Holds && request.Cancel.IsCancellationRequested then
+                    { report with
+                        Verdict = ModelVerdict.Undecided
+                        Reason = "cancelled"
+                    }
+                else
+                    report
         }
 
     let divided (units: Division.IUnits) (written: Model) : Lazy<Checked> option =
@@ -136,17 +186,31 @@ type ModelChecker
         |> Option.map (fun parts ->
             lazy
                 (let clock = Stopwatch.StartNew()
-                 conclude clock (model, scenarios) parts.Result.Value parts.Goals))
 
-    member _.Check(written: Model) : Checked =
+                 conclude clock (model, scenarios) parts.Result.Value parts.Goals
+                 |> finish clock model))
+
+    /// Without the wider search.
+    member _.CheckAsWritten(written: Model) : Checked =
         let clock = Stopwatch.StartNew()
         let model, scenarios = Reachables.scenarios source request program written
 
         conclude
             clock
             (model, scenarios)
-            (search request program model)
+            (search (WiderSearch.forewarning program model request) program model)
             (lazy (Reachability.check request source.Path program model))
+
+    member this.Check(written: Model) : Checked =
+        let clock = Stopwatch.StartNew()
+        finish clock written (this.CheckAsWritten written)
+
+    /// Without the SCENARIOs and REACHABLEs, which have no gaps.
+    member _.CheckClaims(model: Model) : Checked =
+        let clock = Stopwatch.StartNew()
+
+        conclude clock (model, []) (search request program model) (lazy [])
+        |> finish clock model
 
     /// Declares the units of a MODEL. A cross-check compares whole searches, so the merge would have to make it.
     member this.Declare(units: Units.Units, model: Model) : Lazy<Checked> =

@@ -1,15 +1,8 @@
-/// What a program's checked MODELs leave unexercised, which `--strict` refuses.
+/// What a program's checked MODELs leave unexercised.
 module internal Mommie.Api.Vacuous
 
 open Mommie.Core.Text
 open Mommie.Checking
-
-let private neverFired (results: Result.ModelResult list) : string list =
-    results
-    |> List.collect _.Coverage
-    |> List.groupBy (fun c -> c.Role + "." + c.Transition)
-    |> List.filter (fun (_, all) -> all |> List.forall (fun c -> c.Fired = 0L))
-    |> List.map fst
 
 let private stoppedAtViolation (options: Result.Options) (result: Result.ModelResult) : bool =
     not options.ContinueAfterViolation
@@ -21,23 +14,32 @@ let private isUnmetIn (finding: Result.Unmet) (result: Result.ModelResult) : boo
     |> List.filter (fun other -> other.Property = finding.Property)
     |> List.exists (fun other -> Span.same other.Scope finding.Scope || Span.isWithin other.Scope finding.Scope)
 
-/// Transitions that fire in no MODEL, parts of a property that are vacuous in every MODEL that checks it, and each LIES that admits no record.
-let among (options: Result.Options) (results: Result.ModelResult list) : string list =
-    let isUnmetEverywhere (finding: Result.Unmet) : bool =
-        results
-        |> List.filter (fun r -> List.contains finding.Property r.Checked)
-        |> List.forall (isUnmetIn finding)
-
-    let unmet =
-        results
-        |> List.collect _.Unmet
-        |> List.filter (fun u -> u.Kind.IsOfLies || isUnmetEverywhere u)
-        |> List.map Convert.unmet
-        |> List.distinct
-
+/// The transitions that fire in no MODEL.
+let transitions (options: Result.Options) (results: Result.ModelResult list) : Result.Coverage list =
     // Any transition may fire in the states that a stopped search did not reach. Listing none cannot turn a verdict
     // green: `verify` reports the violation, and the gate always searches on.
     if List.exists (stoppedAtViolation options) results then
-        unmet
+        []
     else
-        neverFired results @ unmet
+        results
+        |> List.collect _.Coverage
+        |> List.groupBy (fun c -> c.Role, c.Transition)
+        |> List.filter (fun (_, all) -> all |> List.forall (fun c -> c.Fired = 0L))
+        |> List.map (snd >> List.head)
+
+/// Whether a part of a property is vacuous in every MODEL that checks it.
+let isUnmetEverywhere (results: Result.ModelResult list) (finding: Result.Unmet) : bool =
+    results
+    |> List.filter (fun r -> List.contains finding.Property r.Checked)
+    |> List.forall (isUnmetIn finding)
+
+/// The names of those transitions and parts, and of each LIES that admits no record.
+let among (options: Result.Options) (results: Result.ModelResult list) : string list =
+    let unmet =
+        results
+        |> List.collect _.Unmet
+        |> List.filter (fun u -> u.Kind.IsOfLies || isUnmetEverywhere results u)
+        |> List.map Convert.unmet
+        |> List.distinct
+
+    [ for c in transitions options results -> $"{c.Role}.{c.Transition}" ] @ unmet

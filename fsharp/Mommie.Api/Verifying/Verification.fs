@@ -17,20 +17,7 @@ let private onceEach (found: Diagnostic list) : Diagnostic list =
     others
     @ List.distinctBy (fun (d: Diagnostic) -> d.Span.File, d.Span.StartLine, d.Message) repeated
 
-/// Properties that the program states and no MODEL checks: said aloud, or they would be taken for established.
-let private unchecked (program: Model.Tree.Program) (induction: InductionReport option) =
-    let checkedByModels = program.Models |> List.collect _.Check |> Set.ofList
-
-    [
-        for p in program.Properties do
-            if not (checkedByModels.Contains p.Name || p.IsInvariant && induction.IsSome) then
-                Diagnostic.info "MOM4013" p.Span $"no MODEL checks {p.Name}, so the verdict does not cover it"
-        for r in program.Reachables do
-            if program.Models |> List.forall (fun m -> not (List.contains r.Name m.Reaches)) then
-                Diagnostic.info "MOM4013" r.Span $"no MODEL checks {r.Name}, so the verdict does not cover it"
-    ]
-
-/// The same for the lemmas of a proof file. Its errors are for the commands that use it to report.
+/// The lemmas of a proof file, which could be taken for established. Its errors are for the commands that use it to report.
 let private uncheckedLemmas (proof: SourceText | null) : Diagnostic list =
     let lemmas: Syntax.Tree.Name list =
         [
@@ -92,12 +79,40 @@ let proveInvariants
 [<NoEquality; NoComparison>]
 type Found =
     {
-        Models: ModelReport list
+        Checks: ModelChecks.Checked list
         Deployments: DeploymentReport list
         Induction: InductionReport option
-        Vacuous: string list
         Diagnostics: Diagnostic list
     }
+
+/// Cancels one phase of the work once `limit` has passed since its start. Zero is no limit.
+[<Sealed>]
+type private TimeLimit(limit: TimeSpan, cancel: CancellationToken) =
+    // Never disposed, since a shard computes its units after `Run` has returned.
+    let source = CancellationTokenSource.CreateLinkedTokenSource cancel
+
+    let timer: Lazy<unit> =
+        lazy
+            (if limit > TimeSpan.Zero then
+                 source.CancelAfter limit)
+
+    member _.Token: CancellationToken = source.Token
+
+    member _.Start() : unit = timer.Force()
+
+    /// The check, with the limit as the reason if that has stopped it.
+    member _.Explain(check: ModelChecks.Checked) : ModelChecks.Checked =
+        if
+            check.Report.Verdict = ModelVerdict.Undecided
+            && source.IsCancellationRequested
+            && not cancel.IsCancellationRequested
+            && not (List.exists Diagnostic.isError check.Diagnostics)
+        then
+            { check with
+                Report.Reason = (nonNull check.Report.Reason).Replace("cancelled", "the time limit was reached")
+            }
+        else
+            check
 
 type private Proved = InductionReport option * Diagnostic list
 
@@ -113,7 +128,12 @@ type Verification
     ) =
     let written, program = loaded
     let units = Units.Units(options.Shards, source, options)
-    let request: Result.Options = ModelChecks.request options progress cancel source
+
+    let searching, proving =
+        TimeLimit(options.TimeLimit, cancel), TimeLimit(options.TimeLimit, cancel)
+
+    let request: Result.Options =
+        ModelChecks.request options progress searching.Token source
 
     let declareModels (searched: Model.Tree.Program) : Lazy<ModelChecks.Checked> list =
         let checker =
@@ -134,10 +154,11 @@ type Verification
         (text: SourceText, tree: Syntax.DeploymentTree.Deployment)
         : Lazy<DeploymentReport * Diagnostic list> =
         let prove (prover: Mommie.Proof.Proof.Prover) : DeploymentReport * Diagnostic list =
-            Deployments.prove options prover progress cancel program (text, tree)
+            proving.Start()
+            Deployments.prove options prover progress proving.Token program (text, tree)
 
         let alone () : DeploymentReport * Diagnostic list =
-            use own = Deployments.prover options cancel
+            use own = Deployments.prover options proving.Token
             prove own
 
         units.Declare(
@@ -158,6 +179,8 @@ type Verification
             let unrefuted = units.Declare("proof", [], proofWeight, fun () -> prove [])
             fun known -> if known.IsEmpty then unrefuted.Value else prove known
 
+    member _.Request: Result.Options = request
+
     /// None in a shard. `searched` is the program whose MODELs are checked, and `proved` the one whose invariants are proved.
     member _.Run
         (
@@ -165,7 +188,8 @@ type Verification
             deployments: (SourceText * Syntax.DeploymentTree.Deployment) list,
             proved: Model.Tree.Program
         ) : Found option =
-        use prover = Deployments.prover options cancel
+        use prover = Deployments.prover options proving.Token
+        searching.Start()
         let declaredModels = declareModels searched
         let declaredDeployments = List.map (declareDeployment prover) deployments
         let prove = declareProof proved
@@ -173,7 +197,7 @@ type Verification
         if units.OnlyDeclares then
             None
         else
-            let checks = declaredModels |> List.map _.Value
+            let checks = declaredModels |> List.map (_.Value >> searching.Explain)
             let models = checks |> List.map _.Report
 
             let withLinkHints =
@@ -209,10 +233,9 @@ type Verification
 
             Some
                 {
-                    Models = models
+                    Checks = checks
                     Deployments = proofs
                     Induction = induction
-                    Vacuous = Vacuous.among request (checks |> List.map _.Result)
                     Diagnostics =
                         withLinkHints
                         @ firesOnce
@@ -220,7 +243,7 @@ type Verification
                         @ List.concat remarks
                         @ proofRemarks
                         @ (if options.CheckModels then
-                               unchecked program induction @ uncheckedLemmas options.UncheckedProof
+                               uncheckedLemmas options.UncheckedProof
                            else
                                [ withoutModels source proofs ])
                 }

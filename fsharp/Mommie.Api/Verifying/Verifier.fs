@@ -45,7 +45,7 @@ type Verifier =
                 Scenarios = []
             }
 
-    /// One MODEL of a loaded program, as `Verify` checks it.
+    /// One MODEL of a loaded program, within the bounds that it has as written.
     static member internal CheckModel
         (
             source: SourceText,
@@ -58,7 +58,7 @@ type Verifier =
         let request = ModelChecks.request options progress cancel source
 
         let found =
-            ModelChecks.ModelChecker(Checker.check, options, request, source, program).Check model
+            ModelChecks.ModelChecker(Checker.check, options, request, source, program).CheckAsWritten model
 
         found.Report, found.Diagnostics
 
@@ -144,16 +144,29 @@ type Verifier =
                 match verification.Run(searched, List.choose fst parsed, proved) with
                 | None -> Conclusion.pending source loaded input
                 | Some found ->
+                    let scope: Gaps.Scope =
+                        {
+                            Written = written
+                            Typed = program
+                            Request = verification.Request
+                            ChecksModels = options.CheckModels
+                            IsChanged = options.Set.Count > 0 || searched.Proof.IsSome
+                            ProvesInvariants = found.Induction.IsSome
+                            IsStrict = options.Strict
+                        }
+
+                    let settled =
+                        StatedGaps.settle (scope, options.AcceptGaps) (input @ found.Diagnostics) found.Checks
+
                     Conclusion.report'
                         source
                         loaded
-                        (input @ found.Diagnostics)
-                        found.Models
+                        settled.Diagnostics
+                        settled.Models
                         found.Deployments
                         found.Induction
-                        found.Vacuous
-                        options.Strict
                         cancel
+                    |> StatedGaps.conclude settled
 
     /// Proves a program's invariants for every size. The report has no MODELs or deployments.
     static member Prove
@@ -187,6 +200,6 @@ type Verifier =
                 | None -> Conclusion.pending source loaded loaded.Diagnostics
                 | Some(None, errors) -> Conclusion.refused source loaded (loaded.Diagnostics @ errors)
                 | Some(induction, remarks) ->
-                    Conclusion.report' source loaded (loaded.Diagnostics @ remarks) [] [] induction [] false cancel
+                    Conclusion.report' source loaded (loaded.Diagnostics @ remarks) [] [] induction cancel
             | unknown -> Conclusion.refused source loaded (loaded.Diagnostics @ unknown)
         | _ -> Conclusion.refused source loaded loaded.Diagnostics

@@ -192,7 +192,12 @@ let private withLies (placements: (Value * Value) list) : (Value * Value) list =
 let computedEarly (allowance: Budgets.Allowance) (plan: Plan.Plan) (placements: (Value * Value) list) : int64 list =
     let seen = HashSet<int64>()
     let started = withIntegers plan [] (collecting seen)
-    let states = earlyStates allowance started (withLies placements)
+
+    let states =
+        match withLies placements with
+        | [] -> earlyStates allowance started (List.truncate 1 placements)
+        | lying -> earlyStates allowance started lying
+
     started.World.Left <- allowance.Of budget
 
     try
@@ -257,7 +262,12 @@ let private survey
 
     List.distinct (List.take most others @ [ farAbove computed ]), reached
 
-let private warning (model: Model) (t: Transition) (place: Span, index: int) (integers: int64 list) : Diagnostic =
+let private warning
+    (model: Model)
+    (t: Transition)
+    (place: Span, index: int)
+    (integers: int64 list)
+    : Omissions.Lacking =
     let what =
         if index < 0 then "matches this pattern"
         elif Span.same place t.Span then $"fires {t.Name}"
@@ -271,8 +281,8 @@ let private warning (model: Model) (t: Transition) (place: Span, index: int) (in
     Diagnostic.warning
         code
         (if Span.same place t.Span then t.When[index].Span else place)
-        $"in MODEL {model.Name}, no invented lie {what}: that needs {needed}, and Byzantine nodes have only 0 and 1"
-    |> Omissions.widened integers
+        $"in MODEL {model.Name}, no invented lie {what}: that needs {needed}, and Byzantine nodes have only 0 and 1",
+    integers
 
 /// The warnings for a MODEL that holds, given the notes and a sample of the states of its search.
 let find
@@ -281,14 +291,14 @@ let find
     (placements: (Value * Value) list)
     (notes: Note list)
     (sample: State list)
-    : Diagnostic list =
+    : Omissions.Lacking list =
     let plan = started.World.Plan
     let reached = reachedIn notes
     let reported = List.map fst (unpassed notes)
 
     let uncovered: (Subject * Transition * Target list) list =
         [
-            if plan.Byzantine && Span.same plan.Model.Ints.Span plan.Model.Span then
+            if plan.Byzantine && Restrictions.isDefault plan.Model plan.Model.Ints then
                 for node in plan.Nodes do
                     for index, { Transition = t } in List.indexed node.Transitions do
                         match targetsOf plan node.Node t |> List.filter (reached.ContainsKey >> not) with
@@ -303,7 +313,7 @@ let find
              @ sample
              |> List.filter (fun state -> state[Place.byz].Items.Length > 0))
 
-    let examine (subject: Subject, t: Transition, targets: Target list) : Diagnostic option =
+    let examine (subject: Subject, t: Transition, targets: Target list) : Omissions.Lacking option =
         let integers, before = survey allowance started subject states.Value
 
         let gained (tried: int64 list) : (Span * int) option =

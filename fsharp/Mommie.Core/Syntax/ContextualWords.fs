@@ -22,7 +22,7 @@ type Place =
     | Infix
     /// at the start of an item of a MODEL
     | ModelItem
-    /// inside an item of a MODEL, a FAULTS clause or a step of a SCENARIO
+    /// inside an item of a MODEL, a FAULTS clause, a step of a SCENARIO or an EXPECT line
     | Inner
     /// in a proof file
     | Proof
@@ -32,7 +32,7 @@ type Place =
 let private table: (Place * string) list =
     [
         Place.Header, "MODULE"
-        Place.Declaration, "REACHABLE SCENARIO IMPORT OVERRIDE LINK"
+        Place.Declaration, "REACHABLE SCENARIO IMPORT OVERRIDE LINK EXPECT"
         Place.Member, "STABLE GOSSIP DEADLINE OVERRIDE"
         Place.Clause, "EVERY REPEATS"
         Place.Statement, "RELAY"
@@ -44,6 +44,7 @@ let private table: (Place * string) list =
             Place.ModelItem, (RunBudgets.row budget).Keyword
         Place.ModelItem, "START LINK"
         Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS UNORDERED"
+        Place.Inner, String.concat " " Expectations.words
         Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP OUTLASTS RUNNING WAITING RANK REST"
         Place.Deployment, "DEPLOYMENT TRUSTED MECHANISM CLASS KEY HELD BY TOKEN MADE CHECKED COVERS TO CHANNEL"
         Place.Deployment, "TRUSTS BUT ATTESTED HASH TAKES"

@@ -40,6 +40,7 @@ let rec ofDeclaration (d: Declaration) : string list * Declaration =
     | Reachable(name, e, doc, span) -> doc, Reachable(name, e, [], span)
     | Model(name, items, doc, span) -> doc, Model(name, items, [], span)
     | Scenario(name, model, steps, doc, span) -> doc, Scenario(name, model, steps, [], span)
+    | Expectation(expected, subjects, doc, span) -> doc, Expectation(expected, subjects, [], span)
     | Override(inner, span) ->
         let doc, bare = ofDeclaration inner
         doc, Override(bare, span)

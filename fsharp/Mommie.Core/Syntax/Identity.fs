@@ -21,6 +21,7 @@ let private running (conditions: Set<string>) (d: Declaration) : Declaration opt
     | Property _
     | Reachable _
     | Scenario _
+    | Expectation _
     | Model _ -> None
     | bare -> Some bare
 

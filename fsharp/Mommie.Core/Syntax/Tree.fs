@@ -562,6 +562,23 @@ type Omission =
     /// `Role.member`, `Role.INIT`, `Role.GOSSIP`
     | Member of role: Name * Name
 
+/// What an EXPECT line states: a gap in the checks, or a violation.
+[<RequireQualifiedAccess>]
+type Expected =
+    /// a transition that fires in no MODEL
+    | Unfired
+    /// a claim with a premise that is never true
+    | Vacuous
+    /// lies that the search leaves out
+    | Unsearched
+    /// a transition that may leave a message at the head of a link
+    | Blocked
+    /// a declaration that changes the meaning of imported code
+    | Captured
+    /// a claim that no MODEL checks
+    | Unchecked
+    | Violated of model: Name
+
 /// A declaration of the program.
 type Declaration =
     /// `IMPORT "file" EXCEPT a, b;`. `path` has the text without its quotes.
@@ -600,6 +617,8 @@ type Declaration =
     | Model of Name * ModelItem list * doc: string list * Span
     /// `SCENARIO n IN model { ... }`
     | Scenario of Name * model: Name * (ScenarioItem * Span) list * doc: string list * Span
+    /// `EXPECT UNFIRED Role.T, Role.U;`, `EXPECT VIOLATED p IN m;`. A subject is the parts of a dotted name.
+    | Expectation of Expected * subjects: Name list list * doc: string list * Span
 
 /// `PROGRAM p` and its declarations in the order written.
 type Program =

@@ -105,7 +105,7 @@ let private declarations (symbols: Symbols) (p: Program) : Reference list =
 
     declared NameKind.Program None p.Name :: globals @ ofNodes @ written
 
-/// The names of SCENARIOs, and the MODELs and transitions that they name.
+/// The names of SCENARIOs, and the MODELs, transitions and claims that they and EXPECT lines name.
 let private scenarios (p: Program) : Reference list =
     let named (select: Declaration -> Name list) : Name list = List.collect select p.Declarations
 
@@ -141,9 +141,34 @@ let private scenarios (p: Program) : Reference list =
                     | _ -> None)
             | _ -> [])
 
+    let claims =
+        named (function
+            | Invariant(name, _, _, _)
+            | Reachable(name, _, _, _)
+            | Property(name, _, _, _, _, _) -> [ name ]
+            | _ -> [])
+
+    let transitionsOf (role: Name) : Name list =
+        named (function
+            | Node n when n.Role.Text = role.Text ->
+                n.Members
+                |> List.choose (function
+                    | TransitionMember t -> t.Name
+                    | _ -> None)
+            | _ -> [])
+
     [
         for declaration in p.Declarations do
             match declaration with
+            | Expectation(expected, subjects, _, _) ->
+                for subject in subjects do
+                    match subject with
+                    | [ role; transition ] -> yield! referring NameKind.Transition (transitionsOf role) transition
+                    | _ -> yield! List.collect (referring NameKind.Property claims) subject
+
+                match expected with
+                | Expected.Violated model -> yield! referring NameKind.Model models model
+                | _ -> ()
             | Scenario(name, model, steps, _, _) ->
                 yield! referring NameKind.Model [ name ] name @ referring NameKind.Model models model
 

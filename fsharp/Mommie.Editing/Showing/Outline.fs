@@ -165,6 +165,7 @@ let rec private declaration (d: Declaration) : Symbol list =
     | Property(name, _, _, _, _, span) -> [ symbol NameKind.Property "PROPERTY" span name [] ]
     | Scenario(name, within, _, _, span) -> [ symbol NameKind.Property $"SCENARIO IN {within.Text}" span name [] ]
     | Model(name, _, _, span) -> [ symbol NameKind.Model "" span name [] ]
+    | Expectation _
     | Assume _
     | Faults _ -> []
 
@@ -254,6 +255,7 @@ let documentation (p: Program) : (Span * string list) list =
         | Node n -> (n.Role.Span, n.Doc) :: List.collect ofMember n.Members
         | Import _
         | Override _
+        | Expectation _
         | Assume _
         | Faults _ -> [])
     |> List.filter (fun (_, doc) -> not doc.IsEmpty)

@@ -175,6 +175,7 @@ let private result (emitted: Emit.ModelEmission) (report: Report) verdict proper
         ByWalk = false
         Unmet = []
         Spent = []
+        LackedIntegers = []
         LeftOut = []
         LivenessStates = None
         Explosion = None
@@ -621,11 +622,16 @@ let checkModel (options: TlcOptions) (tools: Tools) (emitted: Emit.ModelEmission
                 yield! results |> List.collect _.Bounds |> List.distinct
             ]
         Limits = lines.Limits
-        Remarks = lines.Remarks
+        Remarks =
+            if results |> List.exists _.Verdict.IsViolated then
+                lines.All
+            else
+                lines.Remarks
         Violation = results |> List.tryPick _.Violation
         ByWalk = false
         Unmet = []
         Spent = []
+        LackedIntegers = []
         LeftOut = []
         LivenessStates = None
         Explosion = None

@@ -21,10 +21,11 @@ internal static class Findings
         {
             if (model.Violated is not null)
                 all.Add(Of(model.Violated));
-            if (model.Verdict == ModelVerdict.Undecided)
+            // A gap has a warning of its own.
+            if (model is { Verdict: ModelVerdict.Undecided, HasGap: false })
                 all.Add(Plain(Undecided(model)));
             all.AddRange(model.Reachable.Where(r => r.Witness is null).Select(r => Plain(r.Diagnostic)));
-            all.AddRange(NeverFired(model).Select(Plain));
+            all.AddRange(NeverFired(model).Where(d => report.Gaps.All(gap => !gap.Span.Equals(d.Span))).Select(Plain));
         }
 
         foreach (var deployment in report.Deployments)
@@ -72,7 +73,7 @@ internal static class Findings
     /// <summary>What would decide a MODEL whose search did not end; null where nothing is known.</summary>
     internal static string? Help(ModelReport model)
     {
-        if (model.Verdict != ModelVerdict.Undecided || model.Simulation is not null || model.DistinctStates < 1000)
+        if (model is not { Verdict: ModelVerdict.Undecided, HasGap: false, Simulation: null, DistinctStates: >= 1000 })
             return null;
         var smaller = model.HasByzantine
             ? "restrict what Byzantine nodes say (LIES AT MOST n; or LIES X x {{ ... }}), use a smaller INT or fewer members (--set tries an item)"

@@ -41,20 +41,6 @@ public sealed class VerifyBudgetTests
     }
 
     [Fact]
-    public void A_search_with_more_integers_that_runs_out_shows_by_default()
-    {
-        using var scratch = new Scratch();
-        var program = scratch.Write("Small.mommie", Program("WHEN [_, ME, NOONE] Block b @@{ seen <- b.n; @@}", ""));
-
-        Assert.Contains("warning MOM4034", Tool.Run("verify", program).Output);
-        Assert.Contains("MOM4114", Tool.Run("verify", program, "--budget", "integers=0", "--format", "sarif").Output);
-        Assert.Matches(
-            "left out .*; try --budget integers=10",
-            Tool.Run("verify", program, "--budget", "integers=0").Output
-        );
-    }
-
-    [Fact]
     public void The_limit_on_states_is_named()
     {
         using var scratch = new Scratch();

@@ -625,6 +625,15 @@ let private plainDeclaration: Gen<Declaration> =
                 let! doc = doc
                 return Property(n, fair, timely, e, doc, at)
             }
+            Gen.map3
+                (fun kind subjects doc -> Expectation(kind, subjects, doc, at))
+                (Gen.oneof
+                    [
+                        Gen.elements Mommie.Core.Syntax.Expectations.gaps
+                        Gen.map Expected.Violated name
+                    ])
+                (listOf 1 3 (listOf 1 2 name))
+                doc
             Gen.map3 (fun n items doc -> Model(n, items, doc, at)) name (listOf 0 4 modelItem) doc
             Gen.map4
                 (fun n model steps doc -> Scenario(n, model, [ for step in steps -> step, at ], doc, at))

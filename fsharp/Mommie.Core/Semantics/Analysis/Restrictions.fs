@@ -6,8 +6,39 @@ open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 
+/// A bound that a MODEL leaves to the tool, and that the wider search raises.
+[<RequireQualifiedAccess>]
+type Unwritten =
+    | Calls of input: string
+    | Restarts
+    | Integers
+
+/// Who has chosen a bound.
+[<RequireQualifiedAccess>]
+type Chosen =
+    | ByUser
+    /// the tool, which also searches beyond it
+    | ForNow of Unwritten
+    /// the tool; with the bound in a few words
+    | ByTool of string
+
 /// A bound that keeps the MODEL finite, with the line of a MODEL that widens it.
-type Limit = { Text: string; Widen: string }
+type Limit =
+    {
+        Text: string
+        Widen: string
+        Chosen: Chosen
+    }
+
+/// Whether a MODEL's value is a default, to which the type checker gives the span of the whole MODEL.
+let isDefault (model: Model) (value: Expr) : bool =
+    Mommie.Core.Text.Span.same value.Span model.Span
+
+let private chosenAs (unwritten: Unwritten) (model: Model) (value: Expr) : Chosen =
+    if isDefault model value then
+        Chosen.ForNow unwritten
+    else
+        Chosen.ByUser
 
 /// The types inside a type, with records and digests opened, itself among them.
 let typesIn (program: Program) (t: Type) : Type list =
@@ -85,6 +116,8 @@ let private perRun (program: Program) (model: Model) (budget: RunBudget) : Limit
     {
         Text = $"""{scope}a run has at most {count} {row.Noun}{(if count = "1" then "" else "s")}"""
         Widen = Mommie.Core.Syntax.RunBudgets.item budget "n"
+        // The other budgets apply only if they are written.
+        Chosen = chosenAs Unwritten.Restarts model (Budgets.most model budget)
     }
 
 /// How often the MODEL calls an INPUT.
@@ -94,6 +127,7 @@ let calls (program: Program) (model: Model) (input: string) : Limit list =
             {
                 Text = $"{input} is {times most} at each of {Show.expr program nodes}"
                 Widen = $"INPUT {input} AT MOST n FOR {Show.expr program nodes};"
+                Chosen = Chosen.ByUser
             }
 
         for _, _, most in model.Inputs |> List.filter (fun (_, i, _) -> i = input) |> List.truncate 1 do
@@ -106,6 +140,7 @@ let calls (program: Program) (model: Model) (input: string) : Limit list =
             {
                 Text = $"{input} is {times most} at each {others}node"
                 Widen = $"INPUT {input} AT MOST n;"
+                Chosen = chosenAs (Unwritten.Calls input) model most
             }
     ]
 
@@ -141,17 +176,20 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
                 {
                     Text = who + " integers " + ints
                     Widen = "INT a .. b;"
+                    Chosen = chosenAs Unwritten.Integers model model.Ints
                 }
         for who, types in [ "inputs use", handed; "EXTERNs return, inside other values,", answers ] do
             for opaque in List.collect (typesIn program) types |> List.choose unbound |> List.distinct do
                 {
                     Text = $"{who} no {opaque}, since the MODEL lists none"
                     Widen = opaque + " = {x, y};"
+                    Chosen = Chosen.ByTool $"no {opaque} in inputs or results"
                 }
         if List.exists (hasString program) (lies @ handed @ answers) then
             {
                 Text = "the only strings tried are those that occur in the program"
                 Widen = "ASSUME \"another\" != \"\";"
+                Chosen = Chosen.ByTool "only the program's strings"
             }
         for input in inputs |> List.map _.Name |> List.distinct do
             yield! calls program model input
@@ -162,6 +200,7 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
             {
                 Text = $"a run ends when a queue is longer than {Show.expr program most}"
                 Widen = "LINK AT MOST n;"
+                Chosen = Chosen.ByUser
             }
     ]
 

@@ -14,7 +14,7 @@ type Lines =
         Limits: Limit list
         /// all of them, as sentences
         All: string list
-        /// those of them that restrict nothing
+        /// those of them that need no attention: what the user has written, how every MODEL treats lies, and what restricts nothing
         Remarks: string list
     }
 
@@ -34,11 +34,13 @@ let private ofExterns (plan: Plan) : Limit list =
                     Text =
                         $"for arguments outside the universe of inputs, the results of {e.Name} are all distinct or all equal"
                     Widen = result + " = {x, y}; INT a .. b;"
+                    Chosen = Chosen.ByTool $"some results of {e.Name}"
                 }
             | _ when List.contains e.Name plan.PureChoices && isExtrapolated plan e ->
                 {
                     Text = $"for arguments outside the universe of inputs, {e.Name} is always TRUE or always FALSE"
                     Widen = "DEPTH n; INT a .. b;"
+                    Chosen = Chosen.ByTool $"some results of {e.Name}"
                 }
             | _ -> ()
     ]
@@ -106,13 +108,19 @@ let describe (resolved: ResolvedModel) (first: Plan) (others: Check list) : Line
         @ List.collect ofExterns plans
         |> List.distinct
 
-    let remarks = ofSinks resolved.Program others.IsEmpty first.LeftOut
+    let sinks = ofSinks resolved.Program others.IsEmpty first.LeftOut
+    let opening = Mommie.Core.Model.Openings.describe resolved.Model
+
+    let remarks =
+        List.collect (fun plan -> plan.Bounds @ ofKnowledge plan) plans
+        @ List.truncate 1 opening
+        @ sinks
 
     let bounds =
         List.collect (fun plan -> plan.Bounds @ ofKnowledge plan @ ofFairness plan) plans
-        @ Mommie.Core.Model.Openings.describe resolved.Model
+        @ opening
         @ SkippedChecks.describe resolved.Program resolved.Model
-        @ remarks
+        @ sinks
 
     {
         Limits = limits

@@ -150,6 +150,9 @@ let describe (plan: Plan) : Limit list =
 
     let longest, deepest = plan.Sizes.Longest, plan.Sizes.Deepest
 
+    let chosen (written: Expr option) (item: string) : Chosen =
+        if written.IsSome then Chosen.ByUser else Chosen.ByTool item
+
     [
         match recursiveRecords plan.Program types with
         | [] -> ()
@@ -158,6 +161,7 @@ let describe (plan: Plan) : Limit list =
                 Text =
                     $"""{String.concat ", " names}: at most {deepest.Most} levels of the same record type are nested {supplied deepest}"""
                 Widen = "DEPTH n;"
+                Chosen = chosen plan.Model.Deepest $"DEPTH {deepest.Most}"
             }
         if
             plan.Program.Nodes
@@ -169,6 +173,7 @@ let describe (plan: Plan) : Limit list =
                 Text =
                     $"once a node has built on more than {most} lies, Byzantine nodes learn its digests and expected results only from publications"
                 Widen = "DEPTH n;"
+                Chosen = chosen plan.Model.Deepest $"chains of {most} lies"
             }
         if hasSequences plan.Program types then
             let members = if longest.Most = 1 then "member" else "members"
@@ -176,5 +181,6 @@ let describe (plan: Plan) : Limit list =
             {
                 Text = $"sequences have at most {longest.Most} {members} {supplied longest}"
                 Widen = "SEQ AT MOST n;"
+                Chosen = chosen plan.Model.Longest $"SEQ AT MOST {longest.Most}"
             }
     ]

@@ -199,25 +199,33 @@ let find (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list) : Dia
     List.distinct (List.collect ofDefinitions plans @ predicted)
     @ List.filter (isPredicted >> not) (ofMissed plans notes)
 
-/// Adds the fix for missing integers. A long range would make the search too large.
-let widened (integers: int64 list) (warning: Diagnostic) : Diagnostic =
+/// The MODEL item for 0, 1 and these integers. A long range would make the search too large.
+let intItem (integers: int64 list) : string =
     let all = List.sort (List.distinct (0L :: 1L :: integers))
 
-    let stated =
-        if all.Head >= -2L && List.last all <= 3L then
-            $"{all.Head} .. {List.last all}"
-        else
-            "{ " + String.concat ", " (List.map string all) + " }"
+    if decimal (List.last all) - decimal all.Head + 1m = decimal all.Length then
+        $"INT {all.Head} .. {List.last all};"
+    else
+        "INT { " + String.concat ", " (List.map string all) + " };"
 
-    Diagnostic.withMend $"Write INT {stated}; in the MODEL." warning
+/// A warning that lies lack these integers (MOM4034).
+type Lacking = Diagnostic * int64 list
 
 /// The triggers that no lie has passed in the complete searches of a MODEL.
-let unpassed (model: Model) (notes: LieLog.Note list) : Diagnostic list =
+let unpassed (model: Model) (notes: LieLog.Note list) : Lacking list =
     [
         for pattern, (integer, field) in LieLog.unpassed notes ->
             Diagnostic.warning
                 "MOM4034"
                 pattern
-                $"in MODEL {model.Name}, no lie passes this pattern: {field} needs the integer {integer}, and Byzantine nodes have only 0 and 1"
-            |> widened [ integer ]
+                $"in MODEL {model.Name}, no lie passes this pattern: {field} needs the integer {integer}, and Byzantine nodes have only 0 and 1",
+            [ integer ]
+    ]
+
+/// The warnings with one fix for all of them, since a MODEL has one INT.
+let withIntItem (lacking: Lacking list) : Diagnostic list =
+    let item = intItem (List.collect snd lacking)
+
+    [
+        for warning, _ in lacking -> Diagnostic.withMend $"Write {item} in the MODEL." warning
     ]

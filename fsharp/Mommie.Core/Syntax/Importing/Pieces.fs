@@ -88,6 +88,7 @@ let private declarationKey (d: Declaration) : (Namespace * Name) option =
     | Faults(_, span) -> Some(Namespace.Keywords None, firstWord "FAULTS" span)
     | Link(_, _, _, span) -> Some(Namespace.Keywords None, firstWord "LINK" span)
     | Node _
+    | Expectation _
     | Import _
     | Override _ -> None
 

@@ -460,6 +460,21 @@ let rec private declaration (d: Declaration) : Doc =
     | Scenario(n, within, steps, doc, _) ->
         scenario $"SCENARIO {n.Text} IN {within.Text}" (List.map fst steps)
         |> documented doc
+    | Expectation(expected, subjects, doc, _) ->
+        let ending: string =
+            match expected with
+            | Expected.Violated model -> $" IN {model.Text};"
+            | _ -> ";"
+
+        Group(
+            Concat
+                [
+                    Text("EXPECT " + Expectations.word expected)
+                    nest (Concat [ Line; commas (List.map (Expectations.subject >> Text) subjects) ])
+                    Text ending
+                ]
+        )
+        |> documented doc
     | Model(n, items, doc, _) ->
         let head = "MODEL " + n.Text + " {"
 
@@ -494,6 +509,7 @@ let rec private groupOf (d: Declaration) =
     | Invariant _
     | Reachable _
     | Property _ -> 9
+    | Expectation _ -> -1
     | Node _ -> 10
     | Scenario _
     | Model _ -> 11

@@ -95,11 +95,12 @@ let entries: CatalogueEntry list =
             "model-checking.md"
         entry
             "MOM4013"
-            "unchecked property"
-            "Every MODEL has a CHECK list that omits this property. Neither the summary nor the exit code covers it. In \
-             SARIF and MSBuild output, this code also marks a MODEL that `--set` has changed."
+            "unchecked claim"
+            "No MODEL checks this claim, so the program is undecided. Name the claim after CHECK, or state that it is \
+             checked elsewhere with `EXPECT UNCHECKED`. As a remark, this code marks the claims of a proof file, and in SARIF \
+             and MSBuild output a MODEL that `--set` has changed."
             "PROPERTY Answered : c.stamp == 1 LEADSTO c.accepted != {}\nMODEL small { ... CHECK Agreement; }"
-            "language.md, Models"
+            "model-checking.md, Gaps"
         entry
             "MOM4014"
             "temporal property violated"
@@ -119,7 +120,8 @@ let entries: CatalogueEntry list =
             "MOM4016"
             "property holds vacuously"
             "In this MODEL, the `p` of `p => q` or `p LEADSTO q` is never true, or a FORALL's range is always empty. \
-             That part of the property tests nothing. A temporal `p` must be true of some fair run."
+             That part of the property tests nothing. A temporal `p` must be true of some fair run. If no MODEL \
+             exercises it, the program is undecided unless `EXPECT VACUOUS` states this."
             "INVARIANT Done : FORALL n IN N : n.x == 2 => n.done   (x never gets to 2 in the MODEL)"
             "language.md, Properties"
         entry
@@ -142,10 +144,10 @@ let entries: CatalogueEntry list =
         entry
             "MOM4019"
             "not covered by any MODEL"
-            "`--strict` found a transition or property condition that no checked MODEL exercises, or a LIES that \
-             admits no record. The program is undecided, and the gate fails; each MODEL keeps its verdict."
-            "mommie verify --strict Program.mommie"
-            "commands.md, verify"
+            "No MODEL fires this transition, so its effects are unchecked, and the program is undecided. Correct its trigger, \
+             widen a MODEL, or state that it should never fire with `EXPECT UNFIRED`."
+            "TRANSITION Alarm WHERE balance < 0 @@{ EMIT overdrawn(); @@}"
+            "model-checking.md, Gaps"
         entry
             "MOM4020"
             "durations are not ordered"
@@ -280,15 +282,15 @@ let entries: CatalogueEntry list =
             "MOM4033"
             "a MODEL omits Byzantine behaviour"
             "The MODEL cannot produce the behaviour that the message names, such as a lie with some digest or hash, so a \
-             verdict of holds does not cover it. With --strict, the result is undecided."
+             verdict of holds would not cover it. The MODEL is undecided unless `EXPECT UNSEARCHED` states this."
             "WHEN [_, ME, _] Entry e WHERE e.hash == link(e.previous, e.op)"
             "model-checking.md, What a MODEL leaves out"
         entry
             "MOM4034"
             "a Byzantine statement needs another integer"
-            "A Byzantine statement gets through this pattern, into this branch or to this violation only with an integer outside the default \
+            "A Byzantine statement gets through this pattern or into this branch only with an integer outside the default \
              range INT 0 .. 1, from which such statements take their values. The search therefore never tried one \
-             there. With --strict, the result is undecided, unless the MODEL sets INT."
+             there, and the MODEL is undecided until it sets INT."
             "WHEN [leader, ME, _] Block b {{ height == 5; }}"
             "model-checking.md, What a MODEL leaves out"
         entry
@@ -296,7 +298,8 @@ let entries: CatalogueEntry list =
             "a message may block its link"
             "A link offers only its oldest message. If no guard ever accepts that one, nothing behind it arrives, and a \
              MODEL may hold for that reason alone. To ignore a message, take it in a transition that does nothing. The \
-             search for such cases is heuristic, and a MODEL's limit on calls can cause one."
+             search for such cases is heuristic, and a MODEL's limit on calls can cause one. The MODEL is undecided unless \
+             `EXPECT BLOCKED` states this."
             "TRANSITION Take WHEN [_, ME, NOONE] Data d WHERE d.bit == expected @@{ ... @@}   (a retransmitted Data stays)"
             "links.md, A message that nobody takes"
         entry
@@ -306,6 +309,28 @@ let entries: CatalogueEntry list =
              earlier, and the MODEL holds if those types are on a LINK. If the protocol assumes FIFO channels, declare one."
             "PUBLISH [ME, F, NOONE] Proposal(z); PUBLISH [ME, F, NOONE] Commit(z);"
             "links.md"
+        entry
+            "MOM4062"
+            "a violation needs a wider bound than the default"
+            "A MODEL that holds is searched again with the bounds that it does not write one step wider: two calls, two \
+             restarts, and the program's own integers. That search found this violation. If the protocol may assume the \
+             narrower bound, write it in the MODEL."
+            "TRANSITION Cast ON vote(c) @@{ PUBLISH [ME, c, NOONE] Vote(c); @@}   (a second call votes again)"
+            "model-checking.md, Bounds"
+        entry
+            "MOM4063"
+            "the wider search did not finish"
+            "The MODEL holds with the default bounds, but the search one step beyond them is too large. A bound that nobody \
+             wrote decides nothing, so the MODEL is undecided until you write it."
+            "MODEL m { ... INPUT submit AT MOST 1; INT 0 .. 1; }"
+            "model-checking.md, Bounds"
+        entry
+            "MOM4064"
+            "an EXPECT line does not apply"
+            "The checks have no such gap or violation. The line may be misspelt, or the program may have changed. Delete it, \
+             or it could hide a later gap."
+            "EXPECT UNFIRED Voter.Grant;   (Grant fires)"
+            "model-checking.md, Gaps"
         entry
             "MOM4101"
             "malformed trace"

@@ -291,7 +291,7 @@ let private imports: CatalogueEntry list =
             "A name in a slot of `FORALL [...]` or `EXISTS [...]`, or after `*` in a pattern, is a binder only if it \
              is undeclared. Likewise, a name such as SUM means the built-in function only if it is undeclared. Here an \
              importing file, or another import, has added or removed a declaration of that name, which changes the \
-             meaning of the imported code. With `--strict`, the program is undecided.",
+             meaning of the imported code. The program is undecided unless `EXPECT CAPTURED` states this.",
             "mommie verify Variant.mommie"
         ]
 

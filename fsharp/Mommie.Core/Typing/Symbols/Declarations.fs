@@ -42,6 +42,7 @@ let private globalsOf (d: S.Declaration) : (S.Name * Global) list =
     | S.Invariant _
     | S.Reachable _
     | S.Scenario _
+    | S.Expectation _
     | S.Property _
     | S.Model _ -> []
 
@@ -106,6 +107,7 @@ let private typed (report: Reporter) (p: S.Program) (names: Map<string, Global *
         | S.Invariant _
         | S.Reachable _
         | S.Scenario _
+        | S.Expectation _
         | S.Property _
         | S.Model _ -> globals)
 

@@ -94,12 +94,12 @@ internal static class VerifyCommand
         };
         var strict = new Option<bool>("--strict")
         {
-            Description =
-                "Report the program as undecided if no MODEL exercises a transition or a property's premise, or a LIES admits no record",
+            Description = "Report the program as undecided for any gap, even one that an EXPECT line states",
         };
         var verbose = new Option<bool>("--verbose")
         {
-            Description = "Print a section per MODEL and deployment, including reductions and obligations by kind",
+            Description =
+                "Print a section per MODEL and deployment, including every bound, the reductions and the obligations by kind",
         };
         var prove = new Option<bool>("--prove")
         {
@@ -110,6 +110,8 @@ internal static class VerifyCommand
             Description = "Check the INVARIANTs and the proof file's lemmas in each MODEL, running its ghost code",
         };
         var timeLimit = ProveCommand.TimeLimit();
+        timeLimit.Description =
+            $"Time limit, such as 90s, for each phase: all MODELs, all deployments, and --prove (default: {ProveOptions.DefaultTimeLimit.TotalMinutes}min for --prove, otherwise none)";
         var plan = new PlanOutput();
         var shards = new ShardArguments();
 
@@ -155,11 +157,6 @@ internal static class VerifyCommand
         crossCheck.Exclude(command, order.Simulate, noModels);
         command.Validators.Add(result =>
         {
-            if (
-                result.GetResult(timeLimit) is { Implicit: false }
-                && result.GetResult(prove) is not { Implicit: false }
-            )
-                result.AddError($"{timeLimit.Name} requires {prove.Name}");
             if (result.GetResult(set) is { Implicit: false } && result.GetResult(noModels) is { Implicit: false })
                 result.AddError($"{set.Name} cannot be combined with {noModels.Name}");
             if (
@@ -203,6 +200,7 @@ internal static class VerifyCommand
                         CheckModels = !parse.GetValue(noModels),
                         Advice = !parse.GetValue(noAdvice),
                         Strict = parse.GetValue(strict),
+                        TimeLimit = parse.GetValue(timeLimit) is { } limit ? ProveCommand.Limit(limit) : TimeSpan.Zero,
                         Solver = parse.GetValue(plan.Solver) ?? "",
                         Prove = parse.GetValue(prove)
                             ? new ProveOptions

@@ -14,7 +14,7 @@ internal static class LeftOut
     /// warning takes a sample. But a lie that was not tried may hide a violation.
     /// </summary>
     internal static IEnumerable<Shortfall> Of(ModelReport model, bool verbose) =>
-        model.LeftOut.Where(s => verbose || s.Budget is "integers" or "accepted-lies");
+        model.LeftOut.Where(s => verbose || s.Budget is "accepted-lies");
 
     internal static string Text(Shortfall shortfall) =>
         shortfall.Option.Length == 0 ? shortfall.What : $"{shortfall.What}; try {shortfall.Option}";

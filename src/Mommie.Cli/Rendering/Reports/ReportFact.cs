@@ -63,7 +63,8 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
     private static IEnumerable<ReportFact> All(ModelReport m, bool verbose)
     {
         yield return new("set", m.ModelChanges);
-        yield return new("checks", string.Join(", ", m.Checked));
+        if (verbose)
+            yield return new("checks", string.Join(", ", m.Checked));
         if (m.Search == "depth-first")
             yield return new(
                 "searched",
@@ -76,11 +77,14 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
         // Reductions do not affect the verdict.
         if (verbose)
             yield return new("reduced by", string.Join(", ", m.Reductions));
-        foreach (var bound in m.Restrictions.Union(m.Limits.Select(l => l.Text)).Except(verbose ? [] : m.Remarks))
+        var limits = m.Limits.Select(l => l.Text).ToList();
+        if (!verbose && m.Verdict != ModelVerdict.Violated)
+            yield return new("bounds", string.Join("; ", m.ChosenBounds));
+        foreach (var bound in verbose ? m.Restrictions.Union(limits) : m.Restrictions.Except([.. limits, .. m.Remarks]))
             yield return new("bound", bound + HowToWiden(m, bound));
         foreach (var shortfall in LeftOut.Of(m, verbose))
             yield return new("left out", LeftOut.Text(shortfall));
-        if (m.Verdict == ModelVerdict.Holds || m.Simulation is not null)
+        if ((verbose && m.Verdict == ModelVerdict.Holds) || m.Simulation is not null)
             yield return new(
                 "never fired",
                 string.Join(", ", m.Coverage.Where(c => c.Fired == 0).Select(c => c.Transition)),
@@ -94,7 +98,7 @@ internal sealed record ReportFact(string Label, string Text, bool IsWarning = fa
             );
         foreach (var fact in m.CrossCheck is { } crossCheck ? CrossCheckText.Facts(crossCheck) : [])
             yield return fact;
-        if (m.Verdict == ModelVerdict.Undecided)
+        if (m.Verdict == ModelVerdict.Undecided && VerificationText.Cause(m) != m.Reason)
             yield return new("undecided", m.Reason ?? "the search did not end", IsWarning: true);
         yield return new("largest", string.Join(", ", m.Largest.Select(Describe)));
         foreach (var suggestion in m.Suggestions)

@@ -570,6 +570,21 @@ let private scenario: P<Declaration> =
         (tuple3 (word "SCENARIO" >>. name) (keyword "IN" >>. name) (block '{' '}' never Scenarios.step))
         (fun (n, within, steps) doc span -> Scenario(n, within, steps, doc, span))
 
+let private expectation: P<Declaration> =
+    let subjects: P<Name list list> =
+        commas1 (pipe2 name (opt (token '.' >>. name)) (fun first second -> first :: Option.toList second))
+
+    let gap (kind: Expected) : P<Expected * Name list list> =
+        word (Expectations.word kind) >>. subjects |>> fun named -> kind, named
+
+    let violation: P<Expected * Name list list> =
+        pipe2 (word "VIOLATED" >>. subjects) (keyword "IN" >>. name) (fun named model -> Expected.Violated model, named)
+
+    documented
+        (word "EXPECT" >>. choice (List.map gap Expectations.gaps @ [ violation ])
+         .>> semicolon)
+        (fun (kind, named) doc span -> Expectation(kind, named, doc, span))
+
 let private import: P<Declaration> =
     let memberName: P<Name> =
         name
@@ -617,12 +632,14 @@ let private declaration: P<Declaration> =
         | _ when peekText s = "SCENARIO" -> scenario s
         | _ when peekText s = "IMPORT" -> import s
         | _ when peekText s = "LINK" -> link s
+        | _ when peekText s = "EXPECT" -> expectation s
         | _ -> wanted "a declaration"
 
 let private whyNotOverridable (d: Declaration) : (string * string) option =
     match d with
     | Node _ -> Some("a NODE cannot be overridden as a whole", "Write OVERRIDE before each member that it replaces.")
     | Import _ -> Some("an IMPORT cannot be overridden", "Remove OVERRIDE.")
+    | Expectation _ -> Some("an EXPECT line cannot be overridden", "Remove OVERRIDE.")
     | _ -> None
 
 /// `PROGRAM p` or `MODULE m` and its declarations, up to the end of the text.
@@ -637,6 +654,7 @@ let program: P<Program option> =
             || kind = kw "EXTERN"
             || kind = kw "FUNCTION"
             || beginsScenario s
+            || beginsExpectation s
             || beginsImport s
             || beginsLink s
             || beginsOverride s)

@@ -277,6 +277,12 @@ let beginsScenario (s: Stream) : bool =
     && peekAt s 1 = Tokens.Identifier
     && peekAt s 2 = Tokens.keyword "IN"
 
+/// Whether `EXPECT UNFIRED T` or the like follows. EXPECT is not reserved, and can be a binder.
+let beginsExpectation (s: Stream) : bool =
+    peekText s = "EXPECT"
+    && List.contains (textAt s 1) Mommie.Core.Syntax.Expectations.words
+    && peekAt s 2 = Tokens.Identifier
+
 /// Whether `STABLE VAR` follows.
 let beginsStable (s: Stream) : bool =
     peekText s = "STABLE" && peekAt s 1 = Tokens.keyword "VAR"
@@ -366,6 +372,7 @@ let private patternBody: P<PatternBody> =
                     || beginsLink s
                     || beginsReachable s
                     || beginsScenario s
+                    || beginsExpectation s
                     || lineBeginsStable s
                     || beginsProofItem s
                     || beginsGossip s

@@ -252,6 +252,14 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
             List(json, "models", report.Models, m => WriteModel(json, m, report.Program));
             List(json, "deployments", report.Deployments, d => WriteDeployment(json, d));
             Strings(json, "vacuous", report.Vacuous);
+            List(json, "gaps", report.Gaps, gap =>
+            {
+                json.WriteString("what", gap.What);
+                json.WriteString("model", gap.Model.Length > 0 ? gap.Model : null);
+                json.WriteString("statement", gap.Line);
+                json.WriteBoolean("stated", gap.IsStated);
+                WriteLine(json, gap.Span, report.Program);
+            });
             if (report.Induction is { } induction)
                 InductionJson.Write(json, induction);
         });
@@ -269,6 +277,10 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
         Changes(json, m.ModelChanges);
         if (m.ChangedText.Length > 0)
             json.WriteString("modelText", m.ChangedText);
+        if (m.Widened.Length > 0)
+            json.WriteString("widened", m.Widened);
+        if (m.IsViolationExpected)
+            json.WriteBoolean("expected", true);
         json.WriteString("verdict", Words.Of(m.Verdict));
         Strings(json, "checked", m.Checked);
         json.WriteString("search", m.Search);

@@ -9,6 +9,8 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
     // A longer label overhangs instead of pushing the whole block to the right.
     private const int MaxLabelWidth = 32;
 
+    private const int MaxCauseWidth = 56;
+
     // The note that a deployment names only some members of a role. It limits nothing.
     private const string UnnamedMembers = "MOM3023";
 
@@ -147,8 +149,10 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
                     style.Bad
                 ),
                 ModelVerdict.Violated => ($"{m.Violated?.Property} is violated", style.Bad),
-                _ => ("undecided", (Func<string, string>)style.Doubtful),
+                _ => ($"undecided: {Words.Printable(Cause(m))}", (Func<string, string>)style.Doubtful),
             };
+            if (m.IsViolationExpected)
+                word += ", as expected";
             // A liveness search counts only distinct states.
             string[] counts =
                 m.LivenessStates > 0
@@ -199,6 +203,15 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
             output.WriteLine();
         }
     }
+
+    /// <summary>Why a MODEL is undecided, short enough for the table: a longer reason is cut at its first colon, or else at a word.</summary>
+    internal static string Cause(ModelReport m) =>
+        (m.Reason ?? "the search did not end") switch
+        {
+            { Length: <= MaxCauseWidth } whole => whole,
+            var reason when reason.IndexOf(':') is > 0 and <= MaxCauseWidth and var colon => reason[..colon],
+            var reason => $"{reason[..Math.Max(0, reason.LastIndexOf(' ', MaxCauseWidth))]} ...",
+        };
 
     private static string NeverFired(ModelReport m)
     {

@@ -1,0 +1,231 @@
+using System.Text.RegularExpressions;
+using Mommie.Api;
+using Xunit;
+
+namespace Mommie.Cli.Tests.Verdicts;
+
+/// <summary>A bound that nobody wrote decides nothing.</summary>
+public sealed partial class WiderBoundTests
+{
+    // The cell restarts with its total, and counts its starts.
+    private static string Cell(string claim, string items = "", string guard = "TRUE") =>
+        $$"""
+            PROGRAM Cell
+            ROLE Cell C;
+            FAULTS { C RESTART; }
+            NODE Cell IN C {
+              STABLE VAR Int total <- 0;
+              STABLE VAR Int calls <- 0;
+              STABLE VAR Int starts <- 0;
+              INPUT add(Int n);
+              INIT @@{ starts <- starts + 1; @@}
+              TRANSITION Add ON add(n) WHERE {{guard}} @@{ total <- total + n; calls <- calls + 1; @@}
+            }
+            INVARIANT Claim : FORALL c IN C : {{claim}}
+            MODEL m { C = { c1 }; {{items}} }
+            """;
+
+    private const string AllWritten = "INPUT add AT MOST 1; RESTARTS AT MOST 1; INT 0 .. 1;";
+
+    private static Outcome Verify(string program, params string[] options) =>
+        Tool.RunWith(program, ["verify", "-", .. options]);
+
+    [Theory]
+    [InlineData("c.calls < 2", "INPUT add AT MOST 2;")]
+    [InlineData("c.starts < 3", "RESTARTS AT MOST 2;")]
+    [InlineData("c.total >= 0", "INT -1 .. 1;")]
+    [InlineData("c.calls > 1 || c.total != 77", "INT { 0, 1, 77 };")]
+    [InlineData("c.calls > 1 || c.total != -77", "INT { -77, 0, 1 };")]
+    [InlineData("c.calls < 2 || c.starts < 3 || c.total >= 0", "INPUT add AT MOST 2; RESTARTS AT MOST 2; INT -1 .. 1;")]
+    public void A_violation_one_step_wider_names_the_bounds_that_it_needs(string claim, string needed)
+    {
+        var report = Verification.Verify(Cell(claim));
+
+        Assert.Equal(Verdict.Refuted, report.Verdict);
+        Assert.Equal(needed, report.Models[0].Widened);
+        Assert.Contains(report.Diagnostics, d => d.Code == "MOM4062" && d.Message.EndsWith(needed));
+        Assert.Equal(Verdict.Ok, Verification.Verify(Cell(claim, AllWritten)).Verdict);
+    }
+
+    [Fact]
+    public void Its_trace_opens_in_replay_and_explore_together_with_what_was_set()
+    {
+        using var scratch = new Scratch();
+        var program = scratch.Write("Cell.mommie", Cell("COUNT(C) < 2 || c.calls < 2"));
+        var trace = scratch.PathOf("run.jsonl");
+
+        Assert.Equal(ExitCode.Refuted, Tool.Run("verify", program, "--set", "C = 2", "--trace", trace).Code);
+
+        Assert.Contains("INPUT add AT MOST 2;", File.ReadLines(trace).First());
+        Assert.DoesNotMatch("MOM410", Tool.Run("replay", program, trace).Output);
+        Assert.Equal(
+            "FALSE",
+            Tool.RunWith("eval Claim", "explore", program, "--trace", trace).Output.Trim().Split('\n')[^1]
+        );
+    }
+
+    [Fact]
+    public void A_property_is_searched_wider_too()
+    {
+        var program = Cell("TRUE") + "\nPROPERTY Settles : FORALL c IN C : EVENTUALLY ALWAYS c.calls < 2";
+
+        var model = Verification.Verify(program).Models[0];
+
+        Assert.Equal(("Settles", "INPUT add AT MOST 2;"), (model.Violated?.Property, model.Widened));
+    }
+
+    [Theory]
+    [InlineData("40", "INT 0 .. 1;")]
+    [InlineData("0", AllWritten)]
+    public void If_the_search_runs_out_the_printed_items_decide_the_model(string budget, string items)
+    {
+        string[] options = ["--budget", $"wider={budget}"];
+        const string Claim = "c.total != 1000 || c.calls > 0 && c.starts > 0";
+
+        var outcome = Verify(Cell(Claim), options);
+
+        Assert.Equal(ExitCode.Undecided, outcome.Code);
+        Assert.Matches("m +undecided: a bound is not written", outcome.Output);
+        Assert.Contains($"add this line to MODEL m: {items}\n", outcome.Output);
+        Assert.Equal(ExitCode.Ok, Verify(Cell(Claim, items), options).Code);
+    }
+
+    [Fact]
+    public void A_violation_is_found_even_if_the_whole_search_runs_out() =>
+        Assert.Equal(ExitCode.Refuted, Verify(Cell("c.total >= 0"), "--budget", "wider=0").Code);
+
+    [Fact]
+    public void A_model_that_outgrows_every_wider_search_says_so_while_it_is_searched()
+    {
+        var lines = new List<string>();
+        var program = Cell("c.total + c.calls >= 0", "INT 0 .. 60; INPUT add AT MOST 9;");
+        var options = new VerifyOptions { Budgets = new Dictionary<string, long> { ["wider"] = 1 } };
+
+        Verifier.Verify(new SourceText("P.mommie", program), [], options, new Collector(lines), CancellationToken.None);
+
+        Assert.Contains("MODEL m (cannot hold until it writes RESTARTS AT MOST 1;)", lines);
+    }
+
+    [Fact]
+    public void A_correct_program_prints_its_table_one_line_of_bounds_and_its_verdict()
+    {
+        var program = Cell("c.total >= 0 && c.starts >= 0", "INT 0 .. 1;");
+
+        Assert.Equal(
+            ["", "bounds (m)  INPUT add AT MOST 2; RESTARTS AT MOST 2", "", "Cell: ok", ""],
+            Verify(program).Output.Split('\n')[2..]
+        );
+        Assert.Contains("inputs use integers 0 .. 1", Verify(program, "--verbose").Output);
+        Assert.DoesNotContain("bound", Verify(Cell("c.calls == 0")).Output);
+    }
+
+    [Fact]
+    public void The_time_limit_ends_a_search_that_has_no_end()
+    {
+        const string Endless = """
+            PROGRAM Endless
+            ROLE Clock C;
+            NODE Clock IN C { VAR Int n <- 0; TRANSITION Tick REPEATS @@{ n <- n + 1; @@} }
+            INVARIANT Rises : FORALL c IN C : c.n >= 0
+            MODEL m { C = { c1, c2 }; }
+            """;
+
+        var outcome = Verify(Endless, "--time-limit", "1s");
+
+        Assert.Equal(ExitCode.Undecided, outcome.Code);
+        Assert.Matches("m +undecided: the time limit was reached", outcome.Output);
+        Assert.DoesNotContain("interrupted", outcome.Output);
+    }
+
+    [GeneratedRegex(@"\b(INT |INPUT \w+ AT MOST |RESTARTS AT MOST )((?!FOR)[^;])*;")]
+    private static partial Regex WrittenBound();
+
+    [GeneratedRegex(@"(?ms)^NODE .*?(?=^(INVARIANT|PROPERTY|REACHABLE|SCENARIO|MODEL) )")]
+    private static partial Regex Nodes();
+
+    /// <summary>The oracle writes the wider bounds from the text alone, whether or not a check seems to read them.</summary>
+    [Fact]
+    [Integration]
+    [Campaign(Campaigns.Commands)]
+    public void No_default_holds_is_violated_with_its_bounds_written_one_step_wider()
+    {
+        var (held, widened) = (0, 0);
+        foreach (var seed in Seeds.Draw(25))
+            Seeded.Check(seed, () => Judge(WrittenBound().Replace(Testing.Random.Programs.generate(seed), "")));
+
+        TestContext.Current.SendDiagnosticMessage($"{held} MODELs held, and {widened} were violated one step wider");
+        if (Seeds.AreFixed)
+            Assert.True(held > 0 && widened > 0, $"{held} held, and {widened} were violated one step wider");
+
+        void Judge(string text)
+        {
+            var source = new SourceText("T.mommie", text);
+            var report = Search(source, new VerifyOptions { MaxStates = 3_000 });
+            foreach (var model in report.Models)
+            {
+                if (model is { Widened.Length: > 0, Violated: { } violation })
+                {
+                    widened++;
+                    var trace = new SourceText("T.jsonl", violation.Recorded);
+                    var problems = Traces.Replay(source, trace).Diagnostics;
+                    Assert.False(problems.Any(d => d.Code.StartsWith("MOM410")), $"the trace is refused:\n{text}");
+                    Assert.Equal(ModelVerdict.Violated, Written(source, model.Name, model.Widened).Verdict);
+                    Seeds.Judged();
+                }
+                else if (
+                    (model.Verdict == ModelVerdict.Holds || model.HasGap)
+                    && report.Gaps.All(gap => gap.Model != model.Name || gap.Line.StartsWith("EXPECT"))
+                )
+                {
+                    var wider = Written(source, model.Name, WiderItems(text));
+                    Assert.True(wider.Violated is null, $"{wider.Violated?.Message} with {WiderItems(text)}\n{text}");
+                    if (wider.Verdict == ModelVerdict.Holds || wider.HasGap)
+                    {
+                        held++;
+                        Seeds.Judged();
+                    }
+                }
+            }
+        }
+    }
+
+    private static string WiderItems(string text)
+    {
+        var integers = Regex
+            .Matches(Nodes().Match(text).Value, @"(?<![\w.-])\d{1,9}\b")
+            .SelectMany(m => Enumerable.Range(int.Parse(m.Value) - 1, 3))
+            .Union([-1, 0, 1, 2]);
+        var inputs = Regex.Matches(text, @"INPUT (\w+)\(").Select(m => $"INPUT {m.Groups[1]} AT MOST 2;").Distinct();
+        return $"INT {{ {string.Join(", ", integers)} }}; RESTARTS AT MOST 2; {string.Join(" ", inputs)}";
+    }
+
+    private static ModelReport Written(SourceText source, string model, string items)
+    {
+        var options = new VerifyOptions
+        {
+            Models = [model],
+            Set = [SourceText.OfSet(items)],
+            MaxStates = 20_000,
+        };
+        var report = Search(source, options);
+        Assert.True(report.Models.Count == 1, string.Join("\n", report.Diagnostics.Select(d => d.Message)));
+        return report.Models[0];
+    }
+
+    private static VerifyReport Search(SourceText source, VerifyOptions options)
+    {
+        (options.Workers, options.Advice, options.TimeLimit) = (1, false, TimeSpan.FromSeconds(20));
+        return Verifier.Verify(
+            source,
+            [],
+            options,
+            new Progress<Api.Progress>(),
+            TestContext.Current.CancellationToken
+        );
+    }
+
+    private sealed class Collector(List<string> lines) : IProgress<Api.Progress>
+    {
+        public void Report(Api.Progress value) => lines.Add(value.What);
+    }
+}
