@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Mommie.Api;
+using Mommie.Cli.Tests.Commands.Proving;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Verdicts;
@@ -243,7 +244,7 @@ public sealed partial class GapTests
     public void Stating_a_gap_or_a_bound_changes_no_hash_and_stating_a_gap_no_tla()
     {
         static string Hash(string text) =>
-            Core.Typing.Typing.programHash(Core.Syntax.Parser.parseProgram("P", text).Item1.Value);
+            Core.Typing.Typing.programHash(Core.Syntax.Parser.parseProgram("P", text).Item1!.Value);
         static IEnumerable<string> Tla(string text) =>
             TlaEmitter.EmitCanonical(new SourceText("P.mommie", text)).Files.Select(f => f.Text);
         var stated = Door(Alarm, "EXPECT UNFIRED Door.Alarm;");
