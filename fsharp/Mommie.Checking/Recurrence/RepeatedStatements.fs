@@ -185,7 +185,8 @@ let private wouldChange (stepper: Stepper) (state: State) (all: Repeat list) (re
 let private isRetry (world: World) (repeat: Repeat) : bool =
     repeat.By.Kind.IsTransition && (transitionOf world repeat.By).Delay.IsSome
 
-let private warning (world: World) (repeat: Repeat) (receiving: StepId) : Diagnostic =
+/// `isImmediate`: the receiver would act on the copy in the very state in which it is published.
+let private warning (world: World) (repeat: Repeat) (isImmediate: bool) (receiving: StepId) : Diagnostic =
     let record, sender =
         repeat.Site.RecordType, world.Instances[repeat.By.Instance].Plan
 
@@ -202,7 +203,14 @@ let private warning (world: World) (repeat: Repeat) (receiving: StepId) : Diagno
         repeat.Site.Citing.IsEmpty
         && not (sender.MayRestart || (RetireCheck.retiredBy sender.Node).Contains record)
 
-    if isRetry world repeat && sendsNothing then
+    if isRetry world repeat && isImmediate then
+        Diagnostic.warning
+            "MOM4036"
+            repeat.Site.Span
+            $"{name} publishes the same {record} again after a timeout, and the two count as one: {receiver.Name} fires only for the first"
+        |> Diagnostic.withMend
+            $"A real channel may deliver both. To check that {receiver.Name} tolerates this, add DUPLICATES AT MOST 1; to a MODEL."
+    elif isRetry world repeat && sendsNothing then
         Diagnostic.warning
             "MOM4028"
             (transitionOf world repeat.By).Span
@@ -218,13 +226,14 @@ let private warning (world: World) (repeat: Repeat) (receiving: StepId) : Diagno
             $"If both should count, add a field to {record} that tells them apart, such as a counter. To check a second copy, add DUPLICATES AT MOST 1; to a MODEL."
     |> Diagnostic.withRelated receiver.Span $"{receiver.Name} would change its node if it fired again"
 
-/// Random walks, and the warnings that they have found.
+/// Random walks, and the warnings that they have found. `isWatchedLater` says whether a delayed copy matters too.
 [<Sealed>]
-type private Walker(stepper: Stepper, isWatched: Repeat -> bool, budget: int) =
+type private Walker(stepper: Stepper, isWatched: Repeat -> bool, isWatchedLater: Repeat -> bool, budget: int) =
     let world: World = stepper.Started.World
     let dice = System.Random 1
     let within = StateConditions.bound stepper.Started (Start.context stepper.Started)
     let found = Dictionary<Publish, Diagnostic>(HashIdentity.Reference)
+    let immediate = HashSet<Publish>(HashIdentity.Reference)
     let seen = HashSet<uint64>()
 
     let receiving (repeat: Repeat) : StepId[] =
@@ -233,12 +242,22 @@ type private Walker(stepper: Stepper, isWatched: Repeat -> bool, budget: int) =
             consumes world repeat.Site.RecordType move
             && Value.Same(world.Instances[move.Instance].Principal, repeat.Receiver))
 
-    let check (state: State) (repeats: Repeat list) (isDue: Repeat -> bool) : unit =
-        for repeat in List.filter isDue repeats do
-            if not (found.ContainsKey repeat.Site || isByzantine state repeat.Receiver) then
-                receiving repeat
-                |> Array.tryFind (wouldChange stepper state repeats repeat)
-                |> Option.iter (fun move -> found[repeat.Site] <- warning world repeat move)
+    /// The warning of an immediate effect replaces that of a delayed one.
+    let check (state: State) (repeats: Repeat list) (isImmediate: bool) (repeat: Repeat) : unit =
+        let isKnown: bool =
+            if isImmediate then
+                immediate.Contains repeat.Site
+            else
+                found.ContainsKey repeat.Site
+
+        if not (isKnown || isByzantine state repeat.Receiver) then
+            receiving repeat
+            |> Array.tryFind (wouldChange stepper state repeats repeat)
+            |> Option.iter (fun move ->
+                found[repeat.Site] <- warning world repeat isImmediate move
+
+                if isImmediate then
+                    immediate.Add repeat.Site |> ignore)
 
     let step (state: State) : (StepId * Fired) option =
         Array.randomShuffleWith dice stepper.Moves
@@ -265,20 +284,24 @@ type private Walker(stepper: Stepper, isWatched: Repeat -> bool, budget: int) =
         with
         | None -> ()
         | Some(move, next) ->
-            let all =
-                repeats
-                @ List.filter (fun r -> isWatched r && (receiving r).Length > 0) next.Repeats
-                |> List.distinctBy (fun r -> keyOf r, r.Site.Site)
+            let distinct: Repeat list -> Repeat list =
+                List.distinctBy (fun r -> keyOf r, r.Site.Site)
 
-            let added = HashSet(List.skip repeats.Length all, HashIdentity.Reference)
+            let latest =
+                next.Repeats
+                |> List.filter (fun r -> isWatched r && (receiving r).Length > 0)
+                |> distinct
+
+            let all = distinct (repeats @ latest)
 
             // What a second use would do depends above all on the receiver's own state.
             let isDue (repeat: Repeat) : bool =
-                added.Contains repeat
-                || not move.Kind.IsLie
-                   && Value.Same(world.Instances[move.Instance].Principal, repeat.Receiver)
+                isWatchedLater repeat
+                && not move.Kind.IsLie
+                && Value.Same(world.Instances[move.Instance].Principal, repeat.Receiver)
 
-            check next.After all isDue
+            latest |> List.iter (check next.After all true)
+            repeats |> List.filter isDue |> List.iter (check next.After all false)
 
             walk
                 next.After
@@ -289,7 +312,9 @@ type private Walker(stepper: Stepper, isWatched: Repeat -> bool, budget: int) =
                  else
                      0)
 
-    member _.Warnings: Diagnostic list = List.ofSeq found.Values
+    /// With the place of each PUBLISH.
+    member _.Warnings: (Span * Diagnostic) list =
+        [ for KeyValue(site, d) in found -> site.Span, d ]
 
     /// Walks until the budget is spent, or twenty walks in a row have met nothing new.
     member _.Run(starts: State[]) : unit =
@@ -326,20 +351,22 @@ let private walk
     (budget: int)
     (allowsRetries: bool)
     (plan: Plan.Plan, starts: Start.Started -> State[])
-    : Diagnostic list =
+    : (Span * Diagnostic) list =
     let stepper = Stepper plan
     let world = stepper.Started.World
     world.Left <- allowance.Of 200_000L
     world.Interrupt <- Result.interrupt cancel
 
     let isWatched (repeat: Repeat) : bool =
-        not (allowsRetries && isRetry world repeat)
-        && not (
+        not (
             repeat.By.Kind.IsTransition
             && mayRefire world.Instances[repeat.By.Instance].Plan.Transitions[repeat.By.Transition]
         )
 
-    let walker = Walker(stepper, isWatched, budget)
+    let isWatchedLater (repeat: Repeat) : bool =
+        not (allowsRetries && isRetry world repeat)
+
+    let walker = Walker(stepper, isWatched, isWatchedLater, budget)
 
     let isFinished: bool =
         try
@@ -387,8 +414,10 @@ let find
             exact, (fun started -> initialStates started placements)
             plan, (fun _ -> Array.ofList (List.map snd explored.Sample))
         ]
-        // Under LOSSES, a retry has a purpose.
+        // Under LOSSES a retry has a purpose, so it is reported only if its receiver cannot tell it from a new statement.
         |> List.collect (
             walk allowance cancel (int (min budget (int64 System.Int32.MaxValue))) (states RunBudget.Losses)
         )
-        |> List.distinctBy (fun d -> d.Span.File, d.Span.StartLine, d.Span.StartColumn)
+        |> List.sortBy (fun (_, d) -> d.Code <> "MOM4036")
+        |> List.distinctBy (fun (at, _) -> at.File, at.StartLine, at.StartColumn)
+        |> List.map snd

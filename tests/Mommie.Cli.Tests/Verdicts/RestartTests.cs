@@ -132,7 +132,7 @@ public sealed class RestartTests
     {
         var program =
             $"{SenderWith(client)}INVARIANT I : FORALL s IN S : s.served <= 2\nMODEL m {{ C = {{ c1 }}; S = {{ s1 }}; {item} }}";
-        Assert.Equal(warns, Verification.Verify(program).Diagnostics.Any(d => d.Code == "MOM4028"));
+        Assert.Equal(warns, Verification.Verify(program).Diagnostics.Any(d => d.Code == "MOM4036"));
     }
 
     [Fact]

@@ -212,7 +212,8 @@ let entries: CatalogueEntry list =
             "MOM4028"
             "a retry sends nothing"
             "Publishing is idempotent, and a receiver fires once for a statement. A retry of the same statement \
-             therefore has no effect, and the MODEL misses what a second copy would do to a hand-written receiver."
+             therefore has no effect, and the MODEL misses what a delayed copy would do to a hand-written receiver. \
+             If the receiver would act on a copy at once, the code is MOM4036."
             "TRANSITION Retry AFTER timeout @@{ PUBLISH [ME, S, NOONE] Request(stamp); @@}"
             "language.md, Duplicates"
         entry
@@ -252,7 +253,7 @@ let entries: CatalogueEntry list =
              would change that receiver. But a transition fires only once for equal statements, in the checker and in \
              generated nodes, so the second is ignored. If both should count, give the record a field that \
              distinguishes them. If the second is only a copy, add DUPLICATES to a MODEL, which checks what it would \
-             do. The search for such cases is heuristic."
+             do. A retransmission after a timeout is such a copy. The search for such cases is heuristic."
             "TRANSITION Ask ON withdraw() @@{ PUBLISH [ME, B, NOONE] Withdraw(); @@}"
             "language.md, Duplicates"
         entry
