@@ -11,6 +11,11 @@ namespace Mommie.Cli;
 /// </summary>
 internal sealed class Session(Terminal terminal)
 {
+    // A check may have to finish a solver's query or plan a MODEL first, which takes many seconds on a busy machine.
+    private static readonly TimeSpan ReportGrace = TimeSpan.FromMinutes(1);
+
+    private IRenderer? current;
+
     /// <summary>The terminal that the command talks to.</summary>
     internal Terminal Terminal { get; } = terminal;
 
@@ -34,7 +39,7 @@ internal sealed class Session(Terminal terminal)
     /// <returns>The exit code of the process.</returns>
     internal int Run(ParseResult parse, Func<IRenderer, ExitCode> work)
     {
-        var renderer = Renderers.Of(parse.GetValue(Format) ?? "text", Terminal, Files);
+        var renderer = current = Renderers.Of(parse.GetValue(Format) ?? "text", Terminal, Files);
         // Machine-readable output must stay parseable under 2>&1.
         Terminal.LogsProgress &= renderer.ForPeople;
         var code = ExitCode.Internal;
@@ -98,6 +103,22 @@ internal sealed class Session(Terminal terminal)
     {
         if (!Terminal.HasOutput)
             throw new OutputException("it is closed");
+    }
+
+    /// <summary>
+    /// <see cref="ExpectOutput"/> for a check, whose report is worth waiting for after a signal. If the check has to be abandoned
+    /// all the same, a machine-readable format still gets its document.
+    /// </summary>
+    internal void ExpectReport()
+    {
+        ExpectOutput();
+        Terminal.Watchdog.Grace = ReportGrace;
+        Terminal.Watchdog.BeforeExit = () =>
+        {
+            if (current is { ForPeople: false, IsComplete: false } renderer)
+                renderer.Diagnostics([Interruption.Warning()], ExitCode.Undecided);
+            Terminal.Output.Flush();
+        };
     }
 
     /// <summary>One line that says that output is lost.</summary>

@@ -11,6 +11,9 @@ internal sealed class ShutdownWatchdog
     /// <summary>The grace period, read when the signal arrives. A command that has much to save sets a longer one.</summary>
     internal TimeSpan Grace { get; set; } = TimeSpan.FromSeconds(4);
 
+    /// <summary>Prints what can be printed without the work that is abandoned.</summary>
+    internal Action? BeforeExit { get; set; }
+
     /// <summary>Waits for a signal on a thread of its own, since the thread pool may be what is stuck.</summary>
     internal void Start(TextWriter error, CancellationToken interrupted) =>
         InBackground(() =>
@@ -20,12 +23,25 @@ internal sealed class ShutdownWatchdog
             Thread.Sleep(grace);
             var message =
                 $"mommie: warning MOM8009: interrupted: the work did not stop within {grace.TotalSeconds:0} s and was abandoned";
-            // Either step can block: on a full pipe, or in an application's ProcessExit handler.
+            // Each step can block: on a full pipe, or in an application's ProcessExit handler.
+            InBackground(TryBeforeExit).Join(ExitLimit);
             InBackground(() => error.WriteLine(message)).Join(MessageLimit);
             InBackground(() => Environment.Exit((int)ExitCode.Undecided)).Join(ExitLimit);
             using var self = Process.GetCurrentProcess();
             self.Kill();
         });
+
+    private void TryBeforeExit()
+    {
+        try
+        {
+            BeforeExit?.Invoke();
+        }
+        catch (OutputException)
+        {
+            // The exit code still says that the result is undecided.
+        }
+    }
 
     private static Thread InBackground(ThreadStart work)
     {

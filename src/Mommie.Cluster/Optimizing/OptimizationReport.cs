@@ -39,8 +39,11 @@ internal sealed record OptimizationReport
     /// <summary>How many clients made the load; null if the workload was a calls file.</summary>
     internal required int? Clients { get; init; }
 
-    /// <summary>The chosen deployment: formatted and proved.</summary>
-    internal required string Text { get; init; }
+    /// <summary>The chosen deployment: formatted and proved. Null after an interrupt, which leaves only the best candidate so far.</summary>
+    internal required string? Text { get; init; }
+
+    /// <summary>How the command ends.</summary>
+    internal ExitCode Code => Text is null ? ExitCode.Undecided : ExitCode.Ok;
 
     /// <summary>The lines that were decided, each with its reason.</summary>
     internal required IReadOnlyList<(Change Line, string Reason)> Decisions { get; init; }

@@ -66,7 +66,7 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
                 new Simulations(loaded, WorkloadOf(casting, clients), context.Cancel),
                 clients
             );
-            return (report with { Diagnostics = [.. found.Diagnostics, .. report.Diagnostics] }, [], ExitCode.Ok);
+            return (report with { Diagnostics = [.. found.Diagnostics, .. report.Diagnostics] }, [], report.Code);
         }
         catch (WorkloadException e)
         {
@@ -133,17 +133,30 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
         var tried = 0;
         var search = new Search(space.Choices, prices, task.Objective, Evaluate);
         var start = new Trial(space.Start, simulations.Run(first, prices), null);
-        var chosen = search.From(start);
         var reasons = new Reasons(space.Choices, search, task.Objective);
         var measured = new Dictionary<Trial, Figures>();
-        if (task.NodeHost is not null)
+        Trial chosen;
+        string? text;
+        List<Diagnostic> diagnostics;
+        try
         {
-            var contest = new Contest(context, task, scratch);
-            measured = contest.Run(Contest.Finalists(chosen, search, task.Objective), TextOf);
-            chosen = contest.Winner(measured, chosen);
+            chosen = search.From(start);
+            if (task.NodeHost is not null)
+            {
+                var contest = new Contest(context, task, scratch);
+                measured = contest.Run(Contest.Finalists(chosen, search, task.Objective), TextOf);
+                chosen = contest.Winner(measured, chosen);
+            }
+
+            text = TextOf(chosen);
+            diagnostics = Prove(text);
+        }
+        catch (OperationCanceledException) when (context.Cancel.IsCancellationRequested)
+        {
+            chosen = search.Trials.Where(search.IsEligible).MinBy(t => t.Figures!.For(task.Objective)) ?? start;
+            (text, diagnostics) = (null, [Interruption.Warning()]);
         }
 
-        var text = TextOf(chosen);
         var why = reasons.For(chosen);
         return new()
         {
@@ -157,7 +170,7 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
                     .Choices.Select(
                         (c, i) => (Line: new Change(c.Section, c.Subject, c.Candidates[chosen.Picks[i]].Value), why[i])
                     )
-                    .Where(decision => decision.Line.Value is not null),
+                    .Where(decision => text is not null && decision.Line.Value is not null),
             ],
             Alternatives =
             [
@@ -174,7 +187,7 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
             ],
             Mechanisms = [.. chosen.Estimate!.Usage.Tokens.Keys],
             Prices = prices,
-            Diagnostics = Prove(text),
+            Diagnostics = diagnostics,
         };
 
         bool LostOnThroughput(Trial trial) =>
@@ -186,6 +199,8 @@ internal sealed class Optimizer(RunContext context, OptimizationTask task, strin
         {
             context.Progress.Show($"proving and simulating candidate {++tried}");
             var trial = space.Try(picks);
+            // An interrupted proof must not count against its candidate.
+            context.Cancel.ThrowIfCancellationRequested();
             try
             {
                 return new(picks, trial.Plan is { } plan ? simulations.Run(plan, prices) : null, trial.Obstacle);

@@ -24,9 +24,9 @@ public sealed class MomentTests : IDisposable
     {
         Skip();
         var program = scratch.Write("Large.mommie", Programs.Large);
-        await Seeded.EachAsync(1, seed => SignalAsync(seed, retries: 5), first: 0);
+        await Seeded.EachAsync(1, SignalAsync, first: 0);
 
-        async Task SignalAsync(int seed, int retries)
+        async Task SignalAsync(int seed)
         {
             using var process = Start("verify", program, "--format", "json");
             var output = process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
@@ -38,13 +38,6 @@ public sealed class MomentTests : IDisposable
             await Task.Delay(50, TestContext.Current.CancellationToken);
             _ = Send(process.Id, Terminate);
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
-
-            // On a busy machine the search may not stop in time, and the tool then abandons it without a report.
-            if (retries > 0 && (await error).Contains("did not stop within", StringComparison.Ordinal))
-            {
-                await SignalAsync(seed, retries - 1);
-                return;
-            }
 
             var text = await output;
             Assert.True(

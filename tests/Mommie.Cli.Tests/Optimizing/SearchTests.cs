@@ -94,7 +94,7 @@ public sealed class SearchTests
             MODEL m { C = {c1}; S = {s1, s2, s3}; INPUT ask AT MOST {{{calls}}}; }
             """;
         var report = Optimize(Objective.Cpu, clients: 1, input: (program, ""));
-        Assert.Equal(obstacle is null, report.Text.Contains("Ask: C -> S : OPTIMISTIC(QUORUM) 500ms; UNTIL;"));
+        Assert.Equal(obstacle is null, report.Text!.Contains("Ask: C -> S : OPTIMISTIC(QUORUM) 500ms; UNTIL;"));
         var cheapest = report.Alternatives.MinBy(a => a.Estimated?.Messages ?? double.MaxValue)!;
         Assert.Equal((4, obstacle), (cheapest.Estimated!.Messages, cheapest.Obstacle));
     }
@@ -103,6 +103,28 @@ public sealed class SearchTests
     public void Equal_prices_give_equal_files()
     {
         Assert.Equal(Optimize(Objective.Latency, clients: 8).Text, Optimize(Objective.Latency, clients: 8).Text);
+    }
+
+    [Fact]
+    public void An_interrupt_leaves_the_candidates_so_far_and_no_deployment()
+    {
+        using var scratch = new Scratch();
+        using var interrupt = new CancellationTokenSource();
+        var task = new OptimizationTask(
+            new(scratch.PathOf("Shop.mommie"), Shop.Program),
+            new("open.deploy", Shop.Open),
+            "fast.deploy",
+            Objective.Cpu,
+            new() { Plan = new PlanOptions(), FirstAddress = null },
+            new() { Clients = 4 }
+        )
+        {
+            Prices = Usual,
+        };
+        var progress = new Interrupter("candidate 3", interrupt);
+        var context = new RunContext(new Files(Stream.Null), new Terminal().Variable, progress, interrupt.Token);
+        var (report, _, code) = new Optimizer(context, task, scratch.Root).Run();
+        Assert.Equal((ExitCode.Undecided, null, 3), (code, report!.Text, report.Alternatives.Count));
     }
 
     private static OptimizationReport Optimize(
@@ -131,5 +153,18 @@ public sealed class SearchTests
         var (report, diagnostics, _) = new Optimizer(context, task, scratch.Root).Run();
         Assert.Empty(diagnostics);
         return report!;
+    }
+
+    private sealed class Interrupter(string status, CancellationTokenSource interrupt) : IProgressDisplay
+    {
+        public void Begin(string item) { }
+
+        public void Report(Progress value) { }
+
+        public void Show(string text)
+        {
+            if (text.EndsWith(status, StringComparison.Ordinal))
+                interrupt.Cancel();
+        }
     }
 }

@@ -120,7 +120,7 @@ internal static class BenchCommand
         string? json
     )
     {
-        session.ExpectOutput();
+        session.ExpectReport();
         Files.ExpectWritable(json);
         var rows = new List<BenchRow>();
         renderer.Line(

@@ -73,7 +73,7 @@ internal static class MutateCommand
         shards.AddTo(command, write);
         command.SetAction(parse => session.Run(parse, renderer =>
             {
-                session.ExpectOutput();
+                session.ExpectReport();
                 var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
                 if (parse.GetValue(write) is { } name)
                     return Write(session, source, name);

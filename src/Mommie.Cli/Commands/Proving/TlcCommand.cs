@@ -137,7 +137,7 @@ internal static class TlcCommand
                 var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
                 if (parse.GetValue(export) is { } target)
                     return Export(session, renderer, source, parse.GetRequiredValue(models), target);
-                session.ExpectOutput();
+                session.ExpectReport();
                 TraceOutput.ExpectWritable(parse.GetValue(traces));
                 Files.ExpectWritableDirectory(parse.GetValue(recover) ?? parse.GetValue(states));
                 var options = new TlcOptions

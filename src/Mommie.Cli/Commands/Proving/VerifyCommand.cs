@@ -254,7 +254,7 @@ internal static class VerifyCommand
                 ? named.Select(session.Files.Read).ToList()
                 : DeploymentSearch.Beside(session.Files, source);
 
-        session.ExpectOutput();
+        session.ExpectReport();
         plan?.Check(deployments);
         if (options.Checkpoint.Length > 0)
         {

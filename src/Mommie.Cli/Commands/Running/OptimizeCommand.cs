@@ -69,7 +69,7 @@ internal static class OptimizeCommand
                 $"--output expects a .deploy file, found '{output}'",
                 "Name one, such as -o fast.deploy."
             );
-        session.ExpectOutput();
+        session.ExpectReport();
         Files.ExpectWritable(output);
         using var progress = new ProgressLine(session.Terminal);
         using var scratch = new ScratchDirectory("optimize");
@@ -81,7 +81,8 @@ internal static class OptimizeCommand
             return code;
         }
 
-        session.Files.WriteLike(task.Deployment.Path, output, report.Text);
+        if (report.Text is { } text)
+            session.Files.WriteLike(task.Deployment.Path, output, text);
         renderer.Optimization(report, output);
         return code;
     }

@@ -11,7 +11,7 @@ internal static class OptimizationJson
     internal static void Write(Utf8JsonWriter json, OptimizationReport report, string file)
     {
         json.WriteString("program", report.Program);
-        json.WriteString("output", file);
+        json.WriteString("output", report.Text is null ? null : file);
         json.WriteString("objective", report.Objective.ToString().ToLowerInvariant());
         if (report.Clients is { } clients)
             json.WriteNumber("clients", clients);

@@ -28,7 +28,9 @@ internal static class OptimizationText
             .. TableOf("SIMULATED, PER REQUEST", shown, a => a.Estimated, style),
             .. TableOf("MEASURED, PER REQUEST", measured, a => a.Measured, style),
             PricesOf(report.Prices, report.Mechanisms),
-            $"wrote {file}: proved, optimized for {report.Objective.ToString().ToLowerInvariant()} with {load}{rest}",
+            report.Text is null
+                ? $"interrupted after {Words.Count(all.Count, "candidate")}: {file} was not written{rest}"
+                : $"wrote {file}: proved, optimized for {report.Objective.ToString().ToLowerInvariant()} with {load}{rest}",
         ];
     }
 
@@ -36,6 +38,8 @@ internal static class OptimizationText
 
     private static IEnumerable<string> Decisions(OptimizationReport report, Style style)
     {
+        if (report.Text is null)
+            return [];
         if (report.Decisions.Count == 0)
             return ["no added line makes the deployment cheaper", ""];
         var table = new Table("SECTION", "line", "reason");

@@ -210,7 +210,7 @@ internal sealed class JsonRenderer(TextWriter output) : IRenderer
     public void Optimization(OptimizationReport report, string file) =>
         Write(json =>
         {
-            json.WriteString("verdict", VerdictOf(ExitCode.Ok));
+            json.WriteString("verdict", VerdictOf(report.Code));
             OptimizationJson.Write(json, report, file);
             WriteDiagnostics(json, report.Diagnostics);
         });

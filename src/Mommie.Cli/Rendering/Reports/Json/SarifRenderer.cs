@@ -35,7 +35,7 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     public void Run(RunReport report) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
-    public void Optimization(OptimizationReport report, string file) => Diagnostics(report.Diagnostics, ExitCode.Ok);
+    public void Optimization(OptimizationReport report, string file) => Diagnostics(report.Diagnostics, report.Code);
 
     /// <inheritdoc/>
     public void Gate(GateReport report) =>

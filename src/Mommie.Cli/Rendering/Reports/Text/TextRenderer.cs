@@ -87,7 +87,7 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     /// <inheritdoc/>
     public void Optimization(OptimizationReport report, string file)
     {
-        Diagnostics(report.Diagnostics, ExitCode.Ok);
+        Diagnostics(report.Diagnostics, report.Code);
         foreach (var line in OptimizationText.Lines(report, file, style))
             output.WriteLine(line);
     }
