@@ -264,8 +264,8 @@ type Result =
         Cache: string
         /// by lemma, the scripts of the obligations that hold and are part of no proof yet
         Pending: (Claim * Script) list
-        /// of the whole program, whatever the claims; None if the time for their search ran out
-        Overflows: Hazard list option
+        /// of the whole program, each with the claim whose formula has it, or `NoErrors` for a step; None if their search did not end
+        Overflows: (Claim * Hazard) list option
         /// the ASSUMEs and FAULTS of which no instance was found; no proof uses them
         Doubtful: Premise list
     }

@@ -207,8 +207,8 @@ let private conclude
 
     goal.Claim, verdict, goal.Clock.Elapsed
 
-/// None if the phase is stopped. Proofs list the absence of overflow as a premise all the same.
-let private hazards (problem: Problem) (request: Request) : Hazard list option =
+/// None if the phase is stopped.
+let private hazards (problem: Problem) (request: Request) : (Claim * Hazard) list option =
     use session = new Session(problem)
 
     try
@@ -337,7 +337,7 @@ let private refuse (request: Request) (obstacle: Obstacle) : Result =
         Uses = ""
         Cache = ""
         Pending = []
-        Overflows = Some []
+        Overflows = None
         Doubtful = []
     }
 

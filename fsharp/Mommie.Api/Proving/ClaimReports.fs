@@ -103,6 +103,12 @@ let contradicted (subject: Subject) (first: string) (second: string) (question: 
             |> Convert.diagnostic
     }
 
+/// A claim without a verdict from the prover, or whose proof does not stand.
+let withheld (subject: Subject) (code: string, reason: string, fix: string) : ClaimReport =
+    { bare subject ProofVerdict.Undecided with
+        Obstacle = warning subject code reason |> Diagnostic.withMend fix |> Convert.diagnostic
+    }
+
 let private suggestion (refuted: Claims.Claim list) (suggested: Outcome.Suggestion) : string option =
     match suggested with
     | Outcome.Suggestion.Invariant name when List.contains (Claims.Claim.Invariant name) refuted -> None
@@ -371,8 +377,12 @@ let undecided
             | _ -> [||]
     }
 
-/// A warning for each transition that one of the proofs shows to be disabled forever.
-let impossibleSteps (file: Mommie.Core.Text.Span) (program: Program) (proofs: Outcome.Proof list) : Diagnostic list =
+/// A warning for each transition that one of the proofs shows to be disabled forever, unless it is `expected` to be.
+let impossibleSteps
+    (file: Mommie.Core.Text.Span)
+    (program: Program, expected: string list)
+    (proofs: Outcome.Proof list)
+    : Diagnostic list =
     let impossible =
         proofs |> List.choose _.ImpossibleSteps |> List.concat |> Set.ofList
 
@@ -384,34 +394,11 @@ let impossibleSteps (file: Mommie.Core.Text.Span) (program: Program) (proofs: Ou
             for transition in node.Transitions do
                 let name = $"{node.Role}.{transition.Name}"
 
-                if impossible.Contains name then
+                if impossible.Contains name && not (List.contains name expected) then
                     Diagnostic.warning "MOM3205" transition.Span $"{name} can never fire, at any size"
-                    |> Diagnostic.withMend "Check its trigger: the invariants may hold only because it is disabled."
+                    |> Diagnostic.withMend
+                        $"Check its trigger: the invariants may hold only because it is disabled. If that is intended, add `EXPECT UNFIRED {name};` to the program."
     ]
-
-/// The warning that a Byzantine value reaches arithmetic.
-let hazard (program: Program) (found: Outcome.Hazard) : Diagnostic =
-    let show: Expr -> string = Mommie.Core.Semantics.Show.expr program
-    let operand = show found.Operand
-
-    let failure =
-        match found.Limit with
-        | Outcome.Limit.Overflow -> "can overflow"
-        | Outcome.Limit.RangeSize -> "can have more than a million members"
-
-    let extreme, bound, example =
-        if found.LacksUpperBound then
-            "large", "an upper", $"{operand} <= limit"
-        else
-            "negative", "a lower", $"{operand} >= 0"
-
-    Diagnostic.warning
-        "MOM3206"
-        found.Operation.Span
-        $"`{show found.Operation}` {failure}: a Byzantine node can make `{operand}` arbitrarily {extreme}"
-    |> Diagnostic.withRelated found.Source.Span $"the value comes from this {found.Source.Record}"
-    |> Diagnostic.withMend
-        $"Guard it with {bound} bound, such as `{example}`, or bound the field where {found.Source.Record} is received."
 
 /// The warning for premises of which no instance was found, unless an undecided claim says so already.
 let doubtful (result: Outcome.Result) : Diagnostic list =

@@ -173,16 +173,9 @@ let private untouched (job: Job) (result: Outcome.Result) : LemmaObligation list
 let private impossibleSteps (job: Job) (proofs: Outcome.Proof list) : Diagnostic list =
     proofs
     |> List.filter (fun proof -> proof.ImpossibleSteps.IsSome || not job.Cancel.IsCancellationRequested)
-    |> ClaimReports.impossibleSteps (Load.wholeFile job.Source.Path) job.Typed
-
-let private hazards (job: Job) (result: Outcome.Result) : Diagnostic list =
-    match result.Overflows with
-    | Some found -> List.map (ClaimReports.hazard job.Typed) found
-    | None when job.Cancel.IsCancellationRequested -> []
-    | None ->
-        [
-            Shortfalls.remark (Load.wholeFile job.Source.Path) "the search for overflow (MOM3206)" "Raise --time-limit."
-        ]
+    |> ClaimReports.impossibleSteps
+        (Load.wholeFile job.Source.Path)
+        (job.Typed, StatedGaps.subjects _.IsUnfired job.Written)
 
 /// The last search may refute an INVARIANT that an unfinished proof has relied on.
 let private withoutRefuted (refuted: Claims.Claim list) (result: Outcome.Result) : Outcome.Result =
@@ -201,6 +194,17 @@ let private withoutRefuted (refuted: Claims.Claim list) (result: Outcome.Result)
     { result with
         Verdicts = [ for claim, verdict, time in result.Verdicts -> claim, cleared verdict, time ]
     }
+
+/// The program's own claims that the options leave out, and no run has refuted. The proof of a PROPERTY includes the absence of errors.
+let private unattempted (job: Job) (violated: Claims.Claim list) : string list =
+    let attempted = requested job |> List.map _.Title
+
+    [
+        yield! job.Alone.Properties |> List.map _.Name
+        if job.Typed.Pursued.IsEmpty && not (List.contains Claims.Claim.NoErrors violated) then
+            Claims.NoErrorsName
+    ]
+    |> List.except attempted
 
 let private conclude
     (job: Job)
@@ -253,12 +257,13 @@ let private conclude
     let subject = ClaimReports.subject job.Source job.Typed
 
     let ofProver (claim: Claims.Claim, verdict: Outcome.Verdict, time: TimeSpan) : ClaimReport =
-        match verdict, opinions.TryFind claim with
+        match verdict, Overflows.objection job result claim with
         | Outcome.Verdict.Undecided failure, _ ->
             ClaimReports.undecided job.Options violated (subject claim time) failure
-        | Outcome.Verdict.Proved proof, Some Confirmation.Opinion.Confirms ->
+        | Outcome.Verdict.Proved _, Some objection -> ClaimReports.withheld (subject claim time) objection
+        | Outcome.Verdict.Proved proof, None when opinions.TryFind claim |> Option.exists _.IsConfirms ->
             ClaimReports.proved (subject claim time) proof [ second ]
-        | Outcome.Verdict.Proved proof, _ -> ClaimReports.proved (subject claim time) proof []
+        | Outcome.Verdict.Proved proof, None -> ClaimReports.proved (subject claim time) proof []
 
     let timeOf (claim: Claims.Claim) : TimeSpan =
         result.Verdicts
@@ -290,6 +295,7 @@ let private conclude
     let accepted =
         proofs
         |> List.filter (fun (claim, _) -> not (opinions.TryFind claim |> Option.exists _.IsContradicts))
+        |> List.filter (fun (claim, _) -> (Overflows.objection job result claim).IsNone)
 
     {
         Invariants =
@@ -328,6 +334,7 @@ let private conclude
             else
                 null
         Temporal = propertyNames job.Typed |> List.except job.Typed.Pursued |> Convert.strings
+        Unattempted = unattempted job violated |> Convert.strings
         Solver = $"{solver.Name} {solver.Version}"
         SecondSolver = second
         HasSecondSolver = asked.IsSome
@@ -338,7 +345,7 @@ let private conclude
     },
     impossibleSteps job (List.map snd accepted)
     @ ClaimReports.doubtful result
-    @ hazards job result
+    @ Overflows.warnings job result
     @ unconfirmed job second (reported |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
 
 /// The verdicts and the remarks on them; no verdicts if there is no solver. `known` claims are refuted already.

@@ -104,6 +104,14 @@ type ClaimReport =
         Conjectures: IReadOnlyList<LemmaReport>
     }
 
+    /// Those of `Needs` that exclude runs which the program and its FAULTS allow, such as `finitely many lies`.
+    member claim.Provisos: IReadOnlyList<string> =
+        [|
+            for need in claim.Needs do
+                if need.StartsWith("finitely many ", System.StringComparison.Ordinal) then
+                    need.Split(':')[0]
+        |]
+
 /// What the prover found out about a program.
 type InductionReport =
     {
@@ -125,6 +133,8 @@ type InductionReport =
         Cache: string | null
         /// The program's temporal PROPERTYs that were not asked for.
         Temporal: IReadOnlyList<string>
+        /// The titles of all the program's claims that have no row, `Temporal` included.
+        Unattempted: IReadOnlyList<string>
         /// Name and version.
         Solver: string
         /// The solver that is asked to confirm proofs.

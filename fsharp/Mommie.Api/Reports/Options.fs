@@ -42,6 +42,9 @@ type ProveOptions() =
     /// Whether to look for runs that violate the claims.
     member val Refute: bool = true with get, set
 
+    /// Whether a proof stands although a Byzantine node may be able to cause the overflow that it assumes away.
+    member val AcceptOverflow: bool = false with get, set
+
     /// For the search for all proofs together.
     member val TimeLimit = ProveOptions.DefaultTimeLimit with get, set
 

@@ -42,6 +42,10 @@ let private statedIn (program: Program) : Stated list =
             | _ -> ()
     ]
 
+/// The names in the program's EXPECT lines of one kind.
+let subjects (isOfKind: Expected -> bool) (program: Program) : string list =
+    statedIn program |> List.filter (_.Kind >> isOfKind) |> List.map _.Subject
+
 /// An importer may fix the bug that an imported file expects, so a violation counts as stated only in the program's own file.
 let private statesViolation (report: ModelReport) (stated: Stated) : bool =
     match stated.Kind, report.Violated with

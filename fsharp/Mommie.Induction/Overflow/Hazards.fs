@@ -1,9 +1,10 @@
 /// Finds the arithmetic that a Byzantine value can reach, by following it through variables and honest nodes' statements.
 ///
-/// The result only warns. It takes constants to be non-negative, and any bound that no Byzantine node chose to be moderate.
+/// A hazard leaves a claim undecided. The analysis takes constants to be non-negative, and any bound that no Byzantine node chose to be moderate.
 module internal Mommie.Induction.Hazards
 
 open Mommie.Core.Model.Tree
+open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.Taints
 open Mommie.Induction.TaintScopes
@@ -113,10 +114,10 @@ let private analyseNode (scope: Scope) (node: Node) : unit =
     for transition in node.Transitions do
         save (run (trigger transition (anyState ())) transition.Body)
 
-/// One hazard for each operation, in source order. Raises OperationCanceledException when the problem is stopped.
-let find (session: Sessions.Session) : Hazard list =
+/// One hazard for each claim and operation, in source order. Raises OperationCanceledException when the problem is stopped.
+let find (session: Sessions.Session) : (Claim * Hazard) list =
     let program = session.Problem.System.Program
-    let found = ResizeArray<Hazard>()
+    let found = ResizeArray<Claim * Hazard>()
 
     let scope: Scope =
         {
@@ -140,12 +141,23 @@ let find (session: Sessions.Session) : Hazard list =
 
     if program.Faults |> List.exists _.Kind.IsByzantine then
         saturate ()
-        let reporting = { scope with Report = Some found.Add }
-        program.Nodes |> List.iter (analyseNode reporting)
-        visit reporting (program.Properties |> List.filter _.IsInvariant |> List.map _.Formula)
 
-    let position (hazard: Hazard) : string * int * int * int * int =
+        let reporting (claim: Claim) : Scope =
+            { scope with
+                Report = Some(fun hazard -> found.Add(claim, hazard))
+            }
+
+        program.Nodes |> List.iter (analyseNode (reporting Claim.NoErrors))
+
+        for property in program.Properties do
+            if property.IsInvariant || List.contains property.Name program.Pursued then
+                visit (reporting (Claim.Invariant property.Name)) [ property.Formula ]
+
+    let position (_: Claim, hazard: Hazard) : string * int * int * int * int =
         let span = hazard.Operation.Span
         span.File, span.StartLine, span.StartColumn, span.EndLine, span.EndColumn
 
-    found |> Seq.distinctBy position |> Seq.sortBy position |> List.ofSeq
+    found
+    |> Seq.distinctBy (fun hazard -> fst hazard, position hazard)
+    |> Seq.sortBy position
+    |> List.ofSeq

@@ -1,5 +1,5 @@
 /// The limits on integers that a proof assumes. The prover's integers are mathematical; a program's have 64 bits.
-module internal Mommie.Induction.IntegerLimits
+module Mommie.Induction.IntegerLimits
 
 open System.Collections.Generic
 open Mommie.Core.Syntax.Tree
@@ -9,14 +9,14 @@ open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 
 /// The value of `3` or `-3`.
-let rec literal (e: Expr) : int64 option =
+let rec internal literal (e: Expr) : int64 option =
     match e.Node with
     | IntLiteral value -> Some value
     | Unary(UnaryOp.Negate, operand) -> literal operand |> Option.filter ((<=) 0L) |> Option.map (~-)
     | _ -> None
 
 /// Every expression that a walk visits, and those of the FUNCTIONs that they call.
-let evaluatedBy (program: Program) (walk: Walk.Visitor -> unit) : Expr list =
+let internal evaluatedBy (program: Program) (walk: Walk.Visitor -> unit) : Expr list =
     let found, entered = ResizeArray<Expr>(), HashSet<Function>(HashIdentity.Reference)
 
     let rec visit (e: Expr) : unit =

@@ -18,11 +18,25 @@ public sealed class SkippedQuorumTests : IDisposable
     [InlineData("==", Unpruned, 16, true)]
     [InlineData(">=", Unpruned, 15, true)]
     [InlineData("==", Pruned, 16, false)]
-    public void Keys_warns_if_a_node_may_skip_quorums(string size, string guard, int bidders, bool warns)
+    public void Keys_refuses_a_node_that_may_skip_quorums(string size, string guard, int bidders, bool skips)
     {
         var run = Run("keys", size, guard, bidders, "-o", scratch.PathOf("keys"));
-        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
-        Assert.Equal(warns, (run.Output + run.Error).Contains("MOM6026", StringComparison.Ordinal));
+        Assert.Equal(skips ? ExitCode.Undecided : ExitCode.Ok, run.Code);
+        Assert.Equal(skips, run.Output.Contains("error MOM6026", StringComparison.Ordinal));
+        Assert.Equal(!skips, Directory.Exists(scratch.PathOf("keys")));
+    }
+
+    [Theory]
+    [InlineData("--allow-unproved")]
+    [InlineData("--update")]
+    public void An_override_or_an_update_only_warns(string option)
+    {
+        string[] output = ["-o", scratch.PathOf("keys")];
+        if (option == "--update")
+            Run("keys", "==", Unpruned, 16, [.. output, "--allow-unproved"]);
+        var run = Run("keys", "==", Unpruned, 16, [.. output, option]);
+        Assert.Equal(ExitCode.Ok, run.Code);
+        Assert.Contains("warning MOM6026", run.Output);
     }
 
     [Theory]

@@ -188,6 +188,7 @@ let tests: Test =
             test "only a quorum by weight keeps out an extreme value" {
                 let hazards (quorum: string) : Hazard list =
                     (Attempts.check Attempts.plain (Support.program (counter quorum)) [ NoErrorsName ]).Overflows.Value
+                    |> List.map snd
 
                 Expect.isEmpty (hazards "f + 1 BY stake") "more than the faulty weight"
                 Expect.isNonEmpty (hazards "f BY stake") "the faulty weight"

@@ -42,7 +42,7 @@ let entries: CatalogueEntry list =
             "MOM3205"
             "transition can never fire"
             "The proved lemmas imply that this transition is disabled in every reachable state, at every size. The \
-             invariants may hold for the wrong reason."
+             invariants may hold for the wrong reason, so `prove` is undecided unless `EXPECT UNFIRED` states this."
             "TRANSITION Commit WHEN [R >= 2, ME, NOONE] Vote v WHERE v.yes @@{ @@}   (nobody votes yes)"
             "proving.md"
         entry
@@ -50,6 +50,7 @@ let entries: CatalogueEntry list =
             "Byzantine value reaches arithmetic"
             "Proofs assume that no integer overflows, but a Byzantine node can choose an operand of this operation. \
              Integers have 64 bits and overflow is an evaluation error, so one statement may stop an honest node. \
+             The claims that this would break are undecided. \
              Bound the value in a WHERE or an IF, or require it from a quorum that includes an honest node."
             "WHEN [c C == 1, ME, NOONE] Request q @@{ next <- q.stamp + 1; @@}   (C is BYZANTINE)"
             "proving.md, Overflow"

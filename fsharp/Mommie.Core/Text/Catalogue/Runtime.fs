@@ -129,7 +129,8 @@ let entries: CatalogueEntry list =
             "MOM6026"
             "too many candidate quorums for a guard"
             "A part of the guard does not prune the search for a quorum, and this cluster has more than 10,000 of them. \
-             A node tries that many and skips the rest, so the transition may be enabled and never fire. Move \
+             A node tries that many and skips the rest, so the transition may be enabled and never fire. `keys` \
+             refuses such a cluster unless you pass --allow-unproved. Move \
              conditions on single statements into the pattern's WHERE, or use a guard that prunes."
             "WHEN [q R == 67, ME, NOONE] Vote v {{ n == *ns; }} WHERE isPrime(SUM(ns))"
             "matching.md, Quorums"

@@ -232,6 +232,13 @@ let entries: CatalogueEntry list =
             "a changed guard after which the left side of a LEADSTO is never true"
             "gate.md"
         entry
+            "MOM8140"
+            "no keys for a refuted program"
+            "`keys` gives each MODEL of the program a short search, and this one is refuted. Fix the program. If the MODEL is \
+             meant to show a violation, state that with `EXPECT VIOLATED`. --allow-unproved makes keys anyway."
+            "INVARIANT Few : FORALL s IN S : s.sold <= 1   (a MODEL has two buyers)"
+            "commands.md, keys"
+        entry
             "MOM9001"
             "internal error"
             "This is a bug in the tool; do not treat earlier output as a verdict. Please report the command and its \

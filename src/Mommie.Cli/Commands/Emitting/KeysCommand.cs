@@ -100,6 +100,8 @@ internal static class KeysCommand
                 : Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(directory)))
         );
         var prepared = isHosted ? PrepareHosted(session, request) : request.Prepare(session);
+        // A restore must work in an emergency, whatever has become of the program's MODELs.
+        prepared = restore is null ? KeysRefusal.Apply(session, request, prepared) : prepared;
         List<Diagnostic> warnings = [.. restore?.Warnings() ?? []];
         if (prepared.Plan is { } plan)
         {

@@ -163,7 +163,7 @@ internal static class ProveCommand
         ProveOptions options
     )
     {
-        session.ExpectOutput();
+        session.ExpectReport();
         Files.ExpectWritableDirectory(proofs);
         Files.ExpectWritableDirectory(pages);
 
@@ -174,7 +174,7 @@ internal static class ProveCommand
 
         VerifyReport report;
         using (var progress = new ProgressLine(session.Terminal))
-            report = Verifier.Prove(source, options, progress, session.Terminal.Interrupted);
+            report = ProgramProver.Prove(source, options, progress, session.Terminal.Interrupted);
 
         renderer.Verification(report, verbose: mode.Explains);
         if (proof is not null && report.Induction is { Uses.Length: > 0 } induction)

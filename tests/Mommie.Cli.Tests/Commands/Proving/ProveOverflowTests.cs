@@ -144,20 +144,41 @@ public sealed class ProveOverflowTests
     [Fact]
     public void Only_claims_with_arithmetic_need_the_absence_of_overflow()
     {
-        var report = Prove(Meter);
+        var report = Prove(Meter.Replace("BYZANTINE", "CRASH"));
         Assert.Equal(["no 64-bit integer overflow in any step"], Needs(report["noErrors"]));
         Assert.Empty(Needs(report["invariants"]![0]));
         Assert.Equal(["no 64-bit integer overflow in the invariant"], Needs(report["invariants"]![1]));
     }
 
     [Fact]
-    public void The_text_report_has_the_assumption_and_a_warning_with_a_fix()
+    public void A_lie_that_can_overflow_leaves_the_claims_that_it_would_break_undecided()
     {
         var outcome = Tool.RunWith(Meter, "prove", "-", "--no-infer");
-        Assert.Equal(ExitCode.Ok, outcome.Code);
-        Assert.Matches(@"\nneeds \(no errors\) +no 64-bit integer overflow in any step\n", outcome.Output);
+        Assert.Equal(ExitCode.Undecided, outcome.Code);
+        Assert.EndsWith("\nMeter: undecided; proved: Plain; not proved: Doubled, (no errors)\n", outcome.Output);
         Assert.Matches(@"\(9,\d+,9,\d+\): warning MOM3206: `r.level \+ 5` can overflow", outcome.Output);
         Assert.Contains("an upper bound, such as `r.level <= limit`", outcome.Output);
+    }
+
+    [Fact]
+    public void A_bound_on_the_lie_restores_the_proofs()
+    {
+        var bounded = Meter.Replace("r.level > peak", "r.level > peak && r.level <= 100");
+        var outcome = Tool.RunWith(bounded, "prove", "-", "--no-infer");
+        Assert.Matches(@"\nneeds \(no errors\) +no 64-bit integer overflow in any step\n", outcome.Output);
+        Assert.EndsWith("\nMeter: ok\n", outcome.Output);
+    }
+
+    [Theory]
+    [InlineData("--invariant", "Plain", 0)]
+    [InlineData("--invariant", "Doubled", 3)]
+    [InlineData("--property", "Stays", 3)]
+    public void A_step_that_overflows_can_break_a_property_but_no_invariant(string kind, string name, int code)
+    {
+        var program = Meter + "\nPROPERTY Stays : FORALL h IN H : h.peak > 0 LEADSTO h.peak > 0";
+        var outcome = Tool.RunWith(program, "prove", "-", kind, name, "--no-infer");
+        Assert.Equal((ExitCode)code, outcome.Code);
+        Assert.Equal(code != 0, outcome.Output.Contains($"MOM3206: {name} is undecided"));
     }
 
     [Fact]

@@ -79,7 +79,7 @@ public sealed class ProveTests : IDisposable
         Assert.Contains("\nTruthful rests on ReportsAreTrue\n", outcome.Output);
         Assert.Contains("\nReportsAreTrue : FORALL w IN W", outcome.Output);
         Assert.Matches(@"\nnot attempted +the absence of evaluation errors", outcome.Output);
-        Assert.EndsWith("\nReports: ok\n", outcome.Output);
+        Assert.Matches(@"\nReports: ok for Truthful; not attempted: .*\(no errors\)\n\z", outcome.Output);
     }
 
     [Fact]
@@ -203,8 +203,8 @@ public sealed class ProveTests : IDisposable
             "PROPERTY Hasty : FORALL w IN W : EVENTUALLY w.done"
         );
         var plain = Tool.Run("prove", program);
-        Assert.Equal(ExitCode.Ok, plain.Code);
-        Assert.Contains("temporal properties: Noted, Hasty; select one with `prove --property`", plain.Output);
+        Assert.Equal(ExitCode.Undecided, plain.Code);
+        Assert.Contains("Noted is undecided: it was not attempted, and no MODEL checks it", plain.Output);
 
         var both = Tool.Run("prove", program, "--property", "Noted", "--property", "Hasty", "--format", "json");
         Assert.Equal(ExitCode.Undecided, both.Code);

@@ -32,7 +32,7 @@ internal sealed class InductionText(TextWriter output, Style style, DiagnosticTe
             table.Add(
                 [
                     ClaimFindings.Name(claim),
-                    isProved ? "proved for every size"
+                    isProved ? $"proved for every size{ProofSummary.Provisos(claim)}"
                     : claim.WaitsFor.Count > 0
                         ? $"waiting for {string.Join(", ", claim.WaitsFor.Take(3))}{(claim.WaitsFor.Count > 3 ? ", ..." : "")}"
                     : Words.Of(claim.Verdict),

@@ -30,7 +30,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         if (report.Interrupted)
             diagnostics.Write(Interruption.Warning());
         if (report.ProgramName.Length > 0)
-            output.WriteLine($"{report.ProgramName}: {Coloured(report.Verdict)}");
+            output.WriteLine($"{report.ProgramName}: {Coloured(report.Verdict)}{ProofSummary.Of(report)}");
     }
 
     // Failures come last, so that they stay on the screen.
