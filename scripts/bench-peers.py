@@ -270,6 +270,7 @@ def make_pbft_keys(directory: Path, replicas: int, principals: int) -> Path:
     deployment.write_text(re.sub(r"\bf = 1;", f"f = {(replicas - 1) // 3};", (SERVICES / "pbft2.deploy").read_text()))
     output_of([
         MOMMIE, "keys", SERVICES / "PbftService2.mommie", "--deployment", deployment, "-o", directory / "keys",
+        "--encrypt", "false",
         "--members", f"R={replicas},C={principals}", "--addresses", f"{HOST}:{free_ports(replicas + principals)[0]}",
     ])
     return directory / "keys"

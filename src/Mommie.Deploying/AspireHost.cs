@@ -116,7 +116,7 @@ internal static class AspireHost
         return
         [
             .. words,
-            .. estate.IsHosted ? ["--hosted"] : Array.Empty<string>(),
+            .. estate.IsHosted ? (string[])["--hosted"] : ["--hosted", "false"],
             "--members",
             string.Join(',', members),
             .. times.Count == 0 ? Array.Empty<string>() : ["--timeout", string.Join(',', times)],

@@ -5,7 +5,7 @@ using Mommie.Replication;
 switch (args)
 {
     case ["keys", var directory, var port]:
-        ServiceKeys.Create(directory, ReplicationProtocol.Raft, $"127.0.0.1:{port}");
+        ServiceKeys.CreateUnencrypted(directory, ReplicationProtocol.Raft, $"127.0.0.1:{port}");
         return 0;
     case ["mommie", var directory, var replica]:
         await Driver.ServeAsync(await MommieNode.StartAsync(directory, replica));

@@ -15,7 +15,7 @@ public sealed class BackupTests : IDisposable
     public Task A_service_moves_from_Raft_to_Pbft_with_every_key() => MoveToPbftAsync(mebibytes: 2);
 
     [Fact]
-    public async Task An_ordinary_backup_leaves_the_service_open_and_restoring_it_warns()
+    public async Task An_ordinary_backup_leaves_the_service_open_and_needs_the_operators_word()
     {
         await using var service = LocalService.Create(scratch["old"], ReplicationProtocol.Pbft);
         await service.StartAsync<NewerTestMachine>();
@@ -24,7 +24,9 @@ public sealed class BackupTests : IDisposable
         await Tool.MommieAsync("backup", "--keys", Path.Combine(scratch["old"], "c5"), "-o", scratch["file"]);
         Assert.Equal("1", await client.InvokeAsync(new("count"), Cancel));
 
-        Assert.Contains("MOM6040", await RestoreAsync());
+        Assert.Contains("pass --old-service-lost", await Tool.RefusalAsync(Restore()));
+        Assert.False(Directory.Exists(scratch["new"]));
+        Assert.Contains("warning MOM6040", await RestoreAsync("--old-service-lost"));
         await using var restored = new LocalService(scratch["new"]);
         await restored.StartAsync<NewerTestMachine>();
         await using var moved = restored.Connect();
@@ -69,7 +71,7 @@ public sealed class BackupTests : IDisposable
         );
         Assert.Equal(log, await File.ReadAllBytesAsync(Path.Combine(scratch["disk"], "log"), Cancel));
 
-        await RestoreAsync();
+        await RestoreAsync("--old-service-lost");
         await using var service = new LocalService(scratch["new"]);
         await service.StartAsync<TestMachine>();
         await using var moved = service.Connect();
@@ -120,8 +122,10 @@ public sealed class BackupTests : IDisposable
     private static Task ForEachAsync(List<int> keys, Func<int, Task> call) =>
         Parallel.ForEachAsync(keys, new ParallelOptions { MaxDegreeOfParallelism = 64 }, (key, _) => new(call(key)));
 
-    private Task<string> RestoreAsync() =>
-        Tool.MommieAsync(
+    private Task<string> RestoreAsync(params string[] options) => Tool.MommieAsync([.. Restore(), .. options]);
+
+    private string[] Restore() =>
+        [
             "keys",
             "specs/Services/PbftService.mommie",
             "--deployment",
@@ -133,6 +137,6 @@ public sealed class BackupTests : IDisposable
             "--restore",
             scratch["file"],
             "-o",
-            scratch["new"]
-        );
+            scratch["new"],
+        ];
 }

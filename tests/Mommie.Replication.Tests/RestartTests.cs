@@ -43,6 +43,7 @@ public sealed class RestartTests : IDisposable
             "C=5",
             "--addresses",
             Scratch.FreeAddress(),
+            "--old-service-lost",
             "--restore",
             scratch["file"],
             "-o",

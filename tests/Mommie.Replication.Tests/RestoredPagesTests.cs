@@ -28,7 +28,7 @@ public sealed class RestoredPagesTests(ITestOutputHelper output)
                 "specs/Services/PbftService2.mommie",
                 "--deployment",
                 "specs/Services/pbft2.deploy",
-                "--hosted",
+                "--old-service-lost",
                 "--members",
                 "C=5",
                 "--addresses",

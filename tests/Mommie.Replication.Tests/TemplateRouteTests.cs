@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
@@ -55,6 +56,26 @@ public sealed class TemplateRouteTests
     {
         var refusal = await Assert.ThrowsAsync<BadHttpRequestException>(() => ReadAsync(method, target, body));
         Assert.Equal(StatusCodes.Status400BadRequest, refusal.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1", null, null, true)]
+    [InlineData("::ffff:127.0.0.1", null, null, true)]
+    [InlineData("192.0.2.1", null, null, false)]
+    [InlineData("192.0.2.1", "", "Bearer ", false)]
+    [InlineData("192.0.2.1", "secret", "Bearer secret", true)]
+    [InlineData("192.0.2.1", "secret", "Bearer secre", false)]
+    [InlineData("127.0.0.1", "secret", null, false)]
+    public void A_request_needs_the_token_unless_there_is_none_and_it_is_local(
+        string address,
+        string? token,
+        string? header,
+        bool isAllowed
+    )
+    {
+        var context = new DefaultHttpContext { Connection = { LocalIpAddress = IPAddress.Parse(address) } };
+        context.Request.Headers.Authorization = header;
+        Assert.Equal(isAllowed, Access.Allows(context, token));
     }
 
     private static async Task<KeyValueRequest> ReadAsync(string method, string target, byte[]? body = null)

@@ -41,7 +41,7 @@ internal static class KeyObjects
                 );
             if (!PlanText.TryRead(File.ReadAllBytes(plan), out var made, out var error))
                 throw new InputException("MOM8002", plan, $"invalid plan file: {error}", null);
-            if (!PlanRevisions.IsIntact(made) || HashOfCurrentSettings(made) != estate.Plan.DeploymentHash)
+            if (!PlanRevisions.IsIntact(made) || !HasSettingsOf(made, estate.Plan))
                 throw new InputException(
                     "MOM8002",
                     plan,
@@ -81,9 +81,18 @@ internal static class KeyObjects
                     )
                 );
 
-    // Limits, the backup and the service format come from `keys`, not from the deployment.
-    private static string HashOfCurrentSettings(Plan plan) =>
-        PlanText.HashOf(plan with { Backup = null, ServiceFormat = null, Limits = null, Revision = null });
+    // Limits, the backup, the service format and a service's channels come from `keys`, not from the deployment.
+    private static bool HasSettingsOf(Plan made, Plan proved) =>
+        PlanText.HashOf(
+            made with
+            {
+                Backup = null,
+                ServiceFormat = null,
+                Limits = null,
+                Revision = null,
+                Channels = made.ServiceFormat is not null && proved.Channels.Count == 0 ? [] : made.Channels,
+            }
+        ) == proved.DeploymentHash;
 
     // Only what `mommie keys` or `mommie card` has written, and no times or owners, so that the output is reproducible.
     private static string Packed(string directory)
@@ -95,7 +104,7 @@ internal static class KeyObjects
                 "this directory has no keys for a service's replica",
                 "Name the directory that `mommie keys` or `mommie card` made."
             );
-        string[] files = ["plan.json", "service.json", "host.json", "caller.key"];
+        string[] files = [".gitignore", "plan.json", "service.json", "host.json", "caller.key"];
         string[] folders = ["secret", "public", "standby"];
         var paths = files
             .Select(file => Path.Combine(directory, file))

@@ -201,7 +201,7 @@ internal sealed class Cluster
     private void Deal(ReplicationProtocol protocol)
     {
         var addresses = ServiceProtocol.Replicas(ServiceProtocol.Of(protocol).DefaultPlan()).Select(AddressOf);
-        ServiceKeys.Create(Keys, protocol, [.. addresses], Format);
+        ServiceKeys.Create(Keys, protocol, [.. addresses], Format, isEncrypted: false);
         World.Log("script", $"{protocol} in format {Format}, with {Troubles}");
     }
 }

@@ -210,6 +210,7 @@ internal sealed record HostDirectory(string Location, string Name)
     public Card SaveCard(CardSecrets secrets)
     {
         KeyDirectories.CreateDurably(Path.GetFullPath(PathOf(Cards)));
+        KeyDirectories.HideFromGit(Location);
         Array.ForEach(
             [.. Directory.GetFiles(PathOf(Cards)).OrderByDescending(File.GetLastWriteTimeUtc).Skip(MaxCards - 1)],
             File.Delete

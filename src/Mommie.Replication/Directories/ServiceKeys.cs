@@ -16,6 +16,7 @@ public static class ServiceKeys
     private const string DefaultAddress = "127.0.0.1:7101";
 
     /// <summary>Makes a directory for each replica, and for the credentials c1 to c5. The last is the operator's.</summary>
+    /// <remarks>Every connection of the service uses TLS.</remarks>
     /// <param name="directory">Where they go; it must be missing or empty.</param>
     /// <param name="protocol">The protocol.</param>
     /// <param name="addresses">
@@ -23,14 +24,23 @@ public static class ServiceKeys
     /// </param>
     /// <exception cref="SettingException">An address is invalid, or the directory is in use or cannot be written.</exception>
     public static void Create(string directory, ReplicationProtocol protocol, params IReadOnlyList<string> addresses) =>
-        Create(directory, protocol, addresses, ServiceFormat.Latest);
+        Create(directory, protocol, addresses, ServiceFormat.Latest, isEncrypted: true);
+
+    /// <summary>The same without TLS between replicas. Their traffic is authenticated, but the network can read it.</summary>
+    /// <inheritdoc cref="Create(string, ReplicationProtocol, IReadOnlyList{string})"/>
+    public static void CreateUnencrypted(
+        string directory,
+        ReplicationProtocol protocol,
+        params IReadOnlyList<string> addresses
+    ) => Create(directory, protocol, addresses, ServiceFormat.Latest, isEncrypted: false);
 
     /// <summary>The same in any service format.</summary>
     internal static void Create(
         string directory,
         ReplicationProtocol protocol,
         IReadOnlyList<string> addresses,
-        int format
+        int format,
+        bool isEncrypted
     )
     {
         var plan = ServiceProtocol.Of(protocol).DefaultPlan();
@@ -45,6 +55,7 @@ public static class ServiceKeys
                 {
                     Principals = [.. principals],
                     ServiceFormat = format,
+                    Channels = isEncrypted ? ChannelsOf(plan) : [],
                 },
                 directory,
                 isHosted: true
@@ -62,6 +73,14 @@ public static class ServiceKeys
     /// <exception cref="SettingException">There is none.</exception>
     public static IReadOnlyList<string> ReplicasIn(string directory) =>
         [.. HostDirectory.For(new() { Keys = directory }).Select(host => host.Name)];
+
+    // What `C <-> R : TLS; R <-> R : TLS;` adds to the plan that the tool proves. A test compares the two.
+    private static PlanChannel[] ChannelsOf(Plan plan)
+    {
+        var (clients, replicas) = (ServiceProtocol.Clients(plan), ServiceProtocol.Replicas(plan));
+        var between = new PlanChannel("TLS", replicas, replicas);
+        return [new("TLS", clients, replicas), new("TLS", replicas, clients), between, between];
+    }
 
     private static List<string> Expand(IReadOnlyList<string> addresses, int count)
     {

@@ -42,7 +42,7 @@ internal sealed record Credential(string Name, IReadOnlyList<SigningKey> Keys)
             using var turn = Disk.WaitForLock(Path.Combine(directory, FileName + ".lock"));
             if (Read(directory) is null)
             {
-                ServiceJson.Save(Path.Combine(directory, FileName), new CredentialFile(name, [SigningKey.NewSeed()]));
+                Save(directory, new(name, [SigningKey.NewSeed()]));
             }
         }
 
@@ -53,13 +53,7 @@ internal sealed record Credential(string Name, IReadOnlyList<SigningKey> Keys)
     public static Credential Renew(string directory)
     {
         var file = Read(directory) ?? throw new SettingException($"{directory} holds no credential");
-        ServiceJson.Save(
-            Path.Combine(directory, FileName),
-            file with
-            {
-                Seeds = [.. file.Seeds, SigningKey.NewSeed()],
-            }
-        );
+        Save(directory, file with { Seeds = [.. file.Seeds, SigningKey.NewSeed()] });
         return Load(directory)!;
     }
 
@@ -85,6 +79,12 @@ internal sealed record Credential(string Name, IReadOnlyList<SigningKey> Keys)
     }
 
     public SigningKey? KeyFor(byte[]? publicKey) => Keys.FirstOrDefault(key => key.Matches(publicKey));
+
+    private static void Save(string directory, CredentialFile file)
+    {
+        KeyDirectories.HideFromGit(directory);
+        ServiceJson.Save(Path.Combine(directory, FileName), file);
+    }
 
     private static CredentialFile? Read(string directory) =>
         ServiceJson.Load<CredentialFile>(Path.Combine(directory, FileName))

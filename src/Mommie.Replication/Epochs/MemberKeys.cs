@@ -54,6 +54,7 @@ internal sealed class MemberKeys
 
         var secrets = MemberSecrets.Create();
         KeyDirectories.CreateDurably(Path.GetFullPath(directory));
+        KeyDirectories.HideFromGit(directory);
         ServiceJson.Save(Path.Combine(directory, FileName), secrets);
         return new(secrets);
     }

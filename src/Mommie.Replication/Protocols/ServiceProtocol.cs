@@ -39,7 +39,9 @@ internal abstract class ServiceProtocol
     public virtual NodeCall? Read => null;
 
     /// <summary>Whether a plan is for one of the service programs.</summary>
-    public static bool Runs(Plan plan) => All.Any(protocol => protocol.Program.Hash == plan.ProgramHash);
+    public static bool Runs(Plan plan) => Runs(plan.ProgramHash);
+
+    public static bool Runs(string programHash) => All.Any(protocol => protocol.Program.Hash == programHash);
 
     /// <summary>The version that new services use.</summary>
     public static ServiceProtocol Of(ReplicationProtocol protocol) =>

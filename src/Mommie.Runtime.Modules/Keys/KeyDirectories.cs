@@ -176,6 +176,7 @@ public static class KeyDirectories
         {
             var own = Path.Combine(directory, principal);
             WriteFile(Path.Combine(own, KeyFiles.Plan), text, false);
+            HideFromGit(own);
             WriteFile(Path.Combine(own, KeyFiles.Secrets, WatermarkFiles.KeyName), WatermarkFiles.NewKey(), true);
             foreach (var (key, material) in keys.Held(principal))
             {
@@ -193,6 +194,15 @@ public static class KeyDirectories
         }
 
         return named;
+    }
+
+    /// <summary>Keeps <c>git add</c> from taking a principal's secrets and data. It must precede the first secret.</summary>
+    internal static void HideFromGit(string directory)
+    {
+        if (Path.Combine(directory, ".gitignore") is var path && !File.Exists(path))
+        {
+            File.WriteAllText(path, "# This directory holds secret keys.\n*\n");
+        }
     }
 
     /// <summary>Writes and syncs a new file.</summary>

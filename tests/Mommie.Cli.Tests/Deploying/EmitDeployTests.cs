@@ -99,6 +99,7 @@ public sealed class EmitDeployTests
         );
         Assert.Equal("None", objects.OfType<V1Service>().Single().Spec.ClusterIP);
 
+        Assert.Equal("/keys.yaml\n", File.ReadAllText(made.PathOf(".gitignore")));
         var held = Load(made.PathOf("keys.yaml"));
         var own = held.OfType<V1Secret>().Single(s => s.Metadata.Name == "echo-s3").StringData;
         var files = Directory.GetFiles(Path.Combine(keys, "s3", "secret"));

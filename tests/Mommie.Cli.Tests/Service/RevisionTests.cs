@@ -81,7 +81,7 @@ public sealed class RevisionTests
             Repository.PathOf("specs", "Services", file),
             Repository.PathOf("specs", "Services", deploy)
         );
-        await using var cluster = new NodeCluster(program, NodeCluster.Prove(program, deployment));
+        await using var cluster = new NodeCluster(program, NodeCluster.Prove(program, deployment, "--hosted", "false"));
         var replicas = cluster.Plan.Principals.Where(p => p.Role == "Replica").Select(p => p.Name).ToList();
         foreach (var node in replicas.Append("c1"))
             await cluster.StartAsync(node);

@@ -45,6 +45,7 @@ public sealed class DirectoryTests : IDisposable
         Assert.Equal(["c", "d", "r1", "r2", "r3"], Under(Keys, "*").Order(StringComparer.Ordinal));
         Assert.Equal(
             [
+                ".gitignore",
                 "plan.json",
                 "public/authority.crt",
                 "public/channel.crt",
@@ -58,7 +59,7 @@ public sealed class DirectoryTests : IDisposable
             ],
             Files("c")
         );
-        var onlooker = Files("d");
+        var onlooker = Files("d")[1..];
         Assert.Equal(["plan.json", "public/ECDSA-P256.c.pem", "public/ED25519.c.pem"], onlooker[..3]);
         Assert.StartsWith("secret/GROUP-HMAC-SHA256.", Assert.Single(onlooker[3..^1]));
         Assert.Equal("secret/watermark.key", onlooker[^1]);

@@ -189,7 +189,7 @@ public sealed class ReconfigureTests : IDisposable
             "specs/Services/RaftService.mommie",
             "--deployment",
             "specs/Services/raft.deploy",
-            "--encrypt",
+            "--old-service-lost",
             "--members",
             "C=3",
             "--restore",

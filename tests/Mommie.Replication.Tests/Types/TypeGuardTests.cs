@@ -161,7 +161,7 @@ public sealed class TypeGuardTests : IDisposable
             "specs/Services/RaftService2.mommie",
             "--deployment",
             "specs/Services/raft2.deploy",
-            "--hosted",
+            "--old-service-lost",
             "--members",
             "C=5",
             "--addresses",

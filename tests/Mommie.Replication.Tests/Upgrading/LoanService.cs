@@ -15,7 +15,7 @@ internal sealed class LoanService : IDisposable
 
     public LoanService(int format)
     {
-        ServiceKeys.Create(Keys, ReplicationProtocol.Raft, [Scratch.FreeAddress()], format);
+        ServiceKeys.Create(Keys, ReplicationProtocol.Raft, [Scratch.FreeAddress()], format, isEncrypted: true);
         remote = scratch.CopyOf(Path.Combine(Keys, "c5"));
     }
 

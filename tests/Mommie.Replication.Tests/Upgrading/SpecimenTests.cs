@@ -45,7 +45,7 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IClassFix
             "specs/Services/RaftService2.mommie",
             "--deployment",
             "specs/Services/raft2.deploy",
-            "--hosted",
+            "--old-service-lost",
             "--addresses",
             Scratch.FreeAddress(),
             "--restore",

@@ -170,8 +170,21 @@ internal static class EmitDeployCommand
     private static void Write(Session session, IRenderer renderer, string path, TargetFile file)
     {
         if (file.IsSecret)
+        {
+            HideFromGit(session, path);
             Files.Protect(path);
+        }
+
         renderer.Line(session.Files.Write(path, file.Text) ? $"wrote {path}" : $"unchanged {path}");
+    }
+
+    // The other files of the directory are meant to be committed, and the user may have rules of their own there.
+    private static void HideFromGit(Session session, string path)
+    {
+        var (list, rule) = (Path.Combine(Path.GetDirectoryName(path)!, ".gitignore"), $"/{Path.GetFileName(path)}");
+        var rules = File.Exists(list) ? session.Files.Read(list).Text.TrimEnd().Split('\n') : [];
+        if (!rules.Any(line => line.TrimEnd() == rule))
+            session.Files.Write(list, string.Join('\n', [.. rules, rule, ""]));
     }
 
     private static Option<string?> Text(string name, string description, string help) =>

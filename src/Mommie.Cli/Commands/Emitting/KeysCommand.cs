@@ -29,14 +29,19 @@ internal static class KeysCommand
         {
             Description = "Change timeouts, batching, addresses and limits in DIR, keeping its keys and data",
         };
-        var encrypt = new Option<bool>("--encrypt")
-        {
-            Description = "Use TLS between the nodes of a service program, without editing its deployment",
-        };
-        var hosted = new Option<bool>("--hosted")
+        var encrypt = new Option<bool?>("--encrypt")
         {
             Description =
-                "For a service on Mommie.Replication: put only a credential, and no node keys, in each caller's directory",
+                "Use TLS between the nodes of a service program (the default); `--encrypt false` turns it off",
+        };
+        var hosted = new Option<bool?>("--hosted")
+        {
+            Description =
+                "Give a service's callers only a credential (the default); `--hosted false` gives them node keys, for `mommie node`",
+        };
+        var isOldLost = new Option<bool>(KeysRestore.Confirmation)
+        {
+            Description = "Confirm that the service which wrote a backup that is not final will never run again",
         };
         var restore = KeysRestore.Option();
         var command = new Command("keys", "Prove a deployment and generate each principal's plan and keys")
@@ -45,6 +50,7 @@ internal static class KeysCommand
             output,
             update,
             restore,
+            isOldLost,
             encrypt,
             hosted,
             limits.Option,
@@ -54,6 +60,8 @@ internal static class KeysCommand
         {
             if (result.GetResult(update) is { Implicit: false } && result.GetResult(restore) is not null)
                 result.AddError("--restore makes new keys, so it cannot be combined with --update");
+            else if (result.GetResult(isOldLost) is { Implicit: false } && result.GetResult(restore) is null)
+                result.AddError($"{KeysRestore.Confirmation} needs --restore");
             else if (result.GetResult(update) is { Implicit: false } && result.GetResult(hosted) is { Implicit: false })
                 result.AddError(
                     "--hosted applies only to new keys, so it cannot be combined with --update; for a running service, use `mommie reconfigure`"
@@ -68,17 +76,16 @@ internal static class KeysCommand
                     limits.Read(parse),
                     parse.GetRequiredValue(output)
                 );
-                request = parse.GetValue(encrypt) ? Encrypted(request) : request;
                 var keepsAddresses = parse.GetResult(options.Addresses) is not { Implicit: false };
-                return parse.GetValue(update)
-                    ? KeysUpdate.Run(session, renderer, request, keepsAddresses)
-                    : Write(
-                        session,
-                        renderer,
-                        request,
-                        KeysRestore.Read(parse.GetValue(restore)),
-                        parse.GetValue(hosted)
-                    );
+                if (parse.GetValue(update))
+                    return KeysUpdate.Run(session, renderer, request, keepsAddresses, parse.GetValue(encrypt));
+                return Write(
+                    session,
+                    renderer,
+                    parse.GetValue(encrypt) ?? request.IsForService ? request.Encrypted() : request,
+                    KeysRestore.Read(parse.GetValue(restore), parse.GetValue(isOldLost)),
+                    parse.GetValue(hosted) ?? request.IsForService
+                );
             }));
         return command;
     }
@@ -153,31 +160,18 @@ internal static class KeysCommand
         var (message, fix) =
             Dealer.HasTooFewClients(plan)
                 ? (
-                    $"with {Words.Count(clients, "client")} for {replicas} replicas, a service on Mommie.Replication starts in service format 2, which can lose data, has no sessions, and cannot be reconfigured",
-                    $"For such a service, pass --hosted --members C={DefaultClients(plan)}."
+                    $"with {Words.Count(clients, "client")} for {replicas} replicas, a service on Mommie.Replication would start in service format 2, which can lose data, has no sessions, and cannot be reconfigured",
+                    $"For such a service, pass --members C={DefaultClients(plan)}{(isHosted ? "" : ", and leave out `--hosted false`")}."
                 )
             : isHosted || plan.ServiceFormat is null ? default
             : (
                 "the clients' directories contain the keys with which replica hosts submit calls, so a caller can impersonate a host",
-                "Pass --hosted, unless you will run those clients with `mommie node`."
+                "Leave out `--hosted false`, unless you will run those clients with `mommie node`."
             );
-        return message is null
-            ? []
+        return message is null ? []
+            : isHosted ? throw new InputException("MOM6043", directory, message, fix)
             : [Diagnostic.Create("MOM6043", Severity.Warning, SourceSpan.WholeFile(directory), message, fix)];
     }
-
-    private static KeysRequest Encrypted(KeysRequest request) =>
-        ServiceProtocol.All.Any(protocol => protocol.Program.Name == DeploymentText.ProgramOf(request.Deployment.Text))
-            ? request with
-            {
-                Deployment = new(request.Deployment.Path, DeploymentText.Encrypted(request.Deployment.Text)),
-            }
-            : throw new InputException(
-                "MOM8001",
-                request.Deployment.Path,
-                "--encrypt works only with the built-in service programs of Mommie.Replication",
-                "Add a [Channels] section with TLS."
-            );
 
     private static InputException Refused(string directory, string why) =>
         new(

@@ -59,7 +59,7 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 $"keys {Lan} -o keys",
                 new("Key directory", "--output --update --limit"),
                 Deployment(),
-                new("Replicated services", "--hosted --encrypt --restore")
+                new("Replicated services", "--hosted --encrypt --restore --old-service-lost")
             ),
             "emit-deploy" => new(
                 $"emit-deploy {Lan} --target systemd -o units",

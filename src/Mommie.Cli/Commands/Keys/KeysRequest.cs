@@ -1,6 +1,8 @@
 using Mommie.Api;
 using Mommie.Cli.Rendering;
 using Mommie.Cluster;
+using Mommie.Replication.Protocols;
+using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
@@ -18,6 +20,27 @@ internal sealed record KeysRequest(
     string Directory
 )
 {
+    /// <summary>Whether the program is one that Mommie.Replication runs, unedited.</summary>
+    internal bool IsForService =>
+        HasServiceName && Planner.ProgramHash(Program) is { } hash && ServiceProtocol.Runs(hash);
+
+    private bool HasServiceName =>
+        ServiceProtocol.All.Any(protocol => protocol.Program.Name == DeploymentText.ProgramOf(Deployment.Text));
+
+    /// <summary>The same request with TLS on every connection.</summary>
+    internal KeysRequest Encrypted() =>
+        HasServiceName
+            ? this with
+            {
+                Deployment = new(Deployment.Path, DeploymentText.Encrypted(Deployment.Text)),
+            }
+            : throw new InputException(
+                "MOM8001",
+                Deployment.Path,
+                "--encrypt works only with the built-in service programs of Mommie.Replication",
+                "Add a [Channels] section with TLS."
+            );
+
     /// <summary>Proves the deployment and resolves it to a plan.</summary>
     internal Prepared Prepare(Session session)
     {

@@ -14,6 +14,9 @@ namespace Mommie.Cli.Commands;
 /// <summary><c>mommie keys --restore FILE</c>: a new epoch whose application starts from a backup.</summary>
 internal sealed record KeysRestore(string File, string Hash, BackupHeader Header, TypeDescription? Types)
 {
+    /// <summary>The option by which the operator says that the old service is lost.</summary>
+    internal const string Confirmation = "--old-service-lost";
+
     /// <summary>The option.</summary>
     internal static Option<string?> Option() =>
         new("--restore")
@@ -23,13 +26,23 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         };
 
     /// <summary>Reads and verifies a backup; null without one.</summary>
-    internal static KeysRestore? Read(string? file)
+    /// <remarks>Only a final backup proves that the old service has ended. Two live ones would issue the same fencing tokens.</remarks>
+    internal static KeysRestore? Read(string? file, bool isOldServiceLost) =>
+        file is null ? null
+        : Load(file) is var restore && (restore.Header.IsFinal || isOldServiceLost) ? restore
+        : throw new InputException(
+            "MOM6040",
+            file,
+            $"this backup was taken without --final, so a service from it would lack any writes after position {restore.Header.Position}, and repeat their ids and fencing tokens",
+            $"If the old service still runs, restore from `mommie backup --final`. If it is lost for good, pass {Confirmation}."
+        );
+
+    private static KeysRestore Load(string file)
     {
         try
         {
-            return file is not null && BackupFile.Read(file) is var backup
-                ? new(file, backup.Hash, backup.Header, TypeFile.Beside(file).Read())
-                : null;
+            var backup = BackupFile.Read(file);
+            return new(file, backup.Hash, backup.Header, TypeFile.Beside(file).Read());
         }
         catch (Exception e)
             when (e
@@ -42,7 +55,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         {
             throw new InputException(
                 "MOM8002",
-                file!,
+                file,
                 $"the backup cannot be read: {e.Message}",
                 "Name a complete file from `mommie backup`."
             );
@@ -108,7 +121,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
                     Severity.Warning,
                     SourceSpan.WholeFile(File),
                     $"this backup was taken without --final, so any writes after its position {Header.Position} are lost",
-                    "If the old service still runs, restore from `mommie backup --final` instead."
+                    "Advance every counter from which the service issues ids or fencing tokens, before you let callers in."
                 ),
             ];
 }

@@ -17,7 +17,14 @@ internal static class KeysUpdate
     /// <param name="renderer">Reports the changes.</param>
     /// <param name="request">The command line.</param>
     /// <param name="keepsAddresses">Whether principals without an address in the deployment keep the one they have.</param>
-    internal static ExitCode Run(Session session, IRenderer renderer, KeysRequest request, bool keepsAddresses)
+    /// <param name="encrypts">The value of <c>--encrypt</c>; null keeps what the keys have.</param>
+    internal static ExitCode Run(
+        Session session,
+        IRenderer renderer,
+        KeysRequest request,
+        bool keepsAddresses,
+        bool? encrypts
+    )
     {
         AssemblyContext.LoadMechanisms(request.Options.Mechanisms);
         var files = ReadPlans(request.Directory);
@@ -25,7 +32,12 @@ internal static class KeysUpdate
         if (keepsAddresses)
             request = request with { Options = request.Options with { FirstAddress = null } };
         // Logs depend on what a pattern over several types matches, so the revision is proved with the meaning that the keys have.
-        var prepared = Prepare(session, latest.Views ? request : request.WithCompanions(), latest);
+        request = latest.Views ? request : request.WithCompanions();
+        var prepared = Prepare(session, encrypts is true ? request.Encrypted() : request, latest);
+
+        // A service's keys may have channels that its deployment does not declare.
+        if (encrypts is null && prepared.Plan?.Channels.Count < latest.Channels.Count && request.IsForService)
+            prepared = Prepare(session, request.Encrypted(), latest);
         if (prepared.Plan is { } plan)
         {
             var proposed = plan with

@@ -21,6 +21,12 @@ if (config["monitor"] is { } monitor)
         .AddSingleton(Sdk.CreateMeterProviderBuilder().AddMeter("Mommie.*").AddPrometheusExporter().Build());
 var app = builder.Build();
 var client = app.Services.GetRequiredService<ReplicatedClient<Command, Answer>>();
+app.Use(
+    (context, next) =>
+        Access.Allows(context, config["token"])
+            ? next(context)
+            : Results.Problem(Access.Refusal, statusCode: StatusCodes.Status401Unauthorized).ExecuteAsync(context)
+);
 app.MapMethods("/{**key}", ["GET", "PUT"], ServeAsync);
 app.Run();
 

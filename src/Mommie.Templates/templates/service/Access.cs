@@ -1,0 +1,24 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
+using Microsoft.AspNetCore.Http;
+
+namespace Service1;
+
+// Who may use the routes. Replace it with ASP.NET Core's authentication if callers need identities of their own.
+public static class Access
+{
+    public const string Refusal = "send the header 'Authorization: Bearer TOKEN', with the host's setting 'token'";
+
+    // Without a token, only requests to a loopback address or a Unix socket are served.
+    public static bool Allows(HttpContext context, string? token) =>
+        string.IsNullOrEmpty(token)
+            ? context.Connection.LocalIpAddress is not { } address || IPAddress.IsLoopback(address)
+            : CryptographicOperations.FixedTimeEquals(
+                Hash($"{context.Request.Headers.Authorization}"),
+                Hash($"Bearer {token}")
+            );
+
+    // Hashes have one length, so a comparison's time does not reveal the token's.
+    private static byte[] Hash(string text) => SHA256.HashData(Encoding.UTF8.GetBytes(text));
+}
