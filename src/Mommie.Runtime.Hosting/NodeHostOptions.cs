@@ -25,8 +25,8 @@ public sealed record NodeHostOptions
     /// <summary>Whether a deployment that is not proved may run; its log and reports say so.</summary>
     public bool AllowUnproved { get; init; }
 
-    /// <summary>Whether the node can start again.</summary>
-    public LogMode LogMode { get; init; }
+    /// <summary>Whether the node can start again; by default it can.</summary>
+    public LogMode LogMode { get; init; } = LogMode.Group;
 
     /// <summary>
     /// The file into which the node writes all its steps, for <c>mommie replay</c>; null for none. Each start writes it anew: a node

@@ -106,12 +106,12 @@ public sealed class KnowledgeTests
         );
 
     [Fact]
-    public void One_match_is_enough_unless_all_citations_are_required()
+    public void Every_match_must_be_cited_unless_one_is_declared_sufficient()
     {
         Statement[] entries = [EntryOf(Clerk.S2, Ink), EntryOf(Clerk.S3, Ink)];
-        Count(pool => pool[..^1], Assertions.On(), entries);
+        Count(pool => pool[..^1], Assertions.On().WithSufficientCitations(), entries);
         Count(pool => pool, Assertions.On().WithAllCitations(), entries);
-        var found = OnlyDifference(() => Count(pool => pool[..^1], Assertions.On().WithAllCitations(), entries));
+        var found = OnlyDifference(() => Count(pool => pool[..^1], Assertions.On(), entries));
         Assert.Equal($"{entries[0]}\n{entries[1]} (missing)", found.Expected);
         Assert.Equal(LineOf("FORALL x IN chosen"), found.Line);
     }

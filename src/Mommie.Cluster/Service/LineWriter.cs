@@ -7,10 +7,10 @@ namespace Mommie.Cluster.Service;
 /// <summary>Writes lines in the background: a reader that is slow, or gone, keeps no node waiting.</summary>
 internal sealed class LineWriter : IAsyncDisposable
 {
-    private const int Most = 2 * OutputFeed.Capacity;
+    private const int Most = 20_000;
     private const int BatchLength = 16_384;
 
-    private readonly Channel<(string Text, Action? Written)> lines = Channel.CreateBounded<(string, Action?)>(Most);
+    private readonly Channel<(string Text, Action? Written)> lines = Channel.CreateUnbounded<(string, Action?)>();
     private readonly Func<string, ValueTask> write;
     private readonly CancellationToken over;
     private readonly Task writing;
@@ -28,9 +28,10 @@ internal sealed class LineWriter : IAsyncDisposable
     /// <summary>Takes a line. Where too many wait, it is lost, and the reader will be told.</summary>
     /// <param name="line">The line.</param>
     /// <param name="written">Called once it is flushed.</param>
-    internal void Say(string line, Action? written = null)
+    /// <param name="unread">OUTPUTs that no caller has had. They do not count, so only a caller that lags behind another loses one.</param>
+    internal void Say(string line, Action? written = null, int unread = 0)
     {
-        if (!lines.Writer.TryWrite((line, written)))
+        if (lines.Reader.Count - unread >= Most || !lines.Writer.TryWrite((line, written)))
             Interlocked.Increment(ref lost);
     }
 

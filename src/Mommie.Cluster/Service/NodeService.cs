@@ -66,7 +66,7 @@ internal sealed class NodeService(ServiceEnvironment environment, ServiceOptions
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancel);
         using var socket = options.Socket is { } path ? new CallSocket(path) : null;
-        var feed = options.Shell || socket is not null ? new OutputFeed(node, logger) : null;
+        var feed = options.Shell || socket is not null ? new OutputFeed(node) : null;
         await node.StartAsync().WaitAsync(over.Token);
         // After the first turn the feed holds the OUTPUTs of earlier starts.
         await node.BacklogAsync().WaitAsync(over.Token);

@@ -74,10 +74,11 @@ internal sealed class NodeShell : IAsyncDisposable
     /// <summary>Shows the caller an OUTPUT.</summary>
     /// <param name="output">The OUTPUT.</param>
     /// <param name="mayBeForeign">Whether it may answer another caller: an <c>expect</c> that it does not fit skips it.</param>
+    /// <param name="unread">How many OUTPUTs the feed keeps.</param>
     /// <param name="written">Called once it is written.</param>
-    internal void Show(OutputMessage output, bool mayBeForeign, Action written)
+    internal void Show(OutputMessage output, bool mayBeForeign, int unread, Action written)
     {
-        answers.Say($"{node.Self} {Player.Text(output)}", written);
+        answers.Say($"{node.Self} {Player.Text(output)}", written, unread);
         outputs.Writer.TryWrite(new(output, mayBeForeign));
     }
 

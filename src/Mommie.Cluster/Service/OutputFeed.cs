@@ -1,8 +1,6 @@
-using Microsoft.Extensions.Logging;
 using Mommie.Cluster.Processes;
 using Mommie.Runtime;
 using Mommie.Runtime.Hosting;
-using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Cluster.Service;
@@ -13,20 +11,15 @@ namespace Mommie.Cluster.Service;
 /// </summary>
 internal sealed class OutputFeed
 {
-    /// <summary>How many OUTPUTs are kept.</summary>
-    internal const int Capacity = 10_000;
-
     private readonly Lock gate = new();
     private readonly Queue<Kept> kept = new();
     private readonly List<NodeShell> callers = [];
     private readonly NodeHost node;
-    private readonly ILogger logger;
-    private bool isOverflowing;
 
     /// <summary>Listens to a node that has not started yet.</summary>
-    internal OutputFeed(NodeHost node, ILogger logger)
+    internal OutputFeed(NodeHost node)
     {
-        (this.node, this.logger) = (node, logger);
+        this.node = node;
         node.AwaitConfirmation();
         node.Output += Take;
     }
@@ -38,7 +31,7 @@ internal sealed class OutputFeed
         {
             callers.Add(caller);
             foreach (var output in kept.Where(o => !o.IsWritten))
-                caller.Show(output.Message, mayBeForeign: true, () => Release(output));
+                caller.Show(output.Message, mayBeForeign: true, kept.Count, () => Release(output));
         }
     }
 
@@ -56,12 +49,9 @@ internal sealed class OutputFeed
         {
             kept.Enqueue(output);
             foreach (var caller in callers)
-                caller.Show(output.Message, callers.Exists(c => c != caller && c.HasCalled), () => Release(output));
-            if (kept.Count > Capacity && !isOverflowing)
-                ServiceLog.OutputsDropped(logger, node.Self, Capacity);
-            isOverflowing = kept.Count > Capacity;
-            if (isOverflowing)
-                Release(kept.Peek());
+                caller.Show(output.Message, callers.Exists(c => c != caller && c.HasCalled), kept.Count, () =>
+                    Release(output)
+                );
         }
     }
 

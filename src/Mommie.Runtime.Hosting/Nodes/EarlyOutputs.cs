@@ -1,5 +1,4 @@
 using Mommie.Runtime.Hosting.Loops;
-using Mommie.Runtime.Hosting.Observing;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Nodes;
@@ -10,9 +9,6 @@ namespace Mommie.Runtime.Hosting.Nodes;
 /// </summary>
 internal sealed class EarlyOutputs
 {
-    /// <summary>How many OUTPUTs are kept.</summary>
-    internal const int Capacity = 10_000;
-
     private readonly Lock gate = new();
     private readonly Node node;
     private readonly EventLoop loop;
@@ -76,26 +72,9 @@ internal sealed class EarlyOutputs
         }
 
         kept.Enqueue(output);
-        if (!node.AwaitsConfirmation)
-        {
-            kept.Dequeue();
-        }
-        else if (kept.Count == Capacity + 1)
-        {
-            BetweenTurns(Overflow);
-        }
     }
 
-    // Probably nobody will ever subscribe. From here on the latest OUTPUTs are kept in memory only, which costs the log nothing.
-    private void Overflow()
-    {
-        if (kept is not null)
-        {
-            ConfirmKept();
-            kept = new(kept.TakeLast(Capacity));
-        }
-    }
-
+    // Between two turns, every OUTPUT that the node has passed on without counting it as delivered is in the queue.
     private void Release()
     {
         if (kept is null || handlers is null)
@@ -103,30 +82,19 @@ internal sealed class EarlyOutputs
             return;
         }
 
-        if (!node.AwaitsConfirmation)
-        {
-            ServiceLog.OutputsDropped(node.Setup.Logger, node.Me, Capacity);
-        }
-
         foreach (var output in kept)
         {
             handlers?.Invoke(output);
         }
 
-        ConfirmKept();
-        kept = null;
-    }
-
-    // Between two turns, every OUTPUT that the node has passed on without counting it as delivered is in the queue.
-    private void ConfirmKept()
-    {
-        var unconfirmed = node.AwaitsConfirmation ? kept!.Count : 0;
         node.AwaitsConfirmation = false;
 
         // Confirming gives the node a turn, and it may not have started.
-        if (unconfirmed > 0)
+        if (kept.Count > 0)
         {
-            node.Confirm(unconfirmed);
+            node.Confirm(kept.Count);
         }
+
+        kept = null;
     }
 }

@@ -16,8 +16,12 @@ namespace Mommie.Runtime.Hosting.Nodes;
 // The application's side: calls go in, and OUTPUTs come out.
 internal sealed partial class Node
 {
+    /// <summary>While more OUTPUTs than this await confirmation, calls wait. Peers and timers can still cause further ones.</summary>
+    public const int MaxUnconfirmed = 10_000;
+
     private readonly List<NodeCall> outputs = [];
     private long emitted;
+    private long unconfirmed;
 
     /// <summary>Takes what the node notifies its application of, on the loop.</summary>
     public Action<NodeCall>? Output { get; set; }
@@ -98,10 +102,11 @@ internal sealed partial class Node
     /// <summary>So many further OUTPUTs have reached a caller, and are not repeated after a restart.</summary>
     public void Confirm(int count)
     {
-        if (durable is not null && !ended.Task.IsCompleted)
+        unconfirmed -= count;
+        if (!ended.Task.IsCompleted)
         {
-            durable.Told(count);
-            durable.NoteTold();
+            durable?.Told(count);
+            durable?.NoteTold();
             loop.Ready(this);
         }
     }
@@ -131,6 +136,11 @@ internal sealed partial class Node
         Counters.Outputs += outputs.Count;
         foreach (var output in outputs)
         {
+            if (AwaitsConfirmation && ++unconfirmed == MaxUnconfirmed + 1)
+            {
+                ServiceLog.OutputsUnread(setup.Logger, Me, MaxUnconfirmed);
+            }
+
             setup.Extension?.Emitted(output);
             Output?.Invoke(output);
         }
@@ -140,7 +150,7 @@ internal sealed partial class Node
 
     private void FreeSlots()
     {
-        if (Slots is { AreOccupied: true } && !courier.Backpressure.BlocksCalls())
+        if (Slots is { AreOccupied: true } && unconfirmed <= MaxUnconfirmed && !courier.Backpressure.BlocksCalls())
         {
             Slots.FreeAllBut(core.WaitingCalls);
         }

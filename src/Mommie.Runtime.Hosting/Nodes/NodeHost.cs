@@ -47,7 +47,7 @@ public sealed class NodeHost : IAsyncDisposable
     }
 
     /// <summary>Notifications of the application, on the thread of the event loop: a handler must return soon.</summary>
-    /// <remarks>The first handler also gets the OUTPUTs that were emitted before it was added, up to the last 10,000.</remarks>
+    /// <remarks>The first handler also gets the OUTPUTs that were emitted before it was added. While over 10,000 await it, calls wait.</remarks>
     public event Action<NodeCall>? Output
     {
         add => outputs.Subscribe(value);

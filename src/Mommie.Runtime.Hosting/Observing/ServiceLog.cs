@@ -25,8 +25,8 @@ internal static partial class ServiceLog
     [LoggerMessage(53, LogLevel.Warning, "{Node} cannot accept a connection on its call socket: {Reason}")]
     public static partial void CallerRefused(ILogger logger, Principal node, string reason);
 
-    [LoggerMessage(54, LogLevel.Warning, "{Node} holds {Count} OUTPUTs that no caller has read, and drops the oldest")]
-    public static partial void OutputsDropped(ILogger logger, Principal node, int count);
+    [LoggerMessage(54, LogLevel.Warning, "{Node} holds over {Count} unread OUTPUTs, so calls wait until they are read")]
+    public static partial void OutputsUnread(ILogger logger, Principal node, int count);
 
     [LoggerMessage(59, LogLevel.Information, "{Node}: {Summary}")]
     public static partial void Growth(ILogger logger, Principal node, string summary);

@@ -12,8 +12,8 @@ public sealed class AssertionOptions
     /// <summary>
     /// Whether a difference is thrown, so that nothing the body did happens. Otherwise it is logged, and the service goes on.
     /// </summary>
-    public bool Throw { get; set; }
+    public bool Throw { get; set; } = true;
 
     /// <summary>Whether a body must cite all that its body spec cites; see <see cref="Assertions.WithAllCitations"/>.</summary>
-    public bool AllCitations { get; set; }
+    public bool AllCitations { get; set; } = true;
 }

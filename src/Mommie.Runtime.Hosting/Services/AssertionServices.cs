@@ -9,8 +9,8 @@ namespace Mommie.Runtime.Hosting;
 public static class AssertionServices
 {
     /// <summary>
-    /// Adds <see cref="Assertions"/>: what hand-written bodies run with, those of generated nodes included. Differences go to the
-    /// log. Where there is an <see cref="ITraceSink"/> among the services, checked runs go there.
+    /// Adds <see cref="Assertions"/>: what hand-written bodies run with, those of generated nodes included. A difference is
+    /// thrown, so the body has no effect. Where there is an <see cref="ITraceSink"/> among the services, checked runs go there.
     /// </summary>
     /// <param name="services">The services.</param>
     /// <param name="configure">Changes the options; they can come from the configuration as well.</param>
@@ -36,7 +36,7 @@ public static class AssertionServices
     {
         var options = provider.GetRequiredService<IOptions<AssertionOptions>>().Value;
         var assertions = InMode(options, provider);
-        return options.AllCitations ? assertions.WithAllCitations() : assertions;
+        return options.AllCitations ? assertions : assertions.WithSufficientCitations();
     }
 
     private static Assertions InMode(AssertionOptions options, IServiceProvider provider)

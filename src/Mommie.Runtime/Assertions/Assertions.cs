@@ -65,7 +65,7 @@ public sealed class Assertions
     public int MaxAlternatives { get; }
 
     /// <summary>Whether a body must cite all that its body spec cites; see <see cref="WithAllCitations"/>.</summary>
-    public bool RequiresAllCitations { get; private init; }
+    public bool RequiresAllCitations { get; private init; } = true;
 
     /// <summary>How many runs have been checked.</summary>
     public long Checked => Interlocked.Read(ref steps);
@@ -127,11 +127,16 @@ public sealed class Assertions
 
     /// <summary>
     /// Assertions with the same settings, under which a body must cite every match of a CITING pattern that a receiver may
-    /// audit, as <c>verify</c> assumes. Otherwise one match, or one quorum, is enough.
+    /// audit, as <c>verify</c> assumes. That is the default.
     /// </summary>
     /// <returns>The assertions, with counters of their own.</returns>
     public Assertions WithAllCitations() =>
         new(Mode, Rate, seed, Trace, MaxAlternatives, report) { RequiresAllCitations = true };
+
+    /// <summary>Assertions with the same settings, under which one match, or one quorum, of a CITING pattern is enough.</summary>
+    /// <returns>The assertions, with counters of their own.</returns>
+    public Assertions WithSufficientCitations() =>
+        new(Mode, Rate, seed, Trace, MaxAlternatives, report) { RequiresAllCitations = false };
 
     /// <summary>Decides whether the next run is checked. Allocates nothing.</summary>
     /// <returns>Whether it is.</returns>

@@ -45,7 +45,16 @@ internal sealed class GeneratedClients(string directory) : IMember
 {
     private readonly ClientGateway gateway = new([
         .. Deployment.Clients.Select(name =>
-            NodeSetup.Open(new PbftProgram(), new() { Directory = directory, Self = name }, new Store())
+            NodeSetup.Open(
+                new PbftProgram(),
+                new()
+                {
+                    Directory = directory,
+                    Self = name,
+                    LogMode = LogMode.None,
+                },
+                new Store()
+            )
         ),
     ]);
 

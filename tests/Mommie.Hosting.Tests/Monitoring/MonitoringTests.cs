@@ -65,7 +65,15 @@ public sealed class MonitoringTests : IDisposable
         // A second start from the same directory is refused, and leaves the first one reachable.
         await using (
             var second = new NodeHost(
-                NodeSetup.Open(new EchoProgram(), new() { Directory = keys, Self = "r1" }) with
+                NodeSetup.Open(
+                    new EchoProgram(),
+                    new()
+                    {
+                        Directory = keys,
+                        Self = "r1",
+                        LogMode = LogMode.None,
+                    }
+                ) with
                 {
                     Socket = Cluster.Bind(0),
                 }

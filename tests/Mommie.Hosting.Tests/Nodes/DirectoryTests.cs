@@ -83,6 +83,12 @@ public sealed class DirectoryTests : IDisposable
         Assert.Equal(2, await Cluster.AskAsync(host.Services.GetRequiredKeyedService<NodeHost>("c1"), 1));
         await host.StopAsync(TestContext.Current.CancellationToken);
         Assert.True(host.Services.GetRequiredKeyedService<NodeHost>("r1").Completion.IsCompletedSuccessfully);
+
+        // With default options, it can start again.
+        await using var again = new NodeHost(
+            NodeSetup.Open(new EchoProgram(), new() { Directory = keys, Self = "c1" })
+        );
+        await again.StartAsync();
     }
 
     [Fact]

@@ -26,15 +26,22 @@ public sealed class EarlyOutputTests : IDisposable
 
     [Fact]
     [Integration]
-    public async Task Only_the_latest_outputs_are_kept_and_the_loss_is_logged()
+    public async Task No_unread_output_is_dropped_and_calls_wait_for_a_handler()
     {
+        const int Unread = Node.MaxUnconfirmed + 1;
         await using var cluster = new Cluster(replicas: 1);
         await cluster.StartReplicasAsync();
         var client = await cluster.StartAsync(cluster.Clients[0]);
-        await AskUnheardAsync(client, EarlyOutputs.Capacity + 50);
-        var latest = Enumerable.Range(51, EarlyOutputs.Capacity).Select(number => 2L * number);
-        Assert.Equal([.. latest, 0], await HearAsync(client));
-        await cluster.LoggedAsync("drops the oldest");
+        await AskUnheardAsync(client, Unread);
+        await cluster.LoggedAsync("calls wait");
+
+        // These take every slot, and keep it although they are answered.
+        var calls = Unread + cluster.Limits.WaitingCalls;
+        await AskUnheardAsync(client, calls, first: Unread + 1);
+        var waiting = client.CallAsync(EchoProgram.AskFor(calls + 1), TestContext.Current.CancellationToken);
+        await client.StatusAsync();
+        Assert.False(waiting.IsCompleted);
+        Assert.Equal([.. Enumerable.Range(1, calls + 1).Select(number => 2L * number), 0], await HearAsync(client));
     }
 
     [Fact]
@@ -55,9 +62,9 @@ public sealed class EarlyOutputTests : IDisposable
         }
     }
 
-    private static async Task AskUnheardAsync(NodeHost client, int calls)
+    private static async Task AskUnheardAsync(NodeHost client, int calls, int first = 1)
     {
-        for (var number = 1; number <= calls; number++)
+        for (var number = first; number <= calls; number++)
         {
             await client.CallAsync(EchoProgram.AskFor(number));
         }

@@ -15,10 +15,10 @@ public sealed class AssertionServiceTests
     private static readonly TransitionPlace Place = new("Clerk", "Enter", "Ledger.mommie", 12, 1, 14, 2);
 
     [Fact]
-    public void Differences_go_to_the_log_and_the_service_goes_on()
+    public void On_request_differences_go_to_the_log_and_the_service_goes_on()
     {
         var logger = new RecordingLogger();
-        using var services = Services(logger, []);
+        using var services = Services(logger, new() { ["Throw"] = "false" });
         var assertions = services.GetRequiredService<Assertions>();
         Differ(assertions);
         Differ(assertions);
@@ -35,7 +35,7 @@ public sealed class AssertionServiceTests
     public void The_configuration_decides()
     {
         var logger = new RecordingLogger();
-        using var throwing = Services(logger, new() { ["Throw"] = "true" });
+        using var throwing = Services(logger, []);
         Assert.Throws<BodyAssertionException>(() => Differ(throwing.GetRequiredService<Assertions>()));
         Assert.Empty(logger.Messages);
         using var off = Services(logger, new() { ["Rate"] = "0" });
@@ -48,15 +48,15 @@ public sealed class AssertionServiceTests
     }
 
     [Fact]
-    public void All_citations_are_required_only_on_request()
+    public void All_citations_are_required_by_default()
     {
         var logger = new RecordingLogger();
-        using var usual = Services(logger, new() { ["Throw"] = "true" });
-        Assert.False(usual.GetRequiredService<Assertions>().RequiresAllCitations);
+        using var usual = Services(logger, []);
+        Assert.True(usual.GetRequiredService<Assertions>().RequiresAllCitations);
 
-        using var strict = Services(logger, new() { ["AllCitations"] = "true" });
-        var assertions = strict.GetRequiredService<Assertions>();
-        Assert.True(assertions.RequiresAllCitations);
+        using var lenient = Services(logger, new() { ["AllCitations"] = "false", ["Throw"] = "false" });
+        var assertions = lenient.GetRequiredService<Assertions>();
+        Assert.False(assertions.RequiresAllCitations);
         Differ(assertions);
         Assert.Single(logger.Messages);
     }
