@@ -12,41 +12,31 @@ internal sealed class Hazard(string does, string fix)
     private const int MaxDepth = 3;
 
     // Members, types or namespaces.
-    private static readonly HashSet<string> Clocks = Names(
+    private static readonly HashSet<string> Clocks = Syntax.Names(
         "System.DateTime.Now System.DateTime.UtcNow System.DateTime.Today System.DateTime.ToLocalTime System.DateTime.ToUniversalTime",
         "System.DateTimeOffset.Now System.DateTimeOffset.UtcNow System.DateTimeOffset.LocalDateTime System.DateTimeOffset.ToLocalTime",
         "System.Environment.TickCount System.Environment.TickCount64 System.TimeZoneInfo.Local System.Diagnostics.Stopwatch",
         "System.TimeProvider.GetUtcNow System.TimeProvider.GetLocalNow System.TimeProvider.GetTimestamp"
     );
 
-    private static readonly HashSet<string> RandomNumbers = Names(
+    private static readonly HashSet<string> RandomNumbers = Syntax.Names(
         "System.Random.Shared System.Guid.NewGuid System.Guid.CreateVersion7 System.Security.Cryptography.RandomNumberGenerator",
-        "System.String.GetHashCode System.Object.GetHashCode System.HashCode System.IO.Path.GetRandomFileName"
+        "System.String.GetHashCode System.Object.GetHashCode System.HashCode System.IO.Path.GetRandomFileName",
+        "System.Linq.Enumerable.Shuffle"
     );
 
-    private static readonly HashSet<string> InputOutput = Names(
+    private static readonly HashSet<string> InputOutput = Syntax.Names(
         "System.IO.File System.IO.FileInfo System.IO.FileStream System.IO.Directory System.IO.DirectoryInfo System.IO.Pipes",
         "System.Net.Http System.Net.Sockets System.Net.Dns System.Net.Mail.SmtpClient System.Data.Common System.Diagnostics.Process",
         "System.Console.Read System.Console.ReadLine System.Environment.GetEnvironmentVariable System.Environment.MachineName",
         "System.Environment.ProcessId System.Environment.ProcessorCount Mommie.Replication.ReplicatedClient"
     );
 
-    private static readonly HashSet<string> HashCollections = Names(
-        "Dictionary HashSet ConcurrentDictionary ConcurrentBag ImmutableDictionary ImmutableHashSet FrozenDictionary FrozenSet"
+    private static readonly HashSet<string> StableHashes = Syntax.Names(
+        "Guid DateTime DateTimeOffset DateOnly TimeOnly TimeSpan"
     );
 
-    private static readonly HashSet<string> OrderPreserving = Names(
-        "Where Select SelectMany OfType Cast Distinct Concat Union Except Intersect AsEnumerable ToList ToArray"
-    );
-
-    private static readonly HashSet<string> OrderIndependent = Names(
-        "Count LongCount Any All Contains Min Max Sum Average Single SingleOrDefault Order OrderBy OrderDescending OrderByDescending",
-        "ToHashSet ToDictionary ToFrozenSet ToFrozenDictionary ToImmutableHashSet ToImmutableDictionary ToImmutableSortedSet",
-        "ToImmutableSortedDictionary UnionWith IntersectWith ExceptWith SymmetricExceptWith SetEquals Overlaps IsSubsetOf",
-        "IsSupersetOf IsProperSubsetOf IsProperSupersetOf"
-    );
-
-    private static readonly HashSet<string> Comparing = Names(
+    private static readonly HashSet<string> Comparing = Syntax.Names(
         "Equals Contains IndexOf LastIndexOf Remove Distinct SequenceEqual Except Intersect Union"
     );
 
@@ -56,8 +46,21 @@ internal sealed class Hazard(string does, string fix)
 
     /// <summary>Null if the operation is deterministic, as far as its own symbol shows.</summary>
     public static Hazard? Of(IOperation operation) =>
-        IsHashed(operation.Type) && operation is not IConversionOperation && IsEnumeratedInOrder(operation)
-            ? new($"enumerates '{operation.Syntax}' in hash order", "sort it first, or use a sorted collection")
+        HashOrder.IsUsed(operation)
+            ? new(
+                $"enumerates '{operation.Syntax}' in hash order",
+                "sort it by a key without ties, such as Key or Id, or use a sorted collection"
+            )
+        : HashedBy(operation) is { } hashed && !HasStableHash(hashed, 0)
+            ? new(
+                $"uses a random number (the hash code of a {hashed.Name})",
+                "hash its bytes with a fixed function, such as SHA256"
+            )
+        : TakesLocalOffset(operation)
+            ? new(
+                $"reads the time zone, to give '{operation.Syntax}' an offset",
+                "pass the offset, as in new DateTimeOffset(time, TimeSpan.Zero)"
+            )
         : CollectionIn(ComparedBy(operation), 0) is { } member
             ? new(
                 $"compares {member.ContainingType.Name}.{member.Name} by reference, which a restore does not keep",
@@ -148,41 +151,53 @@ internal sealed class Hazard(string does, string fix)
                 )
                 .FirstOrDefault(property => property is not null);
 
-    private static HashSet<string> Names(params string[] lines) => [.. lines.SelectMany(line => line.Split(' '))];
-
-    // The keys and values of a Dictionary are nested types.
-    private static bool IsHashed(ITypeSymbol? type) =>
-        type is INamedTypeSymbol { Name: not "Enumerator" } named
-        && HashCollections.Contains((named.ContainingType ?? named).Name)
-        && named.ContainingNamespace.ToDisplayString().StartsWith("System.Collections", StringComparison.Ordinal);
-
-    private static bool IsEnumeratedInOrder(IOperation source, bool isQuery = false) =>
-        source.Parent switch
+    // A string, a type and the framework's way to combine hash codes each have a seed of their own in every process.
+    private static bool HasStableHash(ITypeSymbol? type, int depth) =>
+        type switch
         {
-            IConversionOperation conversion => IsEnumeratedInOrder(conversion, isQuery),
-            IForEachLoopOperation loop => loop.Collection == source,
-            IPropertyReferenceOperation { Property.Name: "Keys" or "Values" } part when !IsHashed(part.Type) =>
-                IsEnumeratedInOrder(part),
-            IArgumentOperation { Parameter.Type.Name: "IEnumerable", Parent: IInvocationOperation call } => IsOrderUsed(
-                call
-            ),
-            IArgumentOperation
-            {
-                Parameter.Type.Name: "IEnumerable",
-                Parent: IObjectCreationOperation { Type: { } type }
-            } => !IsUnordered(type),
-
-            // A spread, for which this version of the compiler's API has no interface.
-            { Syntax: var syntax } spread when syntax.GetType().Name == "SpreadElementSyntax" => spread.Parent?.Type
-                is not { } type
-                || !IsUnordered(type),
-            _ => isQuery,
+            null or { TypeKind: TypeKind.Enum } => true,
+            { SpecialType: >= SpecialType.System_Boolean and <= SpecialType.System_Double } => true,
+            INamedTypeSymbol named when PlainTypes.IsFramework(named) => StableHashes.Contains(named.Name),
+            { IsRecord: true, IsValueType: true } => depth < MaxDepth
+                && PlainTypes.StoredFields(type).All(field => HasStableHash(field.Type, depth + 1)),
+            _ => false,
         };
 
-    private static bool IsUnordered(ITypeSymbol type) => IsHashed(type) || type.Name.Contains("Sorted");
+    // The application's own GetHashCode is followed like any other method.
+    private static ITypeSymbol? HashedBy(IOperation operation) =>
+        operation is IInvocationOperation { TargetMethod: { Name: nameof(GetHashCode) } method } call
+        && (method.IsImplicitlyDeclared || method.DeclaringSyntaxReferences.IsEmpty)
+        && (method.IsImplicitlyDeclared || PlainTypes.IsFramework(method.ContainingType))
+            ? (call.Arguments.FirstOrDefault()?.Value ?? call.Instance)?.Type
+            : null;
 
-    private static bool IsOrderUsed(IInvocationOperation call) =>
-        OrderPreserving.Contains(call.TargetMethod.Name)
-            ? !IsHashed(call.Type) && IsEnumeratedInOrder(call, isQuery: true)
-            : !OrderIndependent.Contains(call.TargetMethod.Name) && call.TargetMethod.DeclaringSyntaxReferences.IsEmpty;
+    // A DateTime that is not UTC gets the offset of the machine's time zone.
+    private static bool TakesLocalOffset(IOperation operation) =>
+        operation.Type?.Name == nameof(DateTimeOffset)
+        && operation switch
+        {
+            IConversionOperation conversion => HasNoZone(conversion.Operand),
+            IObjectCreationOperation { Arguments.Length: 1 } creation => HasNoZone(creation.Arguments[0].Value),
+            _ => false,
+        };
+
+    // Only where the source shows it: a DateTime from a command or the state is usually UTC.
+    private static bool HasNoZone(IOperation? time) =>
+        time?.Type?.SpecialType == SpecialType.System_DateTime
+        && time switch
+        {
+            IPropertyReferenceOperation { Instance.Type.Name: nameof(DateTimeOffset) } part => part.Property.Name
+                != "UtcDateTime",
+            IPropertyReferenceOperation { Property.Name: "Date" } day => HasNoZone(day.Instance),
+            IInvocationOperation { Instance.Type.Name: "DateOnly" } call => call.Arguments.Length == 1,
+            IInvocationOperation { TargetMethod.Name: not "ToUniversalTime" } call => HasNoZone(call.Instance),
+            IBinaryOperation sum => HasNoZone(sum.LeftOperand),
+            IObjectCreationOperation creation => !creation.Arguments.Any(one =>
+                one.Value.Type?.Name == nameof(DateTimeKind)
+            ),
+            ILocalReferenceOperation use => Syntax.InitialValueOf(use) is { } value
+                && value.Syntax.Span.End <= use.Syntax.SpanStart
+                && HasNoZone(value),
+            _ => false,
+        };
 }

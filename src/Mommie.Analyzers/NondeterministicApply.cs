@@ -18,7 +18,7 @@ public sealed class NondeterministicApply : DiagnosticAnalyzer
         "A state machine is not deterministic",
         "{0}.Apply {1}, so its replicas may diverge: {2}",
         "Mommie",
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "Every replica executes each command, and executes it again when it recovers.",
         customTags: WellKnownDiagnosticTags.CompilationEnd
@@ -88,13 +88,8 @@ public sealed class NondeterministicApply : DiagnosticAnalyzer
                 {
                     if (step.Hazard is { } hazard && reported.Add(step.Location))
                     {
-                        OptInErrors.Report(
-                            context,
-                            Rule,
-                            step.Location,
-                            root.ContainingType.Name,
-                            hazard.Does,
-                            hazard.Fix
+                        context.ReportDiagnostic(
+                            Diagnostic.Create(Rule, step.Location, root.ContainingType.Name, hazard.Does, hazard.Fix)
                         );
                     }
 

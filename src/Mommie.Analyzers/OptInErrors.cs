@@ -14,22 +14,12 @@ internal static class OptInErrors
         DiagnosticDescriptor rule,
         Location location,
         params object[] arguments
-    ) => Report(context, rule, location, isError: false, arguments);
-
-    /// <summary>The same, where the application's source may have asked for an error.</summary>
-    public static void Report(
-        CompilationAnalysisContext context,
-        DiagnosticDescriptor rule,
-        Location location,
-        bool isError,
-        params object[] arguments
     )
     {
         var configured = Configured(context, rule.Id, location.SourceTree!);
         if (configured != ReportDiagnostic.Suppress)
         {
-            var severity =
-                isError || configured == ReportDiagnostic.Error ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
+            var severity = configured == ReportDiagnostic.Error ? DiagnosticSeverity.Error : DiagnosticSeverity.Warning;
             context.ReportDiagnostic(
                 Diagnostic.Create(rule, location, severity, additionalLocations: null, properties: null, arguments)
             );

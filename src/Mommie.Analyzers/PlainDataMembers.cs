@@ -6,19 +6,23 @@ namespace Mommie.Analyzers;
 /// Finds the members of states, commands and results that are not plain data. A replica makes the same check when it starts, and
 /// also sees the private fields of other assemblies.
 /// </summary>
-internal sealed class PlainDataMembers(StoredTypes stored)
+internal sealed class PlainDataMembers(StoredTypes stored, Exemptions exempt)
 {
     // A generic type can refer to ever larger instances of itself.
     private const int MaxTypes = 2_000;
 
     private readonly HashSet<ITypeSymbol> entered = new(SymbolEqualityComparer.Default);
     private readonly Queue<TypeUse> pending = new();
-    private readonly List<(TypeUse Use, string Objection)> found = [];
+    private readonly List<(TypeUse Use, string Objection, string? Owner)> found = [];
 
-    /// <summary>Each member, with a predicate that says what is wrong with it and how to fix that.</summary>
-    public List<(TypeUse Use, string Objection)> Find()
+    /// <summary>Each member, with a predicate that says what is wrong with it and how to fix that, and the type that would exempt it.</summary>
+    public List<(TypeUse Use, string Objection, string? Owner)> Find()
     {
-        foreach (var root in stored.Roots.Concat(stored.Declared.SelectMany(CallsOf)))
+        foreach (
+            var root in stored
+                .Roots.Concat(stored.Declared.SelectMany(CallsOf))
+                .Where(root => !exempt.Contains(root.Owner))
+        )
         {
             pending.Enqueue(root);
         }
@@ -26,9 +30,9 @@ internal sealed class PlainDataMembers(StoredTypes stored)
         while (pending.Count > 0 && entered.Count < MaxTypes)
         {
             var use = pending.Dequeue();
-            if (ObjectionTo(use) is { } objection)
+            if (!exempt.Contains(use.Type) && ObjectionTo(Entering(use, use.Type)) is { } objection)
             {
-                found.Add((use, objection));
+                Object(Entering(use, use.Type), objection);
             }
         }
 
@@ -56,6 +60,35 @@ internal sealed class PlainDataMembers(StoredTypes stored)
                 .Any(node => node.GetType().Name is "BlockSyntax" or "ArrowExpressionClauseSyntax")
         ) == true;
 
+    private static bool IsUnion(INamedTypeSymbol type) =>
+        type.AllInterfaces.Any(face => face.ToDisplayString() == "System.Runtime.CompilerServices.IUnion");
+
+    // Nor does it have a property for this modifier.
+    private static bool IsClosed(INamedTypeSymbol type) =>
+        type.DeclaringSyntaxReferences.Any(reference =>
+            reference.GetSyntax().ChildTokens().Any(token => token.Text == "closed")
+        );
+
+    private static bool Derives(INamedTypeSymbol subclass, INamedTypeSymbol type) =>
+        PlainTypes
+            .Bases(subclass)
+            .Skip(1)
+            .Concat(subclass.AllInterfaces)
+            .Any(one =>
+                subclass.IsGenericType
+                    ? StoredTypes.Is(one, type.OriginalDefinition)
+                    : SymbolEqualityComparer.Default.Equals(one, type)
+            );
+
+    private static bool IsClosedUpTo(INamedTypeSymbol subclass, INamedTypeSymbol type) =>
+        IsClosed(type)
+        && subclass.Arity <= type.Arity
+        && PlainTypes
+            .Bases(subclass)
+            .Skip(1)
+            .TakeWhile(one => !StoredTypes.Is(one, type.OriginalDefinition))
+            .All(IsClosed);
+
     private static bool IsVisible(ISymbol member) =>
         member.DeclaredAccessibility == Accessibility.Public
         && (
@@ -77,7 +110,15 @@ internal sealed class PlainDataMembers(StoredTypes stored)
             $"The {(index == 0 ? "command" : "result")} of {machine.Name}",
             machine.Locations[0],
             isState: false
-        );
+        )
+        {
+            Owner = machine,
+        };
+
+    private TypeUse Entering(TypeUse use, ITypeSymbol type) =>
+        new(type, use.Name, use.Location, use.IsState) { Owner = exempt.NameFor(type) is null ? use.Owner : type };
+
+    private void Object(TypeUse use, string objection) => found.Add((use, objection, exempt.NameFor(use.Owner)));
 
     private bool HasOwnCodec(ITypeSymbol type) =>
         stored
@@ -103,6 +144,13 @@ internal sealed class PlainDataMembers(StoredTypes stored)
                 return "holds a delegate: store an enum or a record that says what to do";
             case INamedTypeSymbol { TypeKind: TypeKind.Interface } face when PlainTypes.IsFramework(face):
                 return $"is an {face.Name}, so the stored bytes depend on the class behind it: declare that class, such as List or ImmutableArray";
+            case INamedTypeSymbol type when PlainTypes.IsFramework(type) && !PlainTypes.IsPlainFramework(type):
+                return $"is of type {type.Name}, which has another library's private fields: give the member a [JsonConverter]";
+            case INamedTypeSymbol type
+                when !PlainTypes.IsFramework(type)
+                    && PlainTypes.Objection(type, use.IsState) is var (why, how)
+                    && !IsLibraryValue(type):
+                return $"{why}: {how}";
             case INamedTypeSymbol type when PlainTypes.IsFramework(type):
                 type.TypeArguments.Select(use.With).ToList().ForEach(pending.Enqueue);
                 return PlainTypes.KeyObjection(type) is var (reason, fix) ? $"{reason}: {fix}" : null;
@@ -121,33 +169,45 @@ internal sealed class PlainDataMembers(StoredTypes stored)
             .Select(attribute => attribute.ConstructorArguments.FirstOrDefault().Value)
             .OfType<INamedTypeSymbol>()
             .ToList();
-        listed.ForEach(subclass => Enter(subclass, use));
-        var unlisted = stored
+        var others = stored
             .Declared.Where(other =>
-                !other.IsAbstract
-                && PlainTypes
-                    .Bases(other)
-                    .Skip(1)
-                    .Concat(other.AllInterfaces)
-                    .Contains(type, SymbolEqualityComparer.Default)
-                && !listed.Exists(subclass => StoredTypes.Is(subclass, other))
+                !other.IsAbstract && Derives(other, type) && !listed.Exists(subclass => StoredTypes.Is(subclass, other))
             )
-            .OrderBy(other => other.Name, StringComparer.Ordinal)
-            .FirstOrDefault();
+            .ToList();
+        var isClosed = listed.Count == 0 && others.TrueForAll(other => IsClosedUpTo(other, type));
+        foreach (var subclass in isClosed ? others : listed)
+        {
+            Enter(subclass.IsUnboundGenericType ? subclass.OriginalDefinition : subclass, Entering(use, subclass));
+            if (subclass.IsGenericType)
+            {
+                type.TypeArguments.Select(use.With).ToList().ForEach(pending.Enqueue);
+            }
+        }
+
+        var unlisted = isClosed ? null : others.OrderBy(other => other.Name, StringComparer.Ordinal).FirstOrDefault();
         return unlisted is null
             ? null
             : $"can hold a {unlisted.Name}, which {type.Name} does not list: add [JsonDerivedType(typeof({unlisted.Name}))] to {type.Name}";
     }
 
     // Google.Protobuf's messages are plain by their contract, although their fields are private.
+    private static bool IsLibraryValue(INamedTypeSymbol type) =>
+        type.AllInterfaces.Any(face => face.ToDisplayString() == "Google.Protobuf.IMessage");
+
     private void Enter(INamedTypeSymbol type, TypeUse holder)
     {
-        if (
-            PlainTypes.HasConverter(type)
-            || type.AllInterfaces.Any(face => face.ToDisplayString() == "Google.Protobuf.IMessage")
-            || !entered.Add(type)
-        )
+        if (PlainTypes.HasConverter(type) || IsLibraryValue(type) || exempt.Contains(type) || !entered.Add(type))
         {
+            return;
+        }
+
+        if (IsUnion(type))
+        {
+            foreach (var one in type.InstanceConstructors.Where(constructor => constructor.Parameters.Length == 1))
+            {
+                pending.Enqueue(holder.With(one.Parameters[0].Type));
+            }
+
             return;
         }
 
@@ -167,20 +227,22 @@ internal sealed class PlainDataMembers(StoredTypes stored)
         // The compiler names the field of a captured parameter <name>P.
         var name = member.Name.StartsWith("<", StringComparison.Ordinal) ? member.Name.Split('<', '>')[1] : member.Name;
         var location = member.Locations.FirstOrDefault(at => at.IsInSource) ?? holder.Location;
-        var use = new TypeUse(type, $"{member.ContainingType.Name}.{name}", location, holder.IsState);
+        var use = new TypeUse(type, $"{member.ContainingType.Name}.{name}", location, holder.IsState)
+        {
+            Owner = holder.Owner,
+        };
         if (PlainTypes.IsIgnored(member))
         {
-            found.Add(
-                (use, "has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time")
+            Object(
+                use,
+                "has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time"
             );
         }
         else if (!IsVisible(member))
         {
-            found.Add(
-                (
-                    use,
-                    "is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
-                )
+            Object(
+                use,
+                "is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
             );
         }
         else if (!PlainTypes.HasConverter(member))

@@ -10,19 +10,32 @@ internal static class PlainTypes
 {
     private const string Serialization = "System.Text.Json.Serialization";
 
-    private static readonly HashSet<string> Listed = Names(
+    private static readonly HashSet<string> Listed = Syntax.Names(
         "Object String Boolean Char Byte SByte Int16 UInt16 Int32 UInt32 Int64 UInt64 Int128 UInt128 Half Single Double Decimal BigInteger "
             + "Guid TimeSpan DateTime DateTimeOffset DateOnly TimeOnly Uri Version IPAddress IPEndPoint StringBuilder BitArray Lock Index Range "
             + "Nullable ValueTuple Tuple KeyValuePair StringComparer List LinkedList Queue ConcurrentQueue Stack ConcurrentStack PriorityQueue "
             + "ImmutableArray ImmutableList ImmutableQueue ImmutableStack ReadOnlyCollection ReadOnlySet ReadOnlyDictionary"
     );
 
-    private static readonly HashSet<string> Keyed = Names(
+    private static readonly HashSet<string> Keyed = Syntax.Names(
         "HashSet SortedSet Dictionary ConcurrentDictionary OrderedDictionary SortedDictionary SortedList ImmutableHashSet ImmutableSortedSet "
             + "FrozenSet ImmutableDictionary ImmutableSortedDictionary FrozenDictionary"
     );
 
-    private static readonly HashSet<string> PlainOutsideStates = Names("ReadOnlyMemory JsonElement JsonDocument");
+    private static readonly HashSet<string> PlainOutsideStates = Syntax.Names(
+        "ReadOnlyMemory JsonElement JsonDocument"
+    );
+
+    private static readonly HashSet<string> PlainButVerified = Syntax.Names(
+        "Memory ObservableCollection Collection JsonNode JsonObject JsonArray JsonValue"
+    );
+
+    /// <summary>Whether a replica accepts a type of the framework as plain data, if it accepts its type arguments.</summary>
+    public static bool IsPlainFramework(INamedTypeSymbol type) =>
+        type.TypeKind == TypeKind.Enum
+        || Keyed.Contains(type.Name)
+        || PlainButVerified.Contains(type.Name)
+        || (type.Name != nameof(StringComparer) && FrameworkObjection(type, isState: false) is null);
 
     /// <summary>Why the values of a type are verified, whatever its parts are, and how to avoid that; null if they are not.</summary>
     public static (string Reason, string Fix)? Objection(ITypeSymbol type, bool isState) =>
@@ -116,6 +129,4 @@ internal static class PlainTypes
         symbol
             .GetAttributes()
             .FirstOrDefault(attribute => attribute.AttributeClass?.ToDisplayString() == $"{Serialization}.{name}");
-
-    private static HashSet<string> Names(string words) => [.. words.Split(' ')];
 }

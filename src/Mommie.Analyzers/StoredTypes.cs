@@ -31,6 +31,9 @@ internal sealed class StoredTypes
                             type.Locations[0],
                             isState: true
                         )
+                        {
+                            Owner = type,
+                        }
                     );
                 }
             },
@@ -58,6 +61,9 @@ internal sealed class StoredTypes
                                 creation.Syntax.GetLocation(),
                                 isState: false
                             )
+                            {
+                                Owner = one.ContainingSymbol.ContainingType,
+                            }
                         );
                     }
                 }
@@ -138,5 +144,8 @@ internal sealed class TypeUse(ITypeSymbol type, string name, Location location, 
 
     public bool IsState => isState;
 
-    public TypeUse With(ITypeSymbol part) => new(part, name, location, isState);
+    /// <summary>The innermost type whose exemption from plain data covers this use.</summary>
+    public ITypeSymbol? Owner { get; set; }
+
+    public TypeUse With(ITypeSymbol part) => new(part, name, location, isState) { Owner = Owner };
 }

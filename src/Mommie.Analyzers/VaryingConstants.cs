@@ -19,7 +19,7 @@ public sealed class VaryingConstants : DiagnosticAnalyzer
         "{0} is stored and sent by name, but its initialiser {1}, so each process may see other contents: "
             + "mark it [StoredByName(false)] to send the contents, or [StoredByName] if they are the same everywhere",
         "Mommie",
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
         description: "A process that reads the name of a constant substitutes its own object.",
         customTags: WellKnownDiagnosticTags.CompilationEnd
@@ -75,12 +75,13 @@ public sealed class VaryingConstants : DiagnosticAnalyzer
         {
             if (inputs.Of(constant) is { } input)
             {
-                OptInErrors.Report(
-                    context,
-                    Rule,
-                    constant.Locations[0],
-                    $"{constant.ContainingType.Name}.{constant.Name}",
-                    input
+                context.ReportDiagnostic(
+                    Diagnostic.Create(
+                        Rule,
+                        constant.Locations[0],
+                        $"{constant.ContainingType.Name}.{constant.Name}",
+                        input
+                    )
                 );
             }
         }

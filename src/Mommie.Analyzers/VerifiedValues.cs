@@ -25,11 +25,11 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
     private static readonly DiagnosticDescriptor NotPlain = new(
         "MOM5111",
         "A stored member is not plain data",
-        "{0} {1}",
+        "{0} {1}. If a service has already stored such values, leave the type as it is, and add [assembly: PlainData(typeof({2}))].",
         "Mommie",
-        DiagnosticSeverity.Warning,
+        DiagnosticSeverity.Error,
         isEnabledByDefault: true,
-        description: "It is an error under [assembly: PlainData]. On a running service, change a member only with a new application version.",
+        description: "On a running service, change a member only with a new application version.",
         customTags: WellKnownDiagnosticTags.CompilationEnd
     );
 
@@ -56,25 +56,13 @@ public sealed class VerifiedValues : DiagnosticAnalyzer
     private static void Report(CompilationAnalysisContext context, StoredTypes stored)
     {
         var reported = new HashSet<Location>();
-        var isDeclared = context
-            .Compilation.Assembly.GetAttributes()
-            .Any(attribute => attribute.AttributeClass?.ToDisplayString() == "Mommie.Replication.PlainDataAttribute");
-        if (!isDeclared)
+        var members = new PlainDataMembers(stored, new(context.Compilation));
+        foreach (var (use, objection, owner) in members.Find().Where(one => reported.Add(one.Use.Location)))
         {
-            ReportVerified(context, stored, reported);
+            context.ReportDiagnostic(Diagnostic.Create(NotPlain, use.Location, use.Name, objection, owner));
         }
 
-        foreach (
-            var (use, objection) in new PlainDataMembers(stored).Find().Where(one => reported.Add(one.Use.Location))
-        )
-        {
-            OptInErrors.Report(context, NotPlain, use.Location, isDeclared, use.Name, objection);
-        }
-
-        if (isDeclared)
-        {
-            ReportVerified(context, stored, reported);
-        }
+        ReportVerified(context, stored, reported);
     }
 
     private static void ReportVerified(

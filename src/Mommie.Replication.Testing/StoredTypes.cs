@@ -22,7 +22,7 @@ public static class StoredTypes
     /// <param name="commandCodec">Encodes commands; JSON by default.</param>
     /// <param name="resultCodec">Encodes results; JSON by default.</param>
     /// <param name="callerPath">Supplied by the compiler.</param>
-    /// <exception cref="InvalidOperationException">The types have changed, or are declared to be plain data and are not.</exception>
+    /// <exception cref="InvalidOperationException">The types have changed, or are not plain data.</exception>
     [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
     [RequiresDynamicCode(ReflectionSupport.Requirement)]
     public static void Check<TCommand, TResult>(
@@ -50,9 +50,9 @@ public static class StoredTypes
         }
 
         var machine = new MachineRunner(Create, ServiceFormat.Latest, "", NullLogger.Instance);
-        if (machine.IsPlain && PlainData.ObjectionsTo(machine.Roots) is [_, ..] objections)
+        if (machine.ObjectionsToTypes() is { } objections)
         {
-            throw Failure("The application declares plain data, but:", objections);
+            throw new InvalidOperationException($"The application stores types that are not plain data: {objections}");
         }
 
         Compare(machine.Describe(), new(Path.Combine(Path.GetDirectoryName(callerPath) ?? "", path)));

@@ -161,14 +161,6 @@ internal static partial class ReplicationLog
     public static partial void Unseated(ILogger logger, string node);
 
     [LoggerMessage(
-        120,
-        LogLevel.Warning,
-        "{Node} stores types that are not plain data, which may lose values or make replicas diverge: {Objections}. "
-            + "On a running service, change a member only with a new application version"
-    )]
-    public static partial void NotPlain(ILogger logger, string node, string objections);
-
-    [LoggerMessage(
         121,
         LogLevel.Warning,
         "{Node} runs a build that may diverge or misread stored values, because {Reason}: {Differences}"

@@ -19,6 +19,7 @@ internal sealed class MachineRunner
     private readonly CodecObserver observer;
     private readonly ConcurrentDictionary<StoredRoot, bool> lateRoots = new();
     private CodecContext context;
+    private bool? isPlain;
     private CommandJournal? journal;
 
     /// <param name="create">Constructs the state machine, which may fill dictionaries.</param>
@@ -42,8 +43,9 @@ internal sealed class MachineRunner
     /// <summary>The types of the codecs that the state machine had once it was constructed.</summary>
     public IReadOnlyList<StoredRoot> Roots { get; }
 
-    /// <summary>Whether the application has <see cref="PlainDataAttribute"/>.</summary>
-    public bool IsPlain => Assemblies.Any(assembly => assembly.IsDefined(typeof(PlainDataAttribute)));
+    /// <summary>Whether the stored types are plain data without any exemption.</summary>
+    public bool IsPlain =>
+        isPlain ??= !Exempt.Contains(machine.Instance.GetType()) && ObjectionsBeyond(Exemptions.None) is [];
 
     /// <summary>Differs between any two builds of the application's stored types and state machine.</summary>
     public string Build =>
@@ -55,6 +57,8 @@ internal sealed class MachineRunner
                     .SelectMany(id => id.ToByteArray()),
             ])
         )[..16];
+
+    private Exemptions Exempt => field ??= new(Assemblies);
 
     private IEnumerable<Assembly> Assemblies =>
         Roots
@@ -195,6 +199,19 @@ internal sealed class MachineRunner
         return inspector.Run();
     }
 
+    /// <summary>Says which stored members are neither plain data nor exempt, and how to go on; null if there are none.</summary>
+    public string? ObjectionsToTypes() =>
+        IsPlain || Exempt.Contains(machine.Instance.GetType()) || ObjectionsBeyond(Exempt) is not [_, ..] objections
+            ? null
+            : $"{TypeDifferences.List([.. objections.Select(one => one.Text).Distinct()])}. {AdviceToExempt(objections.Select(one => one.Owner))}";
+
+    /// <summary>The step by which a service that has stored some types opens. Null stands for the state machine.</summary>
+    public string AdviceToExempt(IEnumerable<Type?> owners)
+    {
+        var self = Exemptions.NameFor(machine.Instance.GetType()) ?? machine.Instance.GetType();
+        return $"If a service has already stored such values, leave the types as they are, and add {Exemptions.AttributeFor(owners.Select(owner => owner ?? self))}";
+    }
+
     /// <summary>Describes the stored types. The first call must come before any command.</summary>
     public TypeDescription Describe() =>
         Describer.Describe(Roots, machine.Instance, IsPlain, LatestVersion) with
@@ -229,12 +246,23 @@ internal sealed class MachineRunner
         return failures;
     }
 
-    // It must not fail the command, since a build without the attribute would execute it.
+    private List<PlainData.Objection> ObjectionsBeyond(Exemptions exempt)
+    {
+        try
+        {
+            return PlainData.ObjectionsTo(Roots, exempt);
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            return [new(e.Message, null)];
+        }
+    }
+
+    // It must not fail the command, since a replica of an earlier release would execute it.
     private void WarnOfLateRoot(StoredRoot root)
     {
         if (
             lateRoots.TryAdd(root, true)
-            && IsPlain
             && ApplicationTypes.Mentioned(root.Type).Any(type => !ApplicationTypes.IsFramework(type))
         )
         {
@@ -255,7 +283,7 @@ internal sealed class MachineRunner
     private IReadOnlyList<Page> WithTable(IReadOnlyList<Page> pages) =>
         context.Table is { } table ? [new(table.Encode()), .. pages] : pages;
 
-    private void Load(MachinePages snapshot, CodecContext target)
+    private void Load(MachinePages snapshot, CodecContext target, bool isSwitch = false)
     {
         RequireVersion(target.Version);
         Begin(target);
@@ -267,7 +295,13 @@ internal sealed class MachineRunner
         }
 
         Restore(snapshot.Pages, context.Restoring());
-        RequireRestored(snapshot.Pages);
+
+        // The outcome of a switch is in the log, and 0.7.0 checks it only under the attribute. So must every replica of format 5.
+        if (!isSwitch || Assemblies.Any(assembly => assembly.IsDefined(typeof(PlainDataAttribute))))
+        {
+            RequireRestored(snapshot.Pages);
+        }
+
         if (context.IsVerifying)
         {
             journal!.Rebase(snapshot.Pages);
@@ -278,7 +312,15 @@ internal sealed class MachineRunner
     private void RequireRestored(IReadOnlyList<Page> pages)
     {
         static long SizeOf(IReadOnlyList<Page> all) => all.Sum(page => (long)page.Bytes.Length);
-        if (Rules.IsPortable && IsPlain && SizeOf(machine.Snapshot()) is var kept && kept < SizeOf(pages))
+
+        // A rescue's stand-in for the application has no types, and keeps no state.
+        if (
+            Rules.IsPortable
+            && Roots.Count > 0
+            && IsPlain
+            && SizeOf(machine.Snapshot()) is var kept
+            && kept < SizeOf(pages)
+        )
         {
             throw new NotSupportedException(
                 $"Restore has kept {kept} of the snapshot's {SizeOf(pages)} bytes in application version {Version}: "
@@ -299,12 +341,12 @@ internal sealed class MachineRunner
             if (target.IsVerifying || target.Version != old.Version)
             {
                 // Also shows that the new pages can be read, while the old ones are still at hand.
-                Load(new(raised, IsJournal: false), target);
+                Load(new(raised, IsJournal: false), target, isSwitch: true);
             }
         }
         catch
         {
-            Load(new(pages, IsJournal: false), old);
+            Load(new(pages, IsJournal: false), old, isSwitch: true);
             throw;
         }
     }

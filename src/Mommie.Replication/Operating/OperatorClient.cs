@@ -28,7 +28,7 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         if (Connection.Sessions is not null)
         {
             await ReviewAsync(step, isForced: false, cancellation).NoContext();
-            await MemberTypes.RequireEqualAsync(Connection.Sessions, version, Noted, cancellation).NoContext();
+            await MemberTypes.RequireEqualAsync(Connection.Sessions, version, cancellation).NoContext();
         }
     }
 

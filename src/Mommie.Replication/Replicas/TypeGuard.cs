@@ -59,7 +59,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
         differences = stored is null ? [] : TypeDifferences.UpTo(stored.Version ?? 1, stored, built!);
         if (differences.Count > 0)
         {
-            Object($"its types differ from those in {file.Path}", differences, isRefusal: built!.IsPlain);
+            Object($"its types differ from those in {file.Path}", differences, isRefusal: true);
         }
 
         (version, isAdmitted) = (stored?.Version ?? 0, true);
@@ -79,7 +79,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
             Object(
                 $"its types differ from those of {string.Join(", ", against.Select(one => one.Member))}",
                 against[0].Found,
-                isRefusal: built!.IsPlain && against.Count >= witnesses
+                isRefusal: against.Count >= witnesses
             );
         }
     }
@@ -93,10 +93,10 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
             return;
         }
 
-        // Values also name what no declaration shows, such as a comparer's class. So plain data is read once by each new build.
+        // Values also name what no declaration shows, such as a comparer's class. So the state is read once by each new build.
         if (
             built is not null
-            && (stored is null || differences.Count > 0 || (built.IsPlain && built.Build != stored.Build))
+            && (stored is null || differences.Count > 0 || built.Build != stored.Build)
             && machine.FindUnreadable() is [_, ..] failures
         )
         {
@@ -118,33 +118,26 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
 
     private TypeDescription? Describe(MachineRunner machine)
     {
-        var isPlain = machine.IsPlain;
+        if (machine.ObjectionsToTypes() is { } objections)
+        {
+            throw new SettingException(
+                $"{name} {Refusal}, because it stores types that are not plain data: {objections}"
+            );
+        }
+
         try
         {
-            if (PlainData.ObjectionsTo(machine.Roots) is [_, ..] objections)
-            {
-                var list = TypeDifferences.List(objections);
-                ReplicationLog.NotPlain(
-                    logger,
-                    name,
-                    isPlain
-                        ? throw new SettingException($"{name} {Refusal}, because it declares plain data: {list}")
-                        : list
-                );
-            }
-
-            return machine.Describe() with
-            {
-                Build = machine.Build,
-            };
+            return machine.Describe() with { Build = machine.Build };
         }
-        catch (Exception e) when (e is not SettingException && !LocalFaults.Includes(e))
+        catch (Exception e) when (!LocalFaults.Includes(e))
         {
-            // Without the attribute, a type that is never written may be anything.
+            // An exempt type that is never written may be anything.
             ReplicationLog.NoDescription(
                 logger,
                 name,
-                isPlain ? throw new SettingException($"{name} {Refusal}: {e.Message}") : e.Message
+                machine.IsPlain
+                    ? throw new SettingException($"{name} {Refusal}: {e.Message}. {machine.AdviceToExempt([null])}")
+                    : e.Message
             );
             return null;
         }

@@ -8,12 +8,12 @@ namespace Mommie.Cli.Tests.Packaging;
 /// <summary>Runs an analyzer on a state machine, in a project whose warnings are errors.</summary>
 internal static class AnalyzedSource
 {
-    /// <summary>A line must get a warning exactly if it ends with a comment, whose text the message contains.</summary>
-    public static async Task ExpectWarningsAsync(
+    /// <summary>A line must get a finding exactly if it ends with a comment, whose text the message contains.</summary>
+    public static async Task ExpectFindingsAsync(
         string source,
         DiagnosticAnalyzer analyzer,
         string code,
-        DiagnosticSeverity severity = DiagnosticSeverity.Warning
+        DiagnosticSeverity severity = DiagnosticSeverity.Error
     )
     {
         var cancel = TestContext.Current.CancellationToken;

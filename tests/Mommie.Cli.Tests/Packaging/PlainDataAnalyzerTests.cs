@@ -1,4 +1,3 @@
-using Microsoft.CodeAnalysis;
 using Mommie.Analyzers;
 using Xunit;
 
@@ -10,7 +9,18 @@ public sealed class PlainDataAnalyzerTests
 {
     private const string Source = """
         using System; using System.Collections.Generic; using System.Collections.Immutable; using System.Text.Json.Serialization; using Mommie.Replication;
-        ATTRIBUTE
+        [assembly: PlainData(typeof(Legacy), typeof(Boxes<>))]
+        class Legacy { public Raw Raw { get; set; } private int count = 0; public int Next() => count++; }
+        class Boxes<T> { public object Anything { get; set; } }
+        record Loose(object Anything); // add [assembly: PlainData(typeof(Loose))]
+        record Coin(int Cents);
+        union Tender(Coin, string, Loose);
+        closed record Switch;
+        record On(Action Run) : Switch; // On.Run holds a delegate
+        record Off : Switch;
+        [JsonDerivedType(typeof(Success<>))] abstract record Outcome<T>;
+        record Success<T>(T Value) : Outcome<T>;
+        class Tags : List<string>;
         [JsonDerivedType(typeof(Card))] abstract record Payment;
         record Card(object Token) : Payment; // Card.Token can hold any object
         abstract record Note;
@@ -31,22 +41,16 @@ public sealed class PlainDataAnalyzerTests
             public (Rate, DateOnly?) Pair = default;
             public ImmutableDictionary<Guid, Payment[]> Payments { get; private set; }
             public const int Limit = 3;
+            public (Legacy, Boxes<int>, Tender, Switch, Outcome<Coin>, DayOfWeek) Accepted = default;
+            public Outcome<object> Unknown { get; set; } // Till.Unknown can hold any object
+            public System.Net.IPNetwork Network { get; set; } // another library's private fields
+            public Tags Tags { get; set; } // subclass of List
         }
         class RawCodec : ICodec<Raw> { public byte[] Encode(Raw value) => []; public Raw Decode(ReadOnlySpan<byte> bytes) => new(1); }
         class Shop() : StateMachine<Till, Raw, Total>(new()) { public override Total Apply(Raw command) => new([]); }
         """;
 
-    [Theory]
-    [InlineData("[assembly: PlainData]", DiagnosticSeverity.Error)]
-    [LongData("", DiagnosticSeverity.Warning)]
-    public Task Each_member_is_named_and_the_attribute_makes_that_an_error(
-        string attribute,
-        DiagnosticSeverity severity
-    ) =>
-        AnalyzedSource.ExpectWarningsAsync(
-            Source.Replace("ATTRIBUTE", attribute),
-            new VerifiedValues(),
-            "MOM5111",
-            severity
-        );
+    [Fact]
+    public Task Each_member_that_is_not_exempt_is_an_error() =>
+        AnalyzedSource.ExpectFindingsAsync(Source, new VerifiedValues(), "MOM5111");
 }

@@ -52,6 +52,6 @@ public sealed class VaryingConstantsTests
         """;
 
     [Fact]
-    public Task Only_constants_that_travel_and_depend_on_the_process_get_a_warning() =>
-        AnalyzedSource.ExpectWarningsAsync(Source, new VaryingConstants(), VaryingConstants.Code);
+    public Task Only_constants_that_travel_and_depend_on_the_process_are_errors() =>
+        AnalyzedSource.ExpectFindingsAsync(Source, new VaryingConstants(), VaryingConstants.Code);
 }

@@ -1,3 +1,4 @@
+using Microsoft.CodeAnalysis;
 using Mommie.Analyzers;
 using Xunit;
 
@@ -10,6 +11,7 @@ public sealed class VerifiedValuesTests
     private const string Source = """
         using System; using System.Collections.Generic; using System.Collections.Immutable; using System.Collections.ObjectModel;
         using System.Text.Json; using System.Text.Json.Serialization; using Mommie.Replication;
+        [assembly: PlainData(typeof(Shop))]
         abstract record Entry;
         record Note(string Text, IReadOnlyList<(int, DateTime?)> Marks, ImmutableDictionary<Guid, decimal[]> Sums, DayOfWeek Day) : Entry;
         record Callback(Action Run) : Entry; // Callback.Run holds a delegate
@@ -39,5 +41,10 @@ public sealed class VerifiedValuesTests
     [Fact]
     [Long]
     public Task Members_that_are_verified_are_warnings_even_if_warnings_are_errors() =>
-        AnalyzedSource.ExpectWarningsAsync(Source, new VerifiedValues(), VerifiedValues.Code);
+        AnalyzedSource.ExpectFindingsAsync(
+            Source,
+            new VerifiedValues(),
+            VerifiedValues.Code,
+            DiagnosticSeverity.Warning
+        );
 }

@@ -58,7 +58,7 @@ public sealed class ConversionTests
     public void A_converter_does_not_make_a_cached_hash_plain() =>
         Assert.Contains(
             "hidden field hash can change",
-            Assert.Single(PlainData.ObjectionsTo([new(typeof(Sku), Usage.Value)]))
+            Assert.Single(PlainData.ObjectionsTo([new(typeof(Sku), Usage.Value)], Exemptions.None)).Text
         );
 
     private static T Decode<T>(string json, Usage usage)

@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>Under <c>[assembly: PlainData]</c>, a type is refused at the start, or a value before its answer, or it survives a restore elsewhere.</summary>
+/// <summary>A type is refused at the start, or a value before its answer, or it survives a restore elsewhere.</summary>
 [Integration]
 public sealed class PlainDataCampaignTests
 {

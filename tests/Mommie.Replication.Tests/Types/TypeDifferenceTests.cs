@@ -51,7 +51,7 @@ public sealed class TypeDifferenceTests : IDisposable
 
     [Fact]
     public void A_listed_instance_of_a_generic_subclass_is_plain() =>
-        Assert.Empty(PlainData.ObjectionsTo([new(typeof(Change), Usage.Value)]));
+        Assert.Empty(PlainData.ObjectionsTo([new(typeof(Change), Usage.Value)], Exemptions.None));
 
     [Theory]
     [InlineData("""{"IsActive":true}""", 2)]

@@ -29,46 +29,42 @@ public sealed class TypeGuardTests : IDisposable
         ReplicationProtocol protocol
     )
     {
-        await using var service = await StockedAsync(isPlain: false, protocol);
+        await using var service = await StockedAsync(protocol);
         await service.KillAsync("r3");
-        await service.StartAsync(Shop.Of<Price>(isPlain: false), "r3");
+        await service.StartAsync(Shop.Of<Price>(), "r3");
         Assert.Equal(Tea, await CallAsync(""));
         await service.LoggedEverywhereAsync();
         await service.StopAsync();
-        Assert.Contains("[JsonPropertyName(\"Name\")]", await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false)));
+        Assert.Contains("[JsonPropertyName(\"Name\")]", await RefusalAsync(service, Shop.Of<Renamed>()));
         File.Delete(Path.Combine(Keys, "r3", "types.json"));
-        Assert.Contains(
-            "a stored Renamed cannot be read",
-            await RefusalAsync(service, Shop.Of<Renamed>(isPlain: false))
-        );
+        Assert.Contains("a stored Renamed cannot be read", await RefusalAsync(service, Shop.Of<Renamed>()));
 
-        await service.StartAsync(Shop.Of<Reordered>(isPlain: false));
+        await service.StartAsync(Shop.Of<Reordered>(acceptsChanges: true));
         Assert.Contains("in another order", $"{service.Log}");
         Assert.Contains("tea", await CallAsync(""));
     }
 
     [Fact]
-    public async Task With_plain_data_a_build_that_would_diverge_needs_the_option()
+    public async Task A_build_that_would_diverge_needs_the_option()
     {
-        await using var service = await StockedAsync(isPlain: true);
+        await using var service = await StockedAsync();
         await service.StopAsync("r3");
         var before = FilesOf("r3");
-        Assert.Contains("in another order", await RefusalAsync(service, Shop.Of<Reordered>(isPlain: true)));
-        Assert.Contains(
-            "Hidden.cents is a hidden field",
-            await RefusalAsync(service, Shop.Of<Hidden>(isPlain: true, acceptsChanges: true))
-        );
+        Assert.Contains("in another order", await RefusalAsync(service, Shop.Of<Reordered>()));
+        var refusal = await RefusalAsync(service, Shop.Of<Hidden>(acceptsChanges: true));
+        Assert.Contains("Hidden.cents is a hidden field", refusal);
+        Assert.EndsWith($"add [assembly: PlainData(typeof({typeof(TypeGuardTests).FullName}.Hidden))]", refusal);
         Assert.Equal(before, FilesOf("r3"));
-        await service.StartAsync(Shop.Of<Reordered>(isPlain: true, acceptsChanges: true), "r3");
+        await service.StartAsync(Shop.Of<Reordered>(acceptsChanges: true), "r3");
     }
 
     [Fact]
-    public void With_plain_data_a_Restore_that_drops_a_dictionary_is_refused()
+    public void A_Restore_that_drops_a_dictionary_is_refused()
     {
         var runner = new MachineRunner(
             () =>
                 new CommandExecutor<string, string>(
-                    new Forgetful(Shop.Create<Price>(isPlain: true)),
+                    new Forgetful(Shop.Create<Price>()),
                     null,
                     null,
                     "",
@@ -93,29 +89,27 @@ public sealed class TypeGuardTests : IDisposable
     public async Task An_empty_replica_is_refused_only_by_enough_members()
     {
         await using var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
-        await service.StartAsync(Shop.Of<Price>(isPlain: true), "r1", "r2");
-        Assert.Contains("those of r1, r2", await RefusalAsync(service, Shop.Of<Reordered>(isPlain: true)));
+        await service.StartAsync(Shop.Of<Price>(), "r1", "r2");
+        Assert.Contains("those of r1, r2", await RefusalAsync(service, Shop.Of<Reordered>()));
         await service.StopAsync("r2");
-        await service.StartAsync(Shop.Of<Reordered>(isPlain: true), "r3");
+        await service.StartAsync(Shop.Of<Reordered>(), "r3");
         Assert.Contains(
             "may diverge or misread stored values, because its types differ from those of r1",
             $"{service.Log}"
         );
     }
 
-    [Theory]
-    [InlineData(true)]
-    [LongData(false)]
-    public async Task A_joining_replica_that_does_not_fit_ends_the_handover(bool isPlain)
+    [Fact]
+    public async Task A_joining_replica_that_does_not_fit_ends_the_handover()
     {
-        await using var service = await StockedAsync(isPlain);
+        await using var service = await StockedAsync();
         var change = Tool.OutcomeAsync("reconfigure", "--keys", Keys, "--add", $"r4={Scratch.FreeAddress()}");
         while (!File.Exists(Path.Combine(Keys, "r4", "host.json")) && !change.IsCompleted)
         {
             await Task.Delay(20, TestContext.Current.CancellationToken);
         }
 
-        await service.StartAsync(isPlain ? Shop.Of<Reordered>(isPlain) : Shop.Of<Renamed>(isPlain), "r4");
+        await service.StartAsync(Shop.Of<Reordered>(), "r4");
         var (code, output, errors) = await change;
         Assert.NotEqual(0, code);
         Assert.Contains("r4 has a build whose types do not fit", output + errors);
@@ -125,30 +119,30 @@ public sealed class TypeGuardTests : IDisposable
     [Fact]
     public async Task A_switch_needs_equal_builds_converts_the_values_and_fixes_the_version()
     {
-        await using var service = await StockedAsync(isPlain: true);
+        await using var service = await StockedAsync();
         await service.StopAsync();
-        await service.StartAsync(Shop.Of<InEuros>(isPlain: true), "r1", "r2");
-        await service.StartAsync(Shop.Of<Tagged>(isPlain: true), "r3");
+        await service.StartAsync(Shop.Of<InEuros>(), "r1", "r2");
+        await service.StartAsync(Shop.Of<Tagged>(), "r3");
         Assert.Contains(
             "version 2 would make the replicas diverge",
             await Tool.RefusalAsync("upgrade", "--keys", Keys, "--to", "2")
         );
 
         await service.StopAsync("r3");
-        await service.StartAsync(Shop.Of<InEuros>(isPlain: true), "r3");
+        await service.StartAsync(Shop.Of<InEuros>(), "r3");
         await Tool.MommieAsync("upgrade", "--keys", Keys, "--to", "2");
         Assert.Equal("""{"Name":"tea","Cents":0,"Euros":2.5}""", await CallAsync(""));
         await service.LoggedEverywhereAsync();
         await service.KillAsync("r3");
-        Assert.Contains("Euros is missing", await RefusalAsync(service, Shop.Of<Tagged>(isPlain: true)));
-        await Assert.ThrowsAsync<NotSupportedException>(() => service.StartAsync(Shop.Of<Price>(isPlain: true), "r3"));
+        Assert.Contains("Euros is missing", await RefusalAsync(service, Shop.Of<Tagged>()));
+        await Assert.ThrowsAsync<NotSupportedException>(() => service.StartAsync(Shop.Of<Price>(), "r3"));
     }
 
     [Fact]
     [Long]
     public async Task A_backup_carries_its_description()
     {
-        await using (var service = await StockedAsync(isPlain: true))
+        await using (var service = await StockedAsync())
         {
             await Tool.MommieAsync("backup", "--keys", Keys, "-o", scratch["backup"]);
         }
@@ -172,23 +166,21 @@ public sealed class TypeGuardTests : IDisposable
             Keys,
         ]);
         await using var restored = new LocalService(Keys);
-        Assert.Contains("in another order", await RefusalAsync(restored, Shop.Of<Reordered>(isPlain: true)));
-        await restored.StartAsync(Shop.Of<Price>(isPlain: true));
+        Assert.Contains("in another order", await RefusalAsync(restored, Shop.Of<Reordered>()));
+        await restored.StartAsync(Shop.Of<Price>());
         Assert.Equal(Tea, await CallAsync(""));
     }
 
     [Fact]
     public async Task A_damaged_snapshot_points_to_replacing_the_replica()
     {
-        await using var service = await StockedAsync(isPlain: true);
+        await using var service = await StockedAsync();
         await service.StopAsync("r3");
         var log = Path.Combine(Keys, "r3", Runtime.Modules.Keys.KeyFiles.Log);
         var bytes = File.ReadAllBytes(log);
         bytes[bytes.AsSpan().LastIndexOfAnyExcept((byte)0) - 100] ^= 1;
         File.WriteAllBytes(log, bytes);
-        var failure = await Assert.ThrowsAnyAsync<Exception>(() =>
-            service.StartAsync(Shop.Of<Price>(isPlain: true), "r3")
-        );
+        var failure = await Assert.ThrowsAnyAsync<Exception>(() => service.StartAsync(Shop.Of<Price>(), "r3"));
         Assert.Contains("mommie reconfigure --replace r3", failure.Message);
         Assert.DoesNotContain("new keys for all", failure.Message);
     }
@@ -197,9 +189,7 @@ public sealed class TypeGuardTests : IDisposable
     public void The_committed_description_is_written_once_for_each_version()
     {
         string? Check<T>() =>
-            Record
-                .Exception(() => StoredTypes.Check(() => Shop.Create<T>(isPlain: true), scratch["types.json"]))
-                ?.Message;
+            Record.Exception(() => StoredTypes.Check(() => Shop.Create<T>(), scratch["types.json"]))?.Message;
 
         Assert.Contains("commit it", Check<Price>());
         Assert.Null(Check<Price>());
@@ -225,10 +215,10 @@ public sealed class TypeGuardTests : IDisposable
                 ),
         ];
 
-    private async Task<LocalService> StockedAsync(bool isPlain, ReplicationProtocol protocol = ReplicationProtocol.Raft)
+    private async Task<LocalService> StockedAsync(ReplicationProtocol protocol = ReplicationProtocol.Raft)
     {
         var service = LocalService.Create(Keys, protocol);
-        await service.StartAsync(Shop.Of<Price>(isPlain));
+        await service.StartAsync(Shop.Of<Price>());
         Assert.Equal(Tea, await CallAsync(Tea));
         await service.LoggedEverywhereAsync();
         return service;

@@ -74,11 +74,11 @@ let entries: CatalogueEntry list =
         entry
             "MOM5107"
             "state machine is not deterministic"
-            "Code that `Apply` reaches reads a clock, a random number or the machine, does I/O, enumerates a hash \
-             collection, or compares records that hold immutable collections. Replicas would diverge. Put the value \
-             into the command, sort the collection, or compare an id. This stays a \
-             warning under warnings-as-errors; promote it with MommieNondeterminism or .editorconfig."
-            "<MommieNondeterminism>error</MommieNondeterminism>"
+            "Code that `Apply` reaches reads a clock, a random number, a hash code or the machine, does I/O, uses the \
+             order of a hash collection, or compares records that hold immutable collections. Replicas would diverge. \
+             Put the value into the command, sort by a key without ties, or compare an id. Suppress a harmless line \
+             with a pragma."
+            "#pragma warning disable MOM5107"
             "replication.md, The state machine"
         entry
             "MOM5108"
@@ -101,19 +101,25 @@ let entries: CatalogueEntry list =
             "constant may differ between processes"
             "This static object is stored and sent by name, but its initialiser reads the environment, a clock or a \
              random number. A replica would see its own object in place of the caller's. Mark it \
-             `[StoredByName(false)]` to send its contents, or `[StoredByName]` if they are the same everywhere. \
-             MommieNondeterminism sets the severity."
+             `[StoredByName(false)]` to send its contents, or `[StoredByName]` if they are the same everywhere."
             "public static readonly Owner Self = new(Environment.MachineName);"
             "replication.md, Static objects"
         entry
             "MOM5111"
             "stored member is not plain data"
             "A hidden field, an ignored member, an interface or an unlisted subclass may mean something else after a \
-             restart, or in the next build. Under `[assembly: PlainData]` this is an error, and a replica refuses to \
-             start. Otherwise it stays a warning under warnings-as-errors. On a running service, change the member \
-             only with a new application version."
+             restart, or in the next build. A replica refuses to start with one. If a service has already stored such \
+             values, leave the type as it is, and exempt it with `[assembly: PlainData(typeof(T))]`."
             "private int? hash;"
             "stored-types.md, Plain data"
+        entry
+            "MOM5112"
+            "change to a copy is lost"
+            "A `PagedDictionary` holds encoded values, so each read gives a new object. A change to that object is \
+             acknowledged, but not stored. Read the value into a variable, change it, and assign it to the \
+             dictionary."
+            "accounts[key].Balance += 100;"
+            "replication.md, The state machine"
         entry
             "MOM5201"
             "tla2tools.jar not found"

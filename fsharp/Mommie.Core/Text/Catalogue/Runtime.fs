@@ -151,9 +151,9 @@ let entries: CatalogueEntry list =
         entry
             "MOM6040"
             "backup is not final"
-            "The service kept accepting writes after the backup, and the restored service lacks them. To move a \
-             running service, use `mommie backup --final`. A backup `--from` one replica also lacks writes that only \
-             other replicas logged."
+            "The service kept accepting writes after the backup. A restored service lacks them, and repeats their \
+             fencing tokens. To move a running service, use `mommie backup --final`. If it is lost for good, pass \
+             `--old-service-lost`. A backup `--from` one replica also lacks writes that only other replicas logged."
             "mommie keys RaftService.mommie --deployment raft.deploy --restore monday.backup -o keys"
             "commands.md, keys"
         entry
@@ -173,10 +173,10 @@ let entries: CatalogueEntry list =
         entry
             "MOM6043"
             "keys do not suit a hosted service"
-            "A service on Mommie.Replication needs a client for each replica. With fewer, it starts in service \
-             format 2, which can lose data and cannot be reconfigured. Without `--hosted`, the clients' directories \
-             also keep keys with which a caller can act as a host. Neither matters for `mommie node`."
-            "mommie keys RaftService2.mommie --deployment raft2.deploy --members C=5 -o keys"
+            "A service on Mommie.Replication needs a client for each replica, so `keys` refuses fewer. With `--hosted \
+             false` it only warns, also because the clients' directories keep keys with which a caller can act as a \
+             host. Neither matters for `mommie node`."
+            "mommie keys RaftService2.mommie --deployment raft2.deploy --members C=2 -o keys"
             "replication.md, Keys and hosting"
         entry
             "MOM6044"

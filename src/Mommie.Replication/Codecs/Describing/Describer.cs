@@ -196,9 +196,22 @@ internal sealed class Describer
 
     private TypeEntry WithSubclasses(TypeEntry entry, Type type, ShapeSet shapes)
     {
-        var variants = type.IsValueType ? null : new Variants(shapes, type);
+        // The cases of a union count as its subclasses.
+        var cases = StoredMember
+            .Of(type)
+            .Select(one => Unions.ClassesOf(one, shapes))
+            .FirstOrDefault(one => one is not null);
+        var variants =
+            cases is not null ? new Variants(shapes, typeof(object)) { Further = cases }
+            : type.IsValueType ? null
+            : new Variants(shapes, type);
         var subclasses = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var variant in variants?.All.Where(one => one.Discriminator is not null) ?? [])
+        foreach (
+            var variant in variants?.All.Where(one =>
+                one.Discriminator is not null && cases?.Contains(one.Type) != false
+            )
+                ?? []
+        )
         {
             var name = variant.Discriminator is int number
                 ? FormattableString.Invariant($"#{number}")

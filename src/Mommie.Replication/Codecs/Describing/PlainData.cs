@@ -15,21 +15,33 @@ internal sealed class PlainData
     private const string AddConverter = "give the member a [JsonConverter]";
 
     private readonly HashSet<Type> entered = [];
-    private readonly Queue<(Type Type, string Holder)> variables = new();
-    private readonly List<string> objections = [];
+    private readonly Queue<(Type Type, Holder Holder)> variables = new();
+    private readonly List<Objection> objections = [];
     private readonly ShapeSet shapes;
+    private readonly Exemptions exempt;
 
-    private PlainData(Type root) => shapes = ShapeSet.For(root, ServiceFormat.Portable, VersionView.Any);
+    private PlainData(Type root, Exemptions exempt) =>
+        (shapes, this.exempt) = (ShapeSet.For(root, ServiceFormat.Portable, VersionView.Any), exempt);
 
-    /// <summary>One sentence for each member that is not plain, with its fix.</summary>
-    public static List<string> ObjectionsTo(IEnumerable<StoredRoot> roots) =>
+    /// <summary>One objection for each member that is neither plain nor exempt.</summary>
+    public static List<Objection> ObjectionsTo(IEnumerable<StoredRoot> roots, Exemptions exempt) =>
         [
             .. roots
                 .Where(root => !root.HasOwnCodec)
                 .Distinct()
-                .SelectMany(root => new PlainData(root.Type).Check(root))
+                .SelectMany(root => new PlainData(root.Type, exempt).Check(root))
                 .Distinct(),
         ];
+
+    // The compiler knows every subclass of a closed class, unless one of them is open again.
+    private static bool IsClosedUpTo(Type subclass, Type root) =>
+        !subclass.ContainsGenericParameters
+        && ApplicationTypes
+            .Bases(subclass)
+            .Skip(1)
+            .TakeWhile(root.IsAssignableFrom)
+            .DefaultIfEmpty(root)
+            .All(one => one.IsDefined(typeof(IsClosedTypeAttribute), inherit: false));
 
     private static bool IsLibraryValue(Type type) =>
         AllowedTypes.IsPlainValue(type) || type.GetInterface("Google.Protobuf.IMessage") is not null;
@@ -62,22 +74,25 @@ internal sealed class PlainData
             _ => null,
         };
 
-    private List<string> Check(StoredRoot root)
+    private List<Objection> Check(StoredRoot root)
     {
-        variables.Enqueue((root.Type, root.Title));
+        variables.Enqueue((root.Type, new(root.Title, null)));
         while (entered.Count < MaxTypes && variables.TryDequeue(out var next))
         {
             var type = Nullable.GetUnderlyingType(next.Type) ?? next.Type;
-            if (ObjectionToVariable(type, next.Holder) is { } objection)
+            var holder = next.Holder.Entering(type);
+            if (!exempt.Contains(type) && ObjectionToVariable(type, holder) is { } objection)
             {
-                objections.Add($"{next.Holder} has the type {TypeNames.Short(type)}, which {objection}");
+                objections.Add(
+                    new($"{holder.Name} has the type {TypeNames.Short(type)}, which {objection}", holder.Owner)
+                );
             }
         }
 
         return objections;
     }
 
-    private string? ObjectionToVariable(Type type, string holder) =>
+    private string? ObjectionToVariable(Type type, Holder holder) =>
         type switch
         {
             _ when Scalars.Contains(type) || IsLibraryValue(type) => null,
@@ -87,10 +102,10 @@ internal sealed class PlainData
             _ when shapes.Collections.Find(type) is { } collection => ObjectionToCollection(collection, holder),
             { IsInterface: true } when ApplicationTypes.IsFramework(type) =>
                 "is an interface, so the stored bytes depend on the class behind it: declare that class, such as List or ImmutableArray",
-            _ => ObjectionToHierarchy(type) ?? ObjectionToInstance(type, holder),
+            _ => ObjectionToHierarchy(type, holder) ?? ObjectionToInstance(type, holder),
         };
 
-    private string? ObjectionToCollection(Shape collection, string holder)
+    private string? ObjectionToCollection(Shape collection, Holder holder)
     {
         var type = collection.Type;
         foreach (var item in type.IsArray ? [type.GetElementType()!] : type.GenericTypeArguments)
@@ -102,31 +117,32 @@ internal sealed class PlainData
     }
 
     // F# closes its unions itself.
-    private string? ObjectionToHierarchy(Type type)
+    private string? ObjectionToHierarchy(Type type, Holder holder)
     {
         if (type.IsSealed || ApplicationTypes.IsFramework(type))
         {
             return null;
         }
 
-        var listed = type.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)
-            .Select(attribute => attribute.DerivedType)
-            .ToList();
+        var listed = ApplicationTypes.Listed(type).ConvertAll(entry => entry.Type);
         var unlisted = ApplicationTypes
             .Subtypes(type, shapes)
             .Except(listed.Concat(listed.Select(TypeNames.DefinitionOf)))
             .ToList();
-        var isClosed = TypeTraits.IsStructural(type);
-        foreach (var subclass in listed.Concat(isClosed ? unlisted : []))
+        var isClosed =
+            TypeTraits.IsStructural(type) || (listed is [] && unlisted.TrueForAll(one => IsClosedUpTo(one, type)));
+        foreach (var subclass in listed.Concat(isClosed ? unlisted : []).Where(one => !exempt.Contains(one)))
         {
-            if (ObjectionToInstance(subclass, TypeNames.Short(type)) is { } objection)
+            var inner = holder.Entering(subclass) with { Name = TypeNames.Short(type) };
+            if (ObjectionToInstance(subclass, inner) is { } objection)
             {
-                objections.Add($"{TypeNames.Short(subclass)} {objection}");
+                objections.Add(new($"{TypeNames.Short(subclass)} {objection}", inner.Owner));
             }
         }
 
-        return isClosed || unlisted is not [var first, ..]
-            ? null
+        return isClosed || unlisted is not [var first, ..] ? null
+            : first.ContainsGenericParameters
+                ? $"does not list its generic subclass {TypeNames.StoredDefinition(first)}: add a [JsonDerivedType] for each of its type arguments"
             : $"does not list its subclass {TypeNames.Short(first)}: add [JsonDerivedType(typeof({TypeNames.Short(first)}), \"{TypeNames.Stored(first)}\")]";
     }
 
@@ -142,7 +158,7 @@ internal sealed class PlainData
             ? $"holds a {TypeNames.Short(type)}, whose hidden field {cache.SourceName} can change, as a cached hash code does: make it readonly, or compute the value each time"
             : null;
 
-    private string? ObjectionToInstance(Type type, string holder)
+    private string? ObjectionToInstance(Type type, Holder holder)
     {
         if (
             type.IsInterface
@@ -170,24 +186,38 @@ internal sealed class PlainData
         return objection;
     }
 
-    private void CheckMember(Type owner, StoredMember member, string holder)
+    private void CheckMember(Type owner, StoredMember member, Holder holder)
     {
-        var name = ApplicationTypes.IsFramework(owner) ? holder : $"{TypeNames.Short(owner)}.{member.SourceName}";
+        var name = ApplicationTypes.IsFramework(owner) ? holder.Name : $"{TypeNames.Short(owner)}.{member.SourceName}";
         if (member.IsIgnored)
         {
-            objections.Add(
-                $"{name} has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time"
-            );
+            Object("has [JsonIgnore], so a restart loses it: remove the attribute, or compute the value each time");
         }
         else if (!IsVisible(member) && !TypeTraits.IsStructural(owner))
         {
-            objections.Add(
-                $"{name} is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
+            Object(
+                "is a hidden field, which may mean something else in another process: make it a public auto-property, or compute the value each time"
             );
         }
         else if (member.Attribute<JsonConverterAttribute>() is null || !shapes.View.HasConverter(member.Versions))
         {
-            variables.Enqueue((member.Type, name));
+            foreach (var type in Unions.CasesOf(member) ?? [member.Type])
+            {
+                variables.Enqueue((type, holder with { Name = name }));
+            }
         }
+
+        void Object(string predicate) => objections.Add(new($"{name} {predicate}", holder.Owner));
+    }
+
+    /// <summary>What is wrong with a member, and how to fix it.</summary>
+    /// <param name="Text">A sentence that says so.</param>
+    /// <param name="Owner">The innermost type whose exemption lifts it; null if only the state machine's does.</param>
+    public sealed record Objection(string Text, Type? Owner);
+
+    // A variable's name in messages, and the owner of any objection to it.
+    private sealed record Holder(string Name, Type? Owner)
+    {
+        public Holder Entering(Type type) => this with { Owner = Exemptions.NameFor(type) ?? Owner };
     }
 }

@@ -5,7 +5,7 @@ namespace Mommie.Replication.Codecs;
 
 /// <summary>What the default codec of one build writes, in each application version.</summary>
 /// <param name="Format">That of this document.</param>
-/// <param name="IsPlain">Whether the build declares plain data.</param>
+/// <param name="IsPlain">Whether the build needs no exemption from plain data. Only the tool of 0.7.0 reads it.</param>
 /// <param name="LatestVersion">The build's.</param>
 /// <param name="Views">One for version 1, and one for each later version that changes a type.</param>
 internal sealed record TypeDescription(int Format, bool IsPlain, int LatestVersion, IReadOnlyList<TypeView> Views)

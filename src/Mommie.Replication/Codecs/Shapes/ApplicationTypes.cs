@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
@@ -56,6 +57,16 @@ internal static class ApplicationTypes
             .SelectMany(type => Instances(type, declared))
             .Where(type => type != declared)
             .Distinct();
+
+    /// <summary>The subclasses that <c>[JsonDerivedType]</c> lists. An open generic one gets its type arguments from the declared type.</summary>
+    public static List<(Type Type, object? Discriminator)> Listed(Type declared) =>
+        [
+            .. from entry in declared.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)
+            from type in entry.DerivedType.IsGenericTypeDefinition
+                ? Instances(entry.DerivedType, declared).Where(one => !one.ContainsGenericParameters).Take(1)
+                : [entry.DerivedType]
+            select (type, entry.TypeDiscriminator),
+        ];
 
     // A variable of a framework class is not visited unless it has subclasses, so format 4 must know those of any library.
     private static IEnumerable<Type> Candidates(Type declared, ShapeSet shapes) =>

@@ -28,13 +28,8 @@ internal static class MemberTypes
     }
 
     /// <summary>Each start compares only the versions that the service has reached, so two builds may still disagree on the next.</summary>
-    /// <exception cref="ChangeRefusedException">They do, and one declares plain data.</exception>
-    public static async Task RequireEqualAsync(
-        SessionClient sessions,
-        int version,
-        Action<string> note,
-        CancellationToken cancellation
-    )
+    /// <exception cref="ChangeRefusedException">They do.</exception>
+    public static async Task RequireEqualAsync(SessionClient sessions, int version, CancellationToken cancellation)
     {
         var members = await AskAsync(sessions, cancellation).NoContext();
         List<string> causes =
@@ -44,7 +39,7 @@ internal static class MemberTypes
             where found.Count > 0
             select $"the types of {other.Member} differ from those of {members[0].Member} in version {version}: {TypeDifferences.List([.. found.Select(one => one.Split(": ")[0])])}",
         ];
-        if (causes.Count > 0 && members.Exists(member => member.Types.IsPlain))
+        if (causes.Count > 0)
         {
             throw new ChangeRefusedException(
                 "MOM6044",
@@ -56,8 +51,6 @@ internal static class MemberTypes
                 Causes = causes,
             };
         }
-
-        causes.ForEach(note);
     }
 
     private static Task<List<(string Member, TypeDescription Types)>> AskAsync(

@@ -1,6 +1,3 @@
-using System.Reflection;
-using System.Text.Json.Serialization;
-
 namespace Mommie.Replication.Codecs.Shapes;
 
 /// <summary>Which classes a command may select for a variable.</summary>
@@ -26,8 +23,7 @@ internal static class InputTypes
                 .TrueForAll(other => allowed.Contains(other) && !ApplicationTypes.Subtypes(other, shapes).Any());
     }
 
-    private static List<Type> ListedFor(Type type) =>
-        [.. type.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false).Select(entry => entry.DerivedType)];
+    private static List<Type> ListedFor(Type type) => ApplicationTypes.Listed(type).ConvertAll(entry => entry.Type);
 
     private static List<Type> ItemsOf(Type type) =>
         [

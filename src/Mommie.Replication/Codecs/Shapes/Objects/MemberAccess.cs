@@ -22,7 +22,9 @@ internal abstract class MemberAccess<TOwner>(ShapeSet shapes, StoredMember membe
             && shapes.View.HasConverter(member.Versions)
             && (member.Property?.PropertyType ?? member.Type) == member.Type
                 ? shapes.OfConverted(member.Type, converter)
-                : ProtobufMessages.FindOneof(shapes, member) ?? shapes.OfVariable(member.Type);
+                : ProtobufMessages.FindOneof(shapes, member)
+                    ?? Unions.FindValue(shapes, member)
+                    ?? shapes.OfVariable(member.Type);
 
     protected JsonEncodedText JsonName { get; } = JsonEncodedText.Encode(name, LegacyJson.Format1.Options.Encoder);
 

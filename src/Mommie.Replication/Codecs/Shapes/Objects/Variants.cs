@@ -42,7 +42,7 @@ internal sealed class Variants
     private readonly ShapeSet shapes;
     private readonly Type declared;
     private readonly Type? untagged;
-    private readonly JsonDerivedTypeAttribute[] listed;
+    private readonly (Type Type, object? Discriminator)[] listed;
     private readonly ConcurrentDictionary<Type, Variant> byRuntimeType = new();
     private readonly byte[] discriminatorName;
     private Variant? last;
@@ -53,7 +53,7 @@ internal sealed class Variants
     public Variants(ShapeSet shapes, Type declared)
     {
         (this.shapes, this.declared) = (shapes, declared);
-        listed = [.. declared.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false)];
+        listed = [.. ApplicationTypes.Listed(declared)];
         var name = declared.GetCustomAttribute<JsonPolymorphicAttribute>(inherit: false)?.TypeDiscriminatorPropertyName;
         discriminatorName = Encoding.UTF8.GetBytes(name ?? "$type");
         var isReadable = !declared.IsAbstract || IsIndivisible || shapes.HasConverter(declared);
@@ -270,7 +270,7 @@ internal sealed class Variants
         var byType = new Dictionary<Type, Variant>();
         foreach (var entry in listed)
         {
-            Add(entry.DerivedType, entry.TypeDiscriminator ?? NameOf(entry.DerivedType));
+            Add(entry.Type, entry.Discriminator ?? NameOf(entry.Type));
         }
 
         if (untagged is not null && declared != typeof(object) && (!untagged.IsAbstract || subtypes.Count == 0))
