@@ -194,7 +194,7 @@ internal sealed class SimulatedHost
             options,
             process,
             setup => setup with { Logger = process },
-            Stop
+            _ => Stop()
         );
         var host = new ReplicaHost(HostDirectory.For(options).Single(), application);
         host.Machine.Ownership.Unlocked = () =>

@@ -23,7 +23,7 @@ internal sealed class ClientService(ServiceConnection connection, IHostApplicati
         await completion.NoThrow();
         if (completion.IsFaulted)
         {
-            Environment.ExitCode = NodeService.StoppedExitCode;
+            Environment.ExitCode = NodeService.ExitCodeAfter(completion.Exception);
             lifetime.StopApplication();
         }
     }

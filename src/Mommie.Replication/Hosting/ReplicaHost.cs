@@ -22,13 +22,13 @@ namespace Mommie.Replication.Hosting;
 /// <param name="Options">The options.</param>
 /// <param name="Logger">The library's log.</param>
 /// <param name="Complete">Adds the host's services to a node.</param>
-/// <param name="Stop">Ends the .NET host, as a failure.</param>
+/// <param name="Stop">Ends the .NET host, after a failure whose cause may be unknown.</param>
 internal sealed record HostedApplication(
     Func<ICommandExecutor> Create,
     ReplicationOptions Options,
     ILogger Logger,
     Func<NodeSetup, NodeSetup> Complete,
-    Action Stop
+    Action<Exception?> Stop
 );
 
 /// <summary>Runs one replica through all its epochs, behind one port. During a handover it runs two.</summary>
@@ -555,17 +555,18 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         }
 
         // While an epoch is being installed, it has a slot and no replica yet.
-        if (replicas.Find(replica => replica.Slot == slot)?.HasFailed ?? installing.CurrentCount > 0)
+        var running = replicas.Find(replica => replica.Slot == slot);
+        if (running?.HasFailed ?? installing.CurrentCount > 0)
         {
-            Fail();
+            Fail(running?.Node.Completion.Exception);
         }
     }
 
-    private void Fail()
+    private void Fail(Exception? cause)
     {
         if (!stopping.IsCancellationRequested)
         {
-            Application.Stop();
+            Application.Stop(cause);
         }
     }
 
@@ -600,7 +601,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         catch (Exception e)
         {
             ReplicationLog.MoverStopped(Application.Logger, Name, e);
-            Fail();
+            Fail(e);
         }
     }
 

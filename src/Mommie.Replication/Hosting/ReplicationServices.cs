@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Microsoft.AspNetCore.Server.Kestrel.Core;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -7,6 +8,7 @@ using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Hosting;
 using Mommie.Runtime.Hosting;
+using Mommie.Runtime.Hosting.Loops;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication;
@@ -61,6 +63,11 @@ public static class ReplicationServices
                 .AddSingleton(provider => new Leadership(Host(provider)))
                 .AddSingleton<IHostedService>(Host);
         }
+
+        // Kestrel has no limit of its own, so idle connections would take the descriptors that the replica's log needs.
+        services.PostConfigure<KestrelServerOptions>(kestrel =>
+            kestrel.Limits.MaxConcurrentConnections ??= (long?)(Descriptors.Limit / 2)
+        );
 
         // The last registration is the one that is injected.
         return services.Count(service => service.ServiceType == typeof(ReplicaOf<TMachine>)) > 1
@@ -134,9 +141,9 @@ public static class ReplicationServices
             logger,
             // Hosts, lanes and callers share one clock. A provider among the services is the application's, and may stand still.
             setup => MommieServices.Complete(setup, provider) with { Time = setup.Time },
-            () =>
+            failure =>
             {
-                Environment.ExitCode = NodeService.StoppedExitCode;
+                Environment.ExitCode = NodeService.ExitCodeAfter(failure);
                 provider.GetRequiredService<IHostApplicationLifetime>().StopApplication();
             }
         );

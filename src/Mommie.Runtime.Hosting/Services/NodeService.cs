@@ -13,6 +13,9 @@ public sealed class NodeService(NodeHost node, IHostApplicationLifetime lifetime
     /// <summary>The exit code of a process whose node had to stop: an ASSERT failed, or the application threw.</summary>
     public const int StoppedExitCode = 1;
 
+    // EX_TEMPFAIL of sysexits.h.
+    private const int TemporaryExitCode = 75;
+
     /// <summary>
     /// Call it first in a host's program. A node that may not start, or cannot, then ends the process with its reason and the exit
     /// code 2, or 1 if it stops while it replays its log. Left unhandled, it would abort: a service manager would restart it for ever, and core dumps would hold its keys.
@@ -51,12 +54,16 @@ public sealed class NodeService(NodeHost node, IHostApplicationLifetime lifetime
     /// <inheritdoc/>
     public Task StopAsync(CancellationToken cancellationToken) => node.DisposeAsync().AsTask();
 
+    /// <summary>A unit is not restarted after <see cref="StoppedExitCode"/>, but a new process has all its descriptors again.</summary>
+    internal static int ExitCodeAfter(Exception? failure) =>
+        Loops.Descriptors.MayExplain(failure) ? TemporaryExitCode : StoppedExitCode;
+
     private async Task WatchAsync()
     {
         await node.Completion.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (node.Completion.IsFaulted)
         {
-            Environment.ExitCode = StoppedExitCode;
+            Environment.ExitCode = ExitCodeAfter(node.Completion.Exception);
             lifetime.StopApplication();
         }
     }
