@@ -90,16 +90,16 @@ internal sealed class GateCheck(GateRun run)
         if (missing.Contains(path))
             return;
 
+        var errorsBefore = run.Errors;
+        var baseline = run.BaselineOf(path, manifest, entry);
         var observed = run.Observe(
             manifest,
             TlaLayout.Of(manifest),
-            entry.File,
-            entry,
+            baseline,
             entry.Deployments.Select(d => d.File).Where(f => !missing.Contains(Path.Combine(manifest.Directory, f))),
             generated,
-            proofsAsFound: true
+            isUpdate: false
         );
-        run.Walk(path, entry, observed.Names);
         foreach (var model in observed.Report.Models)
         {
             if (entry.Models.FirstOrDefault(m => m.Name == model.Name) is { } expected)
@@ -114,12 +114,13 @@ internal sealed class GateCheck(GateRun run)
 
         if (observed.Report.Verdict != Verdict.Error)
         {
-            foreach (var gone in entry.Models.Where(m => !observed.Names.Contains(m.Name)))
+            foreach (var gone in entry.Models.Where(m => baseline.Model(m.Name) is null))
                 run.Find(
                     "MOM8106",
                     path,
                     $"{manifest.Path} lists a MODEL {gone.Name}, but the program does not declare it"
                 );
+            CheckClaims(manifest, entry, baseline);
             CheckTlaList(manifest, entry, observed.Outputs.Tla);
         }
 
@@ -144,6 +145,8 @@ internal sealed class GateCheck(GateRun run)
             run.Conclude(manifest, path, observed.Outputs);
             if (manifest.KeepsHashes)
                 CheckHashes(manifest, path, entry.Hashes, observed.Outputs.Hashes);
+            if (!entry.IsBeforeVersion4)
+                CheckModelHashes(entry, observed, isExplained: run.Errors > errorsBefore);
         }
 
         if (second.Value is { } other)
@@ -153,8 +156,51 @@ internal sealed class GateCheck(GateRun run)
         }
     }
 
+    private void CheckClaims(Manifest manifest, ProgramEntry entry, Baseline baseline)
+    {
+        var program = baseline.Source.Path;
+        if (entry.Claims is null)
+        {
+            if (entry == manifest.Programs[0])
+                Older(manifest.Path, "this manifest lists no claims, so the gate may miss a deleted one");
+            return;
+        }
+
+        foreach (var lost in VerdictChanges.LostClaims(baseline, entry))
+            run.Refuse(
+                "MOM8106",
+                program,
+                lost.Message,
+                $"Restore it. If this is intended, record it with `{Acceptance.Command(run, [], [Acceptance.NameOf(run, manifest, lost.Loss!)])}`."
+            );
+        foreach (var claim in baseline.Now.Claims.Except(entry.Claims))
+            run.Find("MOM8108", program, $"{claim} is not listed in the manifest");
+    }
+
+    // An edit of a REACHABLE, say, changes no count and no generated file. If the MODEL was skipped, any edit may change its verdict.
+    private void CheckModelHashes(ProgramEntry entry, Observation observed, bool isExplained)
+    {
+        var program = observed.Baseline.Source.Path;
+        foreach (var skipped in observed.Skipped.Where(m => !observed.Baseline.CanSkip(m)))
+            run.Refuse(
+                "MOM8103",
+                program,
+                $"MODEL {skipped.Name}: undecided: it is long, and its verdict was recorded for another text of the program",
+                "`mommie gate --update` searches it again."
+            );
+        var edited = entry
+            .Models.Where(m => observed.Model(m.Name) is not null && !observed.Baseline.IsCurrent(m))
+            .Select(m => $"MODEL {m.Name}")
+            .ToList();
+        if (edited.Count > 0 && !isExplained && observed.Skipped.All(observed.Baseline.CanSkip))
+            run.Find("MOM8104", program, $"the program has changed since the manifest recorded {Words.List(edited)}");
+    }
+
     private void Compare(string path, int semantics, ModelEntry expected, ModelReport found)
     {
+        // The gap has a finding of its own, with the line that states it.
+        if (found.HasGap)
+            return;
         var differences = Expectations.Differences(expected, found).ToLookup(d => d.IsLoss);
         var fix = found.Violated is null
             ? Findings.Undecided(found).Mend

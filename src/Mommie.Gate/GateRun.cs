@@ -89,7 +89,7 @@ internal sealed class GateRun(
         };
     }
 
-    // An update records everything at once, so it would accept a lost verdict along with a stale file.
+    // An update refuses a lost verdict, so it cannot fix a stale file either.
     private Diagnostic Deferred(Diagnostic finding) =>
         regressions.Count > 0 && finding.Mend?.Contains("gate --update", StringComparison.Ordinal) == true
             ? Diagnostic.Create(
@@ -97,26 +97,13 @@ internal sealed class GateRun(
                 finding.Severity,
                 finding.Span,
                 finding.Message,
-                "Fix the regression first: an update would record it as the expected result."
+                "Fix the regression first."
             )
             : finding;
 
-    internal void Lose(Regression regression) => regressions.Add(regression);
+    internal int Errors => regressions.Count + Findings.Count(f => f.Severity == Severity.Error);
 
-    private void RefuseVacuity(VerifyReport report, bool skipsLongModels) =>
-        Findings.AddRange(
-            report.Vacuous.Select(part =>
-                Diagnostic.Create(
-                    "MOM4019",
-                    Severity.Error,
-                    SourceSpan.WholeFile(report.Program),
-                    $"no searched MODEL exercises `{part}`",
-                    skipsLongModels
-                        ? "Add a MODEL that does, remove it from the program, or search the long MODELs too with --long."
-                        : "Add a MODEL that does, or remove it from the program."
-                )
-            )
-        );
+    internal void Lose(Regression regression) => regressions.Add(regression);
 
     // Null if the entry lists no proved invariants, or they cannot be checked; a finding then says why.
     internal StoredProofs? ProofsOfInvariants(
@@ -206,11 +193,12 @@ internal sealed class GateRun(
             );
     }
 
-    // The MODELs that take too long for a gate, unless they are asked for.
-    private IReadOnlySet<string> LeftOut(ProgramEntry? entry) =>
-        entry is null || searchLong
-            ? new HashSet<string>()
-            : entry.Models.Where(m => m.Long).Select(m => m.Name).ToHashSet(StringComparer.Ordinal);
+    // An update searches an edited long MODEL, since it would otherwise record the old verdict for the new text.
+    private IReadOnlySet<string> LeftOut(Baseline baseline, bool isUpdate) =>
+        (baseline.Entry?.Models ?? [])
+            .Where(m => m.Long && !searchLong && (!isUpdate || baseline.CanSkip(m)))
+            .Select(m => m.Name)
+            .ToHashSet(StringComparer.Ordinal);
 
     // A violation makes the properties' searches needless, and makes every placement start again with fewer reductions.
     private static bool IsWorthDividing(ProgramEntry? entry, string model) =>
@@ -222,20 +210,22 @@ internal sealed class GateRun(
             .DistinctBy(m => m.Name)
             .ToDictionary(m => m.Name, m => m.DistinctStates + (m.Long ? StatesOfLongModel : 0));
 
-    internal (VerifyReport Report, ProgramOutputs Outputs, IReadOnlyList<string> Names) Observe(
+    internal Baseline BaselineOf(string program, Manifest? recorded, ProgramEntry? entry) =>
+        new(disk, recorded, entry, disk.ReadProgram(program), cancel);
+
+    internal Observation Observe(
         Manifest manifest,
         TlaLayout layout,
-        string file,
-        ProgramEntry? entry,
+        Baseline baseline,
         IEnumerable<string> deploymentFiles,
         Dictionary<string, string> generated,
-        bool proofsAsFound
+        bool isUpdate
     )
     {
-        var source = disk.ReadProgram(Path.Combine(manifest.Directory, file));
+        var (source, entry) = (baseline.Source, baseline.Entry);
         var texts = deploymentFiles.Select(f => disk.Read(Path.Combine(manifest.Directory, f))).ToList();
-        var names = Verifier.ModelNames(source);
-        var leftOut = LeftOut(entry);
+        var names = baseline.Now.Models.Select(m => m.Name).ToList();
+        var leftOut = LeftOut(baseline, isUpdate);
         var walked = (entry?.Models ?? [])
             .Where(m => m.Walks is not null)
             .Select(m => m.Name)
@@ -248,6 +238,9 @@ internal sealed class GateRun(
             ContinueAfterViolation = true,
             Solver = solver,
             Advice = false,
+            AcceptGaps = baseline.InheritsGaps,
+            // A strict check of some MODELs would also fail on what only the others exercise.
+            Strict = strict && searched.Count == names.Count,
             Shards = Shards,
             Undivided = [.. names.Where(name => !IsWorthDividing(entry, name))],
             ExpectedStates = ExpectedStates(entry),
@@ -257,21 +250,14 @@ internal sealed class GateRun(
         if (cancel.IsCancellationRequested)
             Count(report);
         cancel.ThrowIfCancellationRequested();
-        // MODELs that are left out, and proofs of invariants, make it untrue that nothing was checked.
-        var checksMore = searched.Count < names.Count || entry is { Proved.Count: > 0 };
-        Findings.AddRange(
-            report.Diagnostics.Where(d => d.Severity != Severity.Info && (d.Code != "MOM8005" || !checksMore))
-        );
-        if (strict)
-            RefuseVacuity(report, leftOut.Count > 0);
-
+        var firstFinding = Findings.Count;
         var outputs = new ProgramOutputs(manifest, entry?.Keep ?? [], generated);
         if (Shards is not { IsMerge: false })
-            EmitTla(manifest, layout, source, report, outputs, needsText: entry is { Keep.Count: > 0 });
+            EmitTla(manifest, layout, baseline, report, outputs, needsText: entry is { Keep.Count: > 0 });
         var folder = manifest.Proofs is { } proofs ? Path.Combine(Proofs(manifest, proofs), report.ProgramName) : null;
         string NameOf(DeploymentReport d) =>
             Path.ChangeExtension(Path.GetRelativePath(Own(manifest.Directory), d.File), null).Replace('\\', '/');
-        outputs.AddProofs(folder, [.. report.Deployments.Select(d => (NameOf(d), d))], proofsAsFound);
+        outputs.AddProofs(folder, [.. report.Deployments.Select(d => (NameOf(d), d))], asFound: !isUpdate);
 
         Count(report);
         foreach (var name in names.Where(leftOut.Contains))
@@ -280,23 +266,27 @@ internal sealed class GateRun(
             Lines.Add($"  MODEL {name}: long, not searched");
         }
 
-        return (report, outputs, names);
+        var observed = new Observation(baseline, report, outputs, [.. Walk(source.Path, entry, names)]);
+        Findings.InsertRange(firstFinding, Review(observed).Findings());
+        return observed;
     }
+
+    internal GapReview Review(Observation observed) => new(observed, strict);
 
     private void EmitTla(
         Manifest manifest,
         TlaLayout layout,
-        SourceText source,
+        Baseline baseline,
         VerifyReport report,
         ProgramOutputs outputs,
         bool needsText
     )
     {
-        var canonical = manifest.KeepsHashes ? Work.Until(cancel, () => TlaEmitter.EmitCanonical(source)) : null;
+        var canonical = manifest.KeepsHashes ? baseline.CanonicalTla : null;
         // The canonical text has other line numbers, so errors are reported from the program as it is written.
         var tla =
             canonical is null || canonical.Diagnostics.Any(IsError) || needsText || EmitDirectory is not null
-                ? Work.Until(cancel, () => TlaEmitter.Emit(source, []))
+                ? baseline.Tla
                 : null;
         if (tla is not null)
         {
@@ -313,7 +303,7 @@ internal sealed class GateRun(
                 Diagnostic.Create(
                     "MOM8004",
                     Severity.Warning,
-                    SourceSpan.WholeFile(source.Path),
+                    SourceSpan.WholeFile(baseline.Source.Path),
                     $"another program in this directory also generates {shared}, and this program's file overwrites it",
                     "Give the PROGRAMs different names."
                 )
@@ -340,7 +330,7 @@ internal sealed class GateRun(
     }
 
     // A violation too deep for a search is looked for by walks: they hold the verdict and the property.
-    internal void Walk(string program, ProgramEntry? entry, IReadOnlyList<string> names)
+    private IEnumerable<ModelReport> Walk(string program, ProgramEntry? entry, List<string> names)
     {
         foreach (var expected in (entry?.Models ?? []).Where(m => m.Walks is not null && names.Contains(m.Name)))
         {
@@ -359,8 +349,10 @@ internal sealed class GateRun(
                     "MOM8103",
                     program,
                     $"MODEL {expected.Name}: expected {expected.Violated} to be violated within {Words.Count(expected.Walks ?? 1, "walk")}, found {found ?? "no violation"}",
-                    "If this is intended, edit the MODEL's entry in the manifest: an update leaves entries with \"walks\" alone."
+                    "If this is intended, edit the MODEL's entry in the manifest: an update keeps the verdict of an entry with \"walks\"."
                 );
+            foreach (var model in report.Models)
+                yield return model;
         }
     }
 

@@ -6,7 +6,14 @@ namespace Mommie.Gate;
 /// <summary><c>gate --update</c>.</summary>
 /// <param name="run">Verifies the programs, and collects the report.</param>
 /// <param name="toHashes">Whether every manifest is to keep hashes from now on.</param>
-internal sealed class GateUpdate(GateRun run, bool toHashes)
+/// <param name="accepted">The losses that may be recorded, by name.</param>
+/// <param name="options">The command's options other than <c>--update</c> and <c>--accept</c>, which a refusal repeats.</param>
+internal sealed class GateUpdate(
+    GateRun run,
+    bool toHashes,
+    IReadOnlyList<string> accepted,
+    IReadOnlyList<string> options
+)
 {
     /// <summary>Writes manifests and generated files anew from what is found now.</summary>
     internal GateReport Update()
@@ -33,6 +40,7 @@ internal sealed class GateUpdate(GateRun run, bool toHashes)
         // A new manifest follows the others if they all keep hashes.
         var existing = manifests.Values.OfType<Manifest>().ToList();
         var isCustomary = existing.Count > 0 && existing.TrueForAll(m => m.KeepsHashes);
+        var acceptance = new Acceptance(run, accepted);
         run.UntilInterrupted(manifests, one =>
         {
             var proofs = one.Value?.Proofs is { Length: > 0 } kept ? kept : proofFolders.Choose(one.Key);
@@ -43,8 +51,11 @@ internal sealed class GateUpdate(GateRun run, bool toHashes)
                 Manifest.Present,
                 toHashes || (one.Value?.KeepsHashes ?? isCustomary)
             );
-            new ManifestUpdate(run, AfterRenames(one.Value, programs[one.Key]), manifest).Apply(programs[one.Key]);
+            new ManifestUpdate(run, acceptance, AfterRenames(one.Value, programs[one.Key]), manifest).Apply(
+                programs[one.Key]
+            );
         });
+        acceptance.Report(options);
         files.FindUnimportedModules();
         return run.Report();
     }

@@ -20,6 +20,9 @@ internal sealed record Manifest(
     /// </summary>
     internal const int Present = 12;
 
+    /// <summary>The format that an update writes.</summary>
+    internal const int Version = 4;
+
     /// <summary>The name that the gate looks for.</summary>
     internal const string FileName = "manifest.json";
 
@@ -46,6 +49,15 @@ internal sealed record ProgramEntry(
 
     /// <summary>If the manifest keeps hashes: the SHA-256 of each output, by its name.</summary>
     internal IReadOnlyDictionary<string, string> Hashes { get; init; } = new Dictionary<string, string>();
+
+    /// <summary>Each INVARIANT, PROPERTY, REACHABLE and SCENARIO, with its keyword; null before version 4.</summary>
+    internal IReadOnlyList<string>? Claims { get; init; }
+
+    /// <summary>The hash of the program's text for which unstated gaps are excused, since a manifest before version 4 recorded it.</summary>
+    internal string? Inherited { get; init; }
+
+    /// <summary>Whether it was recorded before entries had claims and hashes of MODELs, and before gaps had to be stated.</summary>
+    internal bool IsBeforeVersion4 => Claims is null;
 
     /// <summary>The names of its TLA+ files without their extensions, committed or not.</summary>
     internal IEnumerable<string> Modules =>
@@ -75,7 +87,17 @@ internal sealed record ModelEntry(
     int? Semantics = null,
     long? Walks = null,
     IReadOnlyList<string>? Vacuous = null
-);
+)
+{
+    /// <summary>The hash of the text that has this verdict; null before version 4, and in an entry that was written by hand.</summary>
+    internal string? Hash { get; init; }
+
+    /// <summary>The claims that it checks; null in the same cases.</summary>
+    internal IReadOnlyList<string>? Checks { get; init; }
+
+    /// <summary>The lines that state the gaps of its own search; null if it was last searched before version 4, or is walked.</summary>
+    internal IReadOnlyList<string>? Gaps { get; init; }
+}
 
 /// <summary>What is expected of a deployment.</summary>
 /// <param name="File">Relative to the manifest.</param>

@@ -74,9 +74,9 @@ internal sealed class ManifestReader
     private Manifest Root(JsonElement root)
     {
         var version = Number(root, "version", "the manifest");
-        if (version is not (1 or 2 or 3 or null))
-            Error("expected version 1, 2 or 3; this manifest was written by a later version of mommie");
-        if (version is 2 or 3)
+        if (version is < 1 or > Manifest.Version)
+            Error($"expected version 1 to {Manifest.Version}; this manifest was written by a later version of mommie");
+        if (version is >= 2 and <= Manifest.Version)
             Keys(root, "the manifest", "version", "semantics", "hashes", "proofs", "programs");
         else
             Keys(root, "the manifest", "version", "proofs", "programs");
@@ -85,15 +85,15 @@ internal sealed class ManifestReader
             root.ValueKind == JsonValueKind.Object && root.TryGetProperty("proofs", out _)
                 ? RelativePath(root, "proofs", "the manifest")
                 : null,
-            List(root, "programs", "the manifest", Program),
+            List(root, "programs", "the manifest", e => Program(e, listsClaims: version >= 4)),
             Semantics(root, "the manifest") ?? 1,
             Flag(root, "hashes", "the manifest")
         );
     }
 
-    private ProgramEntry Program(JsonElement e)
+    private ProgramEntry Program(JsonElement e, bool listsClaims)
     {
-        Keys(e, "a program", "file", "tla", "keep", "proved", "models", "deployments", "hashes");
+        Keys(e, "a program", "file", "tla", "keep", "proved", "claims", "inherited", "models", "deployments", "hashes");
         var file = RelativePath(e, "file", "a program");
         return new ProgramEntry(
             file,
@@ -105,6 +105,8 @@ internal sealed class ManifestReader
         {
             Keep = Get(e, "keep") is null ? [] : Strings(e, "keep", file),
             Hashes = Hashes(e, file),
+            Claims = listsClaims ? Strings(e, "claims", file) : null,
+            Inherited = Get(e, "inherited") is null ? null : String(e, "inherited", file),
         };
     }
 
@@ -130,8 +132,17 @@ internal sealed class ManifestReader
 
     private ModelEntry Model(JsonElement e)
     {
-        if (Get(e, "walks") is not null)
-            return Walked(e);
+        var model = Get(e, "walks") is null ? Searched(e) : Walked(e);
+        return model with
+        {
+            Hash = Get(e, "hash") is null ? null : String(e, "hash", $"model {model.Name}"),
+            Checks = Get(e, "checks") is null ? null : Strings(e, "checks", $"model {model.Name}"),
+            Gaps = Get(e, "gaps") is null ? null : Strings(e, "gaps", $"model {model.Name}"),
+        };
+    }
+
+    private ModelEntry Searched(JsonElement e)
+    {
         Keys(
             e,
             "a model",
@@ -140,10 +151,13 @@ internal sealed class ManifestReader
             "semantics",
             "verdict",
             "violated",
+            "hash",
+            "checks",
             "distinctStates",
             "depth",
             "neverFired",
-            "vacuous"
+            "vacuous",
+            "gaps"
         );
         var name = String(e, "name", "a model");
         var verdict = Word(e, "verdict", $"model {name}", "holds", "violated");
@@ -163,7 +177,7 @@ internal sealed class ManifestReader
     // Walks count nothing, and show nothing but a violation.
     private ModelEntry Walked(JsonElement e)
     {
-        Keys(e, "a model with \"walks\"", "name", "walks", "verdict", "violated");
+        Keys(e, "a model with \"walks\"", "name", "walks", "verdict", "violated", "hash", "checks");
         var name = String(e, "name", "a model");
         return new ModelEntry(
             name,

@@ -8,13 +8,15 @@ namespace Mommie.Gate;
 /// proofs, and recording that would erase its expectations, the marks set by hand and its inferred lemmas.
 /// </summary>
 /// <param name="run">Verifies the programs, and collects the report.</param>
+/// <param name="acceptance">Decides whether a loss may be recorded.</param>
 /// <param name="old">The manifest that is replaced, if any.</param>
 /// <param name="manifest">The new one, still without programs.</param>
-internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manifest)
+internal sealed class ManifestUpdate(GateRun run, Acceptance acceptance, Manifest? old, Manifest manifest)
 {
     private readonly TlaLayout layout = TlaLayout.ForUpdate(manifest.Directory, old);
     private readonly Dictionary<string, string> generated = new(StringComparer.Ordinal);
     private readonly List<ProgramEntry> entries = [];
+    private readonly List<Change> changes = [];
 
     // The subdirectories of PROOFS that belong to this manifest's programs, past and present. Another manifest may use others.
     private readonly HashSet<string> programNames = new(StringComparer.Ordinal);
@@ -37,7 +39,14 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         }
 
         var recordable = programs.Select(Observe).ToList();
-        if (recordable.Contains(false) || !ListsOnlyOwnPrograms() || !SparesForeignFiles())
+        foreach (var deleted in (old?.Programs ?? []).Where(p => entries.TrueForAll(entry => entry.File != p.File)))
+            changes.AddRange(VerdictChanges.OfDeleted(old!, deleted));
+        if (
+            !ListsOnlyOwnPrograms()
+            || !acceptance.Admits(manifest, changes)
+            || recordable.Contains(false)
+            || !SparesForeignFiles()
+        )
         {
             run.Lines.Add($"left {manifest.Path} and its generated files unchanged");
             return;
@@ -55,8 +64,12 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             Remove(manifest.Path);
         else if (run.Disk.WriteCommitted(manifest.Path, ManifestWriter.Text(manifest with { Programs = entries })))
             run.Lines.Add($"wrote {manifest.Path}");
-        if (old is not null)
-            run.Changes.AddRange(VerdictChanges.Between(old, entries));
+        run.Changes.AddRange(
+            from change in changes
+            where change.ReplacesVerdict
+            let severity = change.Loss is null ? Severity.Info : Severity.Warning
+            select Diagnostic.Create("MOM8103", severity, SourceSpan.WholeFile(change.File), change.Message, null)
+        );
     }
 
     // False if the program cannot be recorded; a finding then says why.
@@ -65,15 +78,10 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         var file = Path.GetFileName(program);
         var deployments = DeploymentSearch.Below(run.Disk, run.Disk.Read(program)).Select(d => Relative(d.Path));
         var entry = old?.Programs.FirstOrDefault(p => p.File == file);
-        var (report, outputs, names) = run.Observe(
-            manifest,
-            layout,
-            file,
-            entry,
-            deployments,
-            generated,
-            proofsAsFound: false
-        );
+        var firstFinding = run.Findings.Count;
+        var baseline = run.BaselineOf(program, old, entry);
+        var observed = run.Observe(manifest, layout, baseline, deployments, generated, isUpdate: true);
+        var (report, outputs) = (observed.Report, observed.Outputs);
         programNames.Add(report.ProgramName);
         if (entry is not null && !HasHashes(entry))
         {
@@ -84,7 +92,6 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             accounted.Add(Path.Combine(folder, ProofFiles.List));
         }
 
-        run.Walk(program, entry, names);
         foreach (var missed in report.Models.SelectMany(m => m.Reachable).Where(r => r.Witness is null))
             run.Find(missed.Diagnostic.Code, program, missed.Diagnostic.Message, missed.Diagnostic.Span);
         var isProved = ProveInvariants(entry, report, outputs);
@@ -93,17 +100,24 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
             new ProgramEntry(
                 file,
                 outputs.Tla,
-                [.. Models(entry, report.Models, names)],
+                [.. Models(entry, report, baseline.Now)],
                 [.. report.Deployments.Select(d => Expectations.Of(d, Relative(d.File)))],
                 entry?.Proved ?? []
             )
             {
                 Keep = entry?.Keep ?? [],
                 Hashes = outputs.Hashes,
+                Claims = baseline.Now.Claims,
+                Inherited = run.Review(observed).NeedsInheritance ? baseline.Now.Hash : null,
             }
         );
         var isValid = report.Verdict != Verdict.Error && run.Conclude(manifest, program, outputs);
-        return IsDecided(program, report) && isProved && isValid;
+        var isDecided = IsDecided(program, report);
+        if (isValid && isDecided)
+            changes.AddRange(VerdictChanges.Of(observed, entries[^1]));
+        // A later gate may skip the MODEL that has an error now, such as a REACHABLE without a run.
+        var errors = run.Findings.Skip(firstFinding).Where(finding => finding.Severity == Severity.Error);
+        return isDecided && isProved && isValid && errors.All(GapReview.IsRecordable);
     }
 
     // Its scripts were not committed, so a file under such a name may be the user's. The key "hashes" is changed by hand.
@@ -132,7 +146,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         List<string> undecided =
         [
             .. report
-                .Models.Where(m => m.Verdict == ModelVerdict.Undecided)
+                .Models.Where(m => m is { Verdict: ModelVerdict.Undecided, HasGap: false })
                 .Select(m => $"MODEL {m.Name} is undecided, and a manifest cannot record that verdict: {m.Reason}"),
             .. report
                 .Deployments.Where(d => d.Verdict is not (ProofVerdict.Proved or ProofVerdict.Refuted))
@@ -140,7 +154,7 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
         ];
         foreach (var message in undecided)
             run.Refuse("MOM8103", program, message, $"`mommie verify {program}` shows why.");
-        return undecided.Count == 0;
+        return undecided.Count == 0 && !report.Models.Any(m => m.HasGap);
     }
 
     // Such an entry would be dropped, with all that was set by hand.
@@ -234,29 +248,34 @@ internal sealed class ManifestUpdate(GateRun run, Manifest? old, Manifest manife
     }
 
     // What is expected of the MODELs, in the order of the program: of those left out, what was.
-    private IEnumerable<ModelEntry> Models(
-        ProgramEntry? entry,
-        IReadOnlyList<ModelReport> found,
-        IReadOnlyList<string> names
-    )
+    private IEnumerable<ModelEntry> Models(ProgramEntry? entry, VerifyReport found, Inventory declared)
     {
-        foreach (var name in names)
+        foreach (var model in declared.Models)
         {
-            var before = entry?.Models.FirstOrDefault(m => m.Name == name);
-            if (found.FirstOrDefault(m => m.Name == name) is { } report)
-                yield return Expectations.Of(report) with
+            var before = entry?.Models.FirstOrDefault(m => m.Name == model.Name);
+            var results = found.Models.FirstOrDefault(m => m.Name == model.Name) is { } report
+                ? Expectations.Of(report) with
                 {
                     Long = before?.Long ?? false,
-                };
-            else if (before is not null)
-                yield return before with
+                    Gaps = [.. found.Gaps.Where(gap => gap.Model == model.Name).Select(gap => gap.Line)],
+                }
+                : Kept(before);
+            if (results is not null)
+                yield return results with
                 {
-                    Semantics = before.Walks is null
-                        ? before.Semantics ?? (old?.Semantics < Manifest.Present ? old.Semantics : null)
-                        : null,
+                    Hash = model.Hash,
+                    Checks = model.Checks,
                 };
         }
     }
+
+    private ModelEntry? Kept(ModelEntry? before) =>
+        before is { Walks: null, Semantics: null } && old!.Semantics < Manifest.Present
+            ? before with
+            {
+                Semantics = old.Semantics,
+            }
+            : before;
 
     private string Relative(string path) =>
         Path.GetRelativePath(GateRun.Own(manifest.Directory), path).Replace('\\', '/');

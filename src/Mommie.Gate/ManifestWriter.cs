@@ -9,7 +9,7 @@ internal static class ManifestWriter
     internal static string Text(Manifest manifest) =>
         JsonText.Object(json =>
         {
-            json.WriteNumber("version", manifest.KeepsHashes ? 3 : 2);
+            json.WriteNumber("version", Manifest.Version);
             json.WriteNumber("semantics", manifest.Semantics);
             if (manifest.KeepsHashes)
                 json.WriteBoolean("hashes", true);
@@ -30,6 +30,9 @@ internal static class ManifestWriter
             Strings(json, "keep", program.Keep);
         if (program.Proved.Count > 0)
             Strings(json, "proved", program.Proved);
+        Strings(json, "claims", program.Claims ?? []);
+        if (program.Inherited is not null)
+            json.WriteString("inherited", program.Inherited);
         json.WriteStartArray("models");
         foreach (var model in program.Models)
         {
@@ -42,6 +45,10 @@ internal static class ManifestWriter
             json.WriteString("verdict", model.Verdict);
             if (model.Violated is not null)
                 json.WriteString("violated", model.Violated);
+            if (model.Hash is not null)
+                json.WriteString("hash", model.Hash);
+            if (model.Checks is not null)
+                Strings(json, "checks", model.Checks);
             if (model.Walks is { } walks)
             {
                 json.WriteNumber("walks", walks);
@@ -53,6 +60,8 @@ internal static class ManifestWriter
                 Strings(json, "neverFired", model.NeverFired);
                 if (model.Vacuous is { } vacuous)
                     Strings(json, "vacuous", vacuous);
+                if (model.Gaps is { } gaps)
+                    Strings(json, "gaps", gaps);
             }
 
             json.WriteEndObject();

@@ -80,8 +80,11 @@ internal sealed class ProgramOutputs(
     internal void AddHashes(IEnumerable<EmittedFile> canonical)
     {
         foreach (var file in canonical)
-            hashes[file.Name] = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(file.Text)));
+            hashes[file.Name] = Hash(file.Text);
     }
+
+    /// <summary>What a manifest records of a canonical text.</summary>
+    internal static string Hash(string text) => Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(text)));
 
     private static bool Matches(string pattern, string name) =>
         FileSystemName.MatchesSimpleExpression(pattern, name, ignoreCase: false);

@@ -63,8 +63,21 @@ public sealed partial class WorkflowPageTests : IDisposable
         }
     }
 
+    [Fact]
+    public void The_log_of_a_failed_job_has_the_file_and_the_counterexample()
+    {
+        var program = scratch.Write("specs/Counter/Counter.mommie", Programs.Counter(Programs.Holding));
+        var specs = scratch.PathOf("specs");
+        Assert.Equal(ExitCode.Ok, Tool.Run("gate", specs, "--update").Code);
+        File.WriteAllText(program, Programs.Counter(Programs.Failing));
+        var words = Text(steps.Single(step => Text(step, "if") == "failure()"), "run").Split(' ');
+        Assert.Equal("mommie", words[0]);
+        var log = Tool.Run([.. words.Skip(1).Select(w => w == "specs" ? specs : w)]).Output;
+        Assert.Matches($@"(?s){Regex.Escape(program)}\(14,.*the run, 2 steps.*count: 1 -> 2", log);
+    }
+
     private string Gate() =>
-        steps.Select(s => Text(s, "run")).Single(run => run.StartsWith("mommie gate ", StringComparison.Ordinal));
+        steps.Select(s => Text(s, "run")).Single(run => run.Contains("--format sarif", StringComparison.Ordinal));
 
     private static string Text(YamlMappingNode step, string key) =>
         step.Children.TryGetValue(key, out var value) ? value.ToString() : "";

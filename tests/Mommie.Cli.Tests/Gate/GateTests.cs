@@ -40,7 +40,7 @@ public sealed class GateTests : IDisposable
         scratch.Write("specs/Counter/lan.deploy", Programs.Proved);
         scratch.Write("specs/Counter/refuted/bare.deploy", Programs.Refuted);
         specs = scratch.PathOf("specs");
-        var update = Tool.Run("gate", specs, "--update");
+        var update = Tool.Run("gate", specs, "--update", "--accept", "Counter/refuted/bare.deploy");
         Assert.Equal(ExitCode.Ok, update.Code);
         Assert.Contains($"wrote {Path.Combine(specs, "Counter", "manifest.json")}", update.Output);
     }
@@ -112,11 +112,7 @@ public sealed class GateTests : IDisposable
     }
 
     // What the first release wrote has no number.
-    private void Age()
-    {
-        Edit(Manifest, "\"version\": 2", "\"version\": 1");
-        Edit(Manifest, $"  \"semantics\": {Mommie.Gate.Manifest.Present},\n", "");
-    }
+    private void Age() => EarlierManifest.Rewrite(Manifest, version: 1);
 
     [Fact]
     [Integration]
@@ -138,7 +134,7 @@ public sealed class GateTests : IDisposable
         Assert.Contains("gate --update", outcome.Output);
 
         Assert.Equal(ExitCode.Ok, Tool.Run("gate", specs, "--update").Code);
-        Assert.Contains("\"version\": 2", File.ReadAllText(Manifest));
+        Assert.Contains("\"version\": 4", File.ReadAllText(Manifest));
         Assert.DoesNotContain("MOM8113", Tool.Run("gate", specs).Output);
         Edit(Manifest, "\"distinctStates\": ", "\"distinctStates\": 1");
         Red("MOM8104", Path.Combine(specs, "Counter", "Counter.mommie"));
@@ -432,7 +428,8 @@ public sealed class GateTests : IDisposable
         Edit(Path.Combine(specs, "Counter", "Counter.mommie"), "n.count <= 2", "n.count <= 1");
         File.WriteAllText(Path.Combine(specs, "Counter", "Extra.tla"), "");
         File.Delete(Path.Combine(specs, "Counter", "lan.deploy"));
-        var update = Tool.Run("gate", specs, "--update");
+        string[] accepted = ["--accept", "Counter/Counter.mommie:small", "--accept", "Counter/lan.deploy"];
+        var update = Tool.Run(["gate", specs, "--update", .. accepted]);
         Assert.Equal(ExitCode.Ok, update.Code);
         Assert.Contains($"removed {Path.Combine(specs, "Counter", "Extra.tla")}", update.Output);
         Assert.Empty(

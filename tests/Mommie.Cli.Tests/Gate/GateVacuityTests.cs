@@ -29,6 +29,7 @@ public sealed class GateVacuityTests : IDisposable
             }
             PROPERTY Stays : FORALL b IN B : (EVENTUALLY b.level == {{threshold}}) => (EVENTUALLY ALWAYS b.level > 0)
             MODEL m { B = { b1 }; }
+            EXPECT VACUOUS Stays;
             """
         );
         Assert.Equal(ExitCode.Ok, Gate("--update").Code);
@@ -37,18 +38,18 @@ public sealed class GateVacuityTests : IDisposable
     [Fact]
     public void A_scenario_without_a_match_fails_the_gate_although_its_MODEL_is_only_walked()
     {
-        scratch.Write(
+        var program = scratch.Write(
             "specs/Lamp/Lamp.mommie",
             """
             PROGRAM Lamp
             ROLE Bulb B;
             NODE Bulb IN B { VAR Bool lit <- FALSE; TRANSITION Light @@{ lit <- TRUE; @@} }
             INVARIANT Dark : FORALL b IN B : !b.lit
-            SCENARIO failing IN m { b1.Light; EXPECT !b1.lit; }
             MODEL m { B = { b1 }; }
             """
         );
-        Gate("--update");
+        Gate("--update", "--accept", "Lamp/Lamp.mommie:m");
+        File.AppendAllText(program, "\nSCENARIO failing IN m { b1.Light; EXPECT !b1.lit; }");
         var manifest = JsonNode.Parse(File.ReadAllText(Manifest))!;
         manifest["programs"]![0]!["models"] = JsonNode.Parse(
             """[{ "name": "m", "verdict": "violated", "violated": "Dark", "walks": 10 }]"""
@@ -82,7 +83,7 @@ public sealed class GateVacuityTests : IDisposable
         Assert.Equal(ExitCode.Ok, Gate().Code);
         var strict = Gate("--strict");
         Assert.Equal(ExitCode.Refuted, strict.Code);
-        Assert.Contains("error MOM4019", strict.Output);
+        Assert.Contains("error MOM4016", strict.Output);
     }
 
     [Fact]
@@ -103,7 +104,7 @@ public sealed class GateVacuityTests : IDisposable
             MODEL m { B = { b1 }; }
             """
         );
-        Gate("--update");
+        Gate("--update", "--accept", "Lamp/Lamp.mommie:m");
         Assert.Equal(ExitCode.Ok, Gate().Code);
         var findings = Gate("--strict").Output.Split('\n');
         Assert.Contains("Bulb.Burst", Assert.Single(findings, line => line.Contains("error MOM4019")));
@@ -117,10 +118,8 @@ public sealed class GateVacuityTests : IDisposable
         Record(2);
         var manifest = JsonNode.Parse(File.ReadAllText(Manifest))!.AsObject();
         Assert.True(manifest["programs"]![0]!["models"]![0]!.AsObject().Remove("vacuous"));
-        manifest["version"] = version;
-        if (version == 1)
-            manifest.Remove("semantics");
         File.WriteAllText(Manifest, manifest.ToJsonString());
+        EarlierManifest.Rewrite(Manifest, version);
 
         var outcome = Gate();
         Assert.Equal(ExitCode.Ok, outcome.Code);

@@ -127,7 +127,7 @@ public sealed class HashTests : IDisposable
         File.Delete(program);
         File.Delete(deployment);
         var reports = scratch.Write("specs/Counter/Reports.mommie", Programs.Reports(Programs.Truthful));
-        Green("--update", "--hashes");
+        Assert.Contains("error MOM4013", Gate("--update", "--hashes").Output);
         EditManifest(manifest => manifest["programs"]![0]!["proved"] = new JsonArray("Truthful"));
         Green("--update");
         Assert.Equal(["invariants.lemmas"], Generated("specs", "proofs").Keys);

@@ -57,7 +57,8 @@ public sealed class ManifestTests
     [InlineData("{", "not valid JSON")]
     [InlineData("[]", "expected an object for the manifest, found a list")]
     [InlineData("{}", "expected a list under \"programs\", found nothing")]
-    [InlineData("{ \"version\": 4, \"programs\": [] }", "expected version 1, 2 or 3")]
+    [InlineData("{ \"version\": 5, \"programs\": [] }", "expected version 1 to 4")]
+    [InlineData("{ \"version\": 4, \"programs\": [ { \"file\": \"P\" } ] }", "expected a list under \"claims\"")]
     [InlineData(
         "{ \"version\": 1, \"semantics\": 1, \"programs\": [] }",
         "the manifest has an unknown key \"semantics\""

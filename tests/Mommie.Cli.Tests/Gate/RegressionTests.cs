@@ -82,7 +82,7 @@ public sealed class RegressionTests : IDisposable
     public void A_lost_proof_is_shown_with_its_counterexample()
     {
         Edit(program, Programs.OneWorker, "");
-        Update();
+        Gate("--update");
         var path = scratch.PathOf("repository", "manifest.json");
         var manifest = JsonNode.Parse(File.ReadAllText(path))!;
         manifest["programs"]![0]!["proved"] = new JsonArray("Truthful");
@@ -99,7 +99,7 @@ public sealed class RegressionTests : IDisposable
         Update();
         Edit(program, "done <- TRUE; ", "");
         Edit(deployment, "HMAC-SHA256", "Plain");
-        var output = Gate("--update").Output;
+        var output = Gate("--update", "--accept", "Reports.mommie:one", "--accept", "lan.deploy").Output;
         Assert.Contains("MODEL one: holds, now violated (Truthful)", output);
         Assert.Contains("lan.deploy: proved, now refuted", output);
         Assert.Contains("2 verdicts changed", output);

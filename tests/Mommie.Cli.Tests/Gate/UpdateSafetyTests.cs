@@ -176,7 +176,9 @@ public sealed class UpdateSafetyTests : IDisposable
         Update();
         File.Delete(program);
         File.Delete(scratch.PathOf("specs", "kv", "lan.deploy"));
-        Assert.Contains("now gone", Gate("--update").Output);
+        Assert.Equal(ExitCode.Refuted, Gate("--update").Code);
+        Assert.True(File.Exists(Manifest));
+        Assert.Contains("now gone", Gate("--update", "--accept", "kv/Reports.mommie").Output);
         Assert.Equal(ExitCode.Ok, Gate().Code);
     }
 

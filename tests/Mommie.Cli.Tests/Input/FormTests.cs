@@ -206,7 +206,7 @@ public sealed class FormTests : IDisposable
             "manifest.json",
             """{"version":2,"programs":[{"file":"p.mommie","tla":[],"models":[],"deployments":[]}]}"""
         );
-        Tool.Run("gate", scratch.Root, "--update");
+        Tool.Run("gate", scratch.Root, "--update", "--accept", "p.mommie:m");
         File.WriteAllBytes(manifest, Saved[form](File.ReadAllText(manifest)));
         Assert.Equal(ExitCode.Ok, Tool.Run("gate", scratch.Root).Code);
     }

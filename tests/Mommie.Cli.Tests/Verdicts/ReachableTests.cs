@@ -68,7 +68,9 @@ public sealed class ReachableTests
     public void The_gate_neither_records_nor_passes_an_unreachable_one()
     {
         using var scratch = new Scratch();
-        var directory = Path.GetDirectoryName(scratch.Write("Counter.mommie", Counter + Three))!;
+        var directory = Path.GetDirectoryName(scratch.Write("Counter.mommie", Counter))!;
+        Assert.Equal(ExitCode.Ok, Tool.Run("gate", directory, "--update").Code);
+        scratch.Write("Counter.mommie", Counter + Three);
         Assert.Equal(ExitCode.Refuted, Tool.Run("gate", directory, "--update").Code);
         var run = Tool.Run("gate", directory);
         Assert.Equal(ExitCode.Refuted, run.Code);

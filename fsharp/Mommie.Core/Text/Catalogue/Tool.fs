@@ -147,8 +147,9 @@ let entries: CatalogueEntry list =
             "MOM8103"
             "verdict changed"
             "A MODEL's or deployment's verdict differs from the manifest. If *holds* or *proved* was lost, the gate \
-             shows the counterexample or attack: fix that. Only if the change is intended, run `mommie gate --update \
-             DIR`, which names each changed verdict."
+             shows the counterexample or attack: fix that. An update refuses to record a violation, a refutation or a \
+             lost check unless `--accept` names it, and prints that command. A long MODEL has no verdict after an edit, \
+             until an update searches it again."
             "a manifest that expects \"holds\" of a MODEL that is violated"
             "gate.md"
         entry
@@ -167,8 +168,9 @@ let entries: CatalogueEntry list =
             "gate.md"
         entry
             "MOM8106"
-            "listed file is missing"
-            "The manifest names a program, deployment, TLA+ module or proof that does not exist."
+            "listed file or claim is missing"
+            "The manifest names a program, deployment, MODEL, claim, TLA+ module or proof that does not exist, or a \
+             claim that a MODEL no longer checks."
             "a deleted .smt2 file"
             "gate.md"
         entry
@@ -180,8 +182,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM8108"
             "not listed in any manifest"
-            "Every program, MODEL and deployment must be listed, so that deleting an entry cannot make the gate pass. \
-             Run `mommie gate --update DIR`. A MODULE is not listed, but a program must import it."
+            "Every program, claim, MODEL and deployment must be listed, so that deleting an entry cannot make the gate \
+             pass. Run `mommie gate --update DIR`. A MODULE is not listed, but a program must import it."
             "a .deploy file that no manifest names"
             "gate.md"
         entry

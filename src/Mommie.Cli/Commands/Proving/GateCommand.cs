@@ -25,6 +25,12 @@ internal static class GateCommand
         {
             Description = "Regenerate the manifests, TLA+ and proofs, and report what changed",
         };
+        var accept = new Option<string[]>("--accept")
+        {
+            Description =
+                "With --update: record this violation, refutation or lost check; a refused update prints the names",
+            HelpName = "NAME",
+        };
         var hashes = new Option<bool>("--hashes")
         {
             Description = "With --update: keep hashes in the manifests from now on, instead of committing TLA+ and SMT",
@@ -47,6 +53,7 @@ internal static class GateCommand
         {
             directory,
             update,
+            accept,
             hashes,
             emit,
             searchLong,
@@ -57,6 +64,8 @@ internal static class GateCommand
         {
             if (result.GetValue(hashes) && !result.GetValue(update))
                 result.AddError("--hashes changes the manifests, so it needs --update");
+            if (result.GetResult(accept) is { Implicit: false } && !result.GetValue(update))
+                result.AddError("--accept changes the manifests, so it needs --update");
         });
         var shards = new ShardArguments();
         shards.AddTo(command, update);
@@ -82,8 +91,13 @@ internal static class GateCommand
                         EmitDirectory = parse.GetValue(emit),
                         Shards = sharding.Shards,
                     };
+                    string[] repeated =
+                    [
+                        .. new[] { hashes, searchLong, strict }.Where(parse.GetValue).Select(option => option.Name),
+                        .. parse.GetValue(solver) is { Length: > 0 } named ? new[] { solver.Name, named } : [],
+                    ];
                     report = parse.GetValue(update)
-                        ? new GateUpdate(gate, parse.GetValue(hashes)).Update()
+                        ? new GateUpdate(gate, parse.GetValue(hashes), parse.GetValue(accept) ?? [], repeated).Update()
                         : new GateCheck(gate).Check();
                     if (sharding.IsShard)
                         return sharding.Compute(session, renderer, progress);
