@@ -4,8 +4,8 @@ using Microsoft.CodeAnalysis.Operations;
 namespace Mommie.Analyzers;
 
 /// <summary>
-/// Recognises a loop whose iterations commute: it adds up exact numbers, fills or empties an unordered collection, changes its own item,
-/// or looks for any match. Whatever one iteration changes, no other reads.
+/// Recognises a loop whose iterations commute: it adds up exact numbers, keeps an extreme, fills or empties an unordered collection,
+/// changes its own item, or looks for any match. Whatever one iteration changes, no other reads.
 /// </summary>
 internal sealed class CommutingLoop
 {
@@ -54,6 +54,27 @@ internal sealed class CommutingLoop
             _ => false,
         };
 
+    private static bool AreAlike(IOperation one, IOperation other) =>
+        one.Syntax.IsEquivalentTo(other.Syntax, topLevel: false);
+
+    private static ISimpleAssignmentOperation? SoleAssignment(IOperation statement) =>
+        statement is IBlockOperation { Operations.Length: 1 } block
+            ? SoleAssignment(block.Operations[0])
+            : (statement as IExpressionStatementOperation)?.Operation as ISimpleAssignmentOperation;
+
+    // As in: if (value > best) best = value.
+    private static bool KeepsExtreme(IBinaryOperation order, ISimpleAssignmentOperation best) =>
+        order.OperatorKind is BinaryOperatorKind.GreaterThan or BinaryOperatorKind.LessThan
+        && AreAlike(order.LeftOperand, best.Value)
+        && AreAlike(order.RightOperand, best.Target);
+
+    // It does not tell which item has caused it.
+    private bool IsSameForAll(IThrowOperation failure) =>
+        !failure
+            .Descendants()
+            .OfType<ILocalReferenceOperation>()
+            .Any(use => loop.Syntax.Span.Contains(use.Local.Locations[0].SourceSpan));
+
     private bool Commutes()
     {
         if (!Accepts(loop.Body))
@@ -76,6 +97,12 @@ internal sealed class CommutingLoop
         {
             null or IBranchOperation { BranchKind: BranchKind.Continue } => true,
             IBlockOperation block => block.Operations.All(Accepts),
+            IConditionalOperation { Condition: IBinaryOperation order, WhenFalse: null } test
+                when SoleAssignment(test.WhenTrue) is { } best && KeepsExtreme(order, best) => Changes(
+                best.Target,
+                $"{order.OperatorKind}"
+            ) && Reads(best.Value),
+            IThrowOperation failure => IsSameForAll(failure) && Exits(failure),
             IConditionalOperation test => Reads(test.Condition) && Accepts(test.WhenTrue) && Accepts(test.WhenFalse),
             IVariableDeclarationGroupOperation declaration => Reads(declaration),
             IReturnOperation { Kind: OperationKind.Return, ReturnedValue.ConstantValue: { HasValue: true } result } =>
@@ -88,6 +115,16 @@ internal sealed class CommutingLoop
         effect switch
         {
             IAssignmentOperation assignment when IsOfItem(assignment.Target) => ChangesItem(assignment.Value),
+            ISimpleAssignmentOperation
+            {
+                Value: IInvocationOperation
+                {
+                    TargetMethod: { ContainingType.Name: nameof(Math), Name: "Max" or "Min" }
+                } call
+            } best when call.Arguments.FirstOrDefault(one => AreAlike(one.Value, best.Target)) is { } self => Changes(
+                best.Target,
+                call.TargetMethod.Name
+            ) && call.Arguments.Remove(self).All(Reads),
             IIncrementOrDecrementOperation step => IsOfItem(step.Target) ? ChangesItem(step.Target) : Sums(step.Target),
             ICompoundAssignmentOperation { OperatorKind: BinaryOperatorKind.Add or BinaryOperatorKind.Subtract } sum =>
                 Sums(sum.Target) && Reads(sum.Value),

@@ -78,16 +78,38 @@ internal static class HashOrder
             var name when OrderPreserving.Contains(name) => !IsHashed(call.Type)
                 && IsEnumeratedInOrder(call, isQuery: true),
             var name when Sorting.Contains(name) => !HasUniqueKey(call) && IsEnumeratedInOrder(call, isQuery: true),
+            "First" or "FirstOrDefault" => !IsLookup(ResultOfLambda(call)),
             "MinBy" or "MaxBy" => !HasUniqueKey(call),
             var name => !OrderIndependent.Contains(name) && call.TargetMethod.DeclaringSyntaxReferences.IsEmpty,
         };
 
-    private static bool HasUniqueKey(IInvocationOperation sort) =>
-        sort.Arguments.Length > 1
-        && sort.Arguments[1].Value.DescendantsAndSelf().OfType<IAnonymousFunctionOperation>().FirstOrDefault()
-            is { Body.Operations.Length: 1 } selector
-        && selector.Body.Operations[0] is IReturnOperation { ReturnedValue: { } key }
-        && IsUnique(key);
+    private static bool HasUniqueKey(IInvocationOperation sort) => ResultOfLambda(sort) is { } key && IsUnique(key);
+
+    // At most one item has a given unique key.
+    private static bool IsLookup(IOperation? predicate) =>
+        predicate
+            is IBinaryOperation
+            {
+                OperatorKind: BinaryOperatorKind.Equals,
+                LeftOperand: var key,
+                RightOperand: var wanted
+            }
+        && IsUnique(key)
+        && !wanted.DescendantsAndSelf().Any(IsItem);
+
+    private static bool IsItem(IOperation operation) =>
+        operation
+            is IParameterReferenceOperation
+            {
+                Parameter.ContainingSymbol: IMethodSymbol { MethodKind: MethodKind.AnonymousFunction }
+            };
+
+    private static IOperation? ResultOfLambda(IInvocationOperation query) =>
+        query.Arguments.Length > 1
+        && query.Arguments[1].Value.DescendantsAndSelf().OfType<IAnonymousFunctionOperation>().FirstOrDefault()
+            is { Body.Operations.Length: 1 } lambda
+            ? (lambda.Body.Operations[0] as IReturnOperation)?.ReturnedValue
+            : null;
 
     // No declaration says that a member is unique, so this goes by its name.
     private static bool IsUnique(IOperation key) =>
@@ -95,7 +117,7 @@ internal static class HashOrder
         {
             IConversionOperation conversion => IsUnique(conversion.Operand),
             ITupleOperation tuple => tuple.Elements.Any(IsUnique),
-            IParameterReferenceOperation => true,
+            IParameterReferenceOperation => IsItem(key),
             IMemberReferenceOperation { Instance: { } item, Member: var member } => (
                 member.Name is "Key" or "Id" || member.Name == $"{member.ContainingType.Name}Id"
             ) && (IsUnique(item) || item is IPropertyReferenceOperation { Property.Name: "Value" }),

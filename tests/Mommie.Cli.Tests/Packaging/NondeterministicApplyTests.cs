@@ -90,7 +90,15 @@ public sealed class NondeterministicApplyTests
                 sorted.Sort(StringComparer.Ordinal);
                 names.AddRange(sorted);
                 foreach (var job in State.Values) if (job.Priority > 9) return true;
+                foreach (var job in State.Values) if (job.Priority < 0) throw new CommandRejectedException($"over {budget}");
+                foreach (var count in counts.Values) total = Math.Max(total, count);
+                foreach (var count in counts.Values) if (count < total) { total = count; }
+                _ = State.Values.FirstOrDefault(job => job.Id == total);
 
+                _ = State.Values.FirstOrDefault(job => job.OwnerId == total); // hash order
+                _ = State.Values.First(job => job.Id == job.Priority); // hash order
+                foreach (var job in State) if (job.Value.Id < 0) throw new CommandRejectedException(job.Key); // hash order
+                foreach (var job in State.Values) if (job.Priority > total) total = job.Id; // hash order
                 foreach (var name in seen) names.Add(name); // hash order
                 foreach (var count in counts.Values) if (budget > 0) budget -= count; // hash order
                 foreach (var count in counts.Values) rate += count / 3.0; // hash order
