@@ -40,7 +40,7 @@ def main() -> int:
     with tempfile.TemporaryDirectory() as directory:
         program, log = Path(directory, "Terms.mommie"), Path(directory, "run.ndjson")
         program.write_text(example("mommie"), encoding="utf-8")
-        for name, options, ending in ("valid", [], ""), ("--invariants", ["--invariants"], ""), ("refused", [], WRONG_EVENT):
+        for name, options, ending in ("no claims", ["--no-invariants"], ""), ("valid", [], ""), ("refused", [], WRONG_EVENT):
             medians = []
             for iterations in ITERATIONS:
                 source = example("python").replace("range(1000)", f"range({iterations})")

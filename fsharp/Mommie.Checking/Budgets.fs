@@ -53,7 +53,7 @@ let withheldLies (limit: int) : Shortfall =
 let counted (count: int64) (noun: string) : string =
     $"""{count.ToString("N0", System.Globalization.CultureInfo.InvariantCulture)} {noun}{if count = 1L then "" else "s"}"""
 
-/// The budgets of `replay --invariants`, for each claim.
+/// The budgets of `replay`, for each claim.
 module Replay =
     /// The pairs of two nodes' states to try, for each change of what the claim reads.
     let pairs: Budget = { Name = "pairs"; Usual = 100L }

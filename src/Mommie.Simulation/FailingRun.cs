@@ -53,7 +53,7 @@ public sealed class FailingRun
             {
                 Stopping = run.Faults.Stopping,
                 Setting = system.Program.Model(ModelName, system.Setting),
-                Violated = Violation.Kind == "assertion" ? null : (Violation.Kind, Violation.Name, Violation.Message),
+                Violated = Violation.Name.Length == 0 ? null : (Violation.Kind, Violation.Name, Violation.Message),
             }
         )
         {

@@ -8,12 +8,11 @@ namespace Mommie.Simulation;
 /// <param name="Open">The calls, each with its node.</param>
 internal sealed record StalledRun(long Seed, IReadOnlyList<(Principal Node, NodeCall Call)> Open);
 
-/// <summary>A firing that an honest node undid.</summary>
+/// <summary>A trigger that was undefined at an honest node.</summary>
 /// <param name="Seed">The seed of the run.</param>
 /// <param name="Node">The node.</param>
-/// <param name="Firing">The transition, line and cause.</param>
-/// <param name="HasByzantine">Whether the run had Byzantine nodes, whose statements may be the cause.</param>
-internal sealed record UndoneInRun(long Seed, Principal Node, UndoneFiring Firing, bool HasByzantine);
+/// <param name="Error">The transition, line and cause.</param>
+internal sealed record FailedTrigger(long Seed, Principal Node, UndoneFiring Error);
 
 /// <summary>Candidates that an honest node skipped.</summary>
 /// <param name="Seed">The seed of the run.</param>
@@ -21,6 +20,8 @@ internal sealed record UndoneInRun(long Seed, Principal Node, UndoneFiring Firin
 /// <param name="Cut">The transition and the limit.</param>
 internal sealed record CutInRun(long Seed, Principal Node, Cut Cut)
 {
+    internal string Transition => Cut.Transition;
+
     internal int Line => Cut.Line;
 
     internal string? File => Cut.File;

@@ -50,6 +50,7 @@ public sealed class SimulatedSystem
             ?? throw new SettingException($"{program.Name} was not generated for the simulator");
         Setting = SettingOf(default, null);
         Asked = asked;
+        StopsAtErrors = asked is not null;
         Invariants = NewJudge(null).Invariants;
         if (asked?.FirstOrDefault(name => Invariants.All(i => i.Name != name)) is { } unknown)
         {
@@ -80,6 +81,12 @@ public sealed class SimulatedSystem
 
     /// <summary>Whether Byzantine nodes attack delivery in every run, instead of two in nine.</summary>
     internal bool AlwaysMeddles { get; init; }
+
+    /// <summary>Whether an undefined body is a violation. Otherwise the node rolls it back, so that attacks go on.</summary>
+    internal bool StopsAtErrors { get; init; }
+
+    /// <summary>Takes the result so far after each run, and again with a failure before that is shrunk.</summary>
+    internal Action<SimulationResult>? Reached { get; init; }
 
     /// <summary>The most runs to make.</summary>
     internal long MostRuns { get; init; } = long.MaxValue;

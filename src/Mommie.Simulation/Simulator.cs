@@ -48,8 +48,11 @@ public static class Simulator
             progress(all.Sum(s => Math.Min(s.Spent, steps)) / all.Count);
             if (run.Violation is { } violation)
             {
+                system.Reached?.Invoke(result with { Failure = new(system, run, run.Tape, next, violation) });
                 return result with { Failure = Failure(system, next, run, violation, cancel) };
             }
+
+            system.Reached?.Invoke(result);
         }
 
         return result;
@@ -86,18 +89,15 @@ public static class Simulator
         {
             Transitions = result.Transitions.Union(run.Transitions),
             Fired = result.Fired.Union(run.Fired),
-            Undone = WithUndone(result.Undone, run, seed),
+            FailedTriggers =
+            [
+                .. result.FailedTriggers.UnionBy(
+                    run.FailedTriggers.Select(t => new FailedTrigger(seed, t.Node, t.Error)),
+                    t => (t.Error.Transition, t.Error.SourceLine)
+                ),
+            ],
             Cuts = [.. result.Cuts.UnionBy(run.Cuts.Select(c => new CutInRun(seed, c.Node, c.Cut)), c => c.Cut)],
         };
-
-    // Keeps one example per transition and line, from a run without Byzantine nodes if there is one.
-    private static List<UndoneInRun> WithUndone(IEnumerable<UndoneInRun> known, SimulatedRun run, long seed) =>
-        [
-            .. known
-                .Concat(run.Undone.Select(u => new UndoneInRun(seed, u.Node, u.Firing, run.Faults.Lying.Count > 0)))
-                .OrderBy(u => u.HasByzantine)
-                .DistinctBy(u => (u.Firing.Transition, u.Firing.SourceLine)),
-        ];
 
     private static FailingRun Failure(
         SimulatedSystem system,
@@ -191,8 +191,8 @@ public sealed record SimulationResult
     /// <summary>The first of those runs; null if there is none.</summary>
     internal StalledRun? FirstStalled { get; init; }
 
-    /// <summary>Examples of undone firings, one per transition and line.</summary>
-    internal IReadOnlyList<UndoneInRun> Undone { get; init; } = [];
+    /// <summary>The first example of each transition with an undefined trigger.</summary>
+    internal IReadOnlyList<FailedTrigger> FailedTriggers { get; init; } = [];
 
     /// <summary>The first example of each transition and limit with skipped candidates.</summary>
     internal IReadOnlyList<CutInRun> Cuts { get; init; } = [];

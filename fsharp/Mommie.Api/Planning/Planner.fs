@@ -200,6 +200,43 @@ type Planner =
             | _ -> None)
         |> Map.ofList
 
+    /// Grows each role without a given size to the largest that a MODEL has, and to two members, as far as ASSUME allows.
+    /// A claim about two members of a role cannot fail in a smaller cluster.
+    static let enlarged
+        (program: Model.Tree.Program)
+        (deployment: Deployment.Deployment)
+        (given: Map<string, int>)
+        (smallest: Cluster.Cluster)
+        : Cluster.Cluster =
+        let sizeIn (members: (string * string list) list) (role: string) : int =
+            members |> List.sumBy (fun (name, all) -> if name = role then all.Length else 0)
+
+        let grow (sizes: Map<string, int>, cluster: Cluster.Cluster) (role: string) : Map<string, int> * Cluster.Cluster =
+            let wanted = List.max (2 :: [ for model in program.Models -> sizeIn model.Principals role ])
+
+            let keepsOthers (larger: Cluster.Cluster) : bool =
+                cluster.Members
+                |> List.forall (fun (other, all) -> sizeIn larger.Members other >= all.Length)
+
+            [ wanted .. -1 .. sizeIn cluster.Members role + 1 ]
+            |> List.tryPick (fun size ->
+                Cluster.find program deployment (sizes.Add(role, size))
+                |> Result.toOption
+                |> Option.filter keepsOthers
+                |> Option.map (fun larger -> sizes.Add(role, size), larger))
+            |> Option.defaultValue (sizes, cluster)
+
+        let rec depth (role: Model.Tree.Role) : int =
+            role.Parent |> Option.bind program.TryFindRole |> Option.fold (fun _ parent -> depth parent + 1) 0
+
+        // Subsets come first, since the size of their parent would limit them once it is fixed.
+        program.Roles
+        |> List.sortByDescending depth
+        |> List.map _.Name
+        |> List.filter (given.ContainsKey >> not)
+        |> List.fold grow (given, smallest)
+        |> snd
+
     /// What the deployment lacks to run, or its plan without a verdict.
     static let plan
         (source: SourceText)
@@ -245,6 +282,7 @@ type Planner =
                 let known = addresses tree
 
                 Cluster.find program deployment sizes
+                |> Result.map (if options.EnlargesRoles then enlarged program deployment sizes else id)
                 |> Result.map (fun cluster ->
                     Cluster.number program deployment cluster
                     |> Plans.plan program catalogue deployment cluster timeouts (fun p -> Map.tryFind p known))

@@ -174,6 +174,9 @@ type PlanOptions() =
     /// Numbers of members, by the name of the role's set.
     member val Members: IReadOnlyDictionary<string, int> = Dictionary<string, int>() with get, set
 
+    /// Whether the other roles get the largest size that a MODEL has and at least two members, as far as ASSUME allows.
+    member val EnlargesRoles: bool = false with get, set
+
     /// DURATIONs in microseconds, by name; they count before [Timeouts].
     member val Timeouts: IReadOnlyDictionary<string, int64> = Dictionary<string, int64>() with get, set
 

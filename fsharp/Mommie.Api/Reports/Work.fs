@@ -27,3 +27,9 @@ type Work =
 
         Thread(run, Work.StackBytes, IsBackground = true).Start()
         finished.Task.WaitAsync(cancel).GetAwaiter().GetResult()
+
+    /// The same for work that notices `cancel` and then returns what it has. It is given up only three seconds later.
+    static member Finishing<'T>(cancel: CancellationToken, work: Func<'T>) : 'T =
+        use abandon = new CancellationTokenSource()
+        use _ = cancel.Register(fun () -> abandon.CancelAfter(TimeSpan.FromSeconds 3.0))
+        Work.Until(abandon.Token, work)

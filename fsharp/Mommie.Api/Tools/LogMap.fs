@@ -15,6 +15,17 @@ type Mapped =
         Problem: Diagnostic | null
     }
 
+/// What a map says without a program.
+type MapOutline =
+    {
+        /// The lines of its section [unchecked].
+        StatedGaps: IReadOnlyList<StatedGap>
+        /// Whether it has any other section. Otherwise the logs are read as without a map.
+        Translates: bool
+        /// Its syntax error, if any.
+        SyntaxError: Diagnostic | null
+    }
+
 /// Translates an implementation's messages and logs into those of a plain log (docs/implementations.md). It is for one thread.
 [<Sealed>]
 type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagnostic list>) =
@@ -32,6 +43,28 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
             {
                 Objects = [||]
                 Problem = (Convert.diagnostics [ problem ])[0]
+            }
+
+    static member Outline(map: SourceText) : MapOutline =
+        match Translation.parse map.Path map.Text with
+        | Ok parsed ->
+            {
+                StatedGaps =
+                    [|
+                        for key, span in Translation.stated parsed ->
+                            {
+                                Stated = key
+                                Place = Convert.span span
+                            }
+                    |]
+                Translates = Translation.translates parsed
+                SyntaxError = null
+            }
+        | Error problem ->
+            {
+                StatedGaps = [||]
+                Translates = true
+                SyntaxError = (Convert.diagnostics [ problem ])[0]
             }
 
     /// Reads a map for a MODEL, or for the program's only one.
@@ -86,6 +119,12 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
     /// The `state` that the node's fields give: one object, or none.
     member _.State(fields: JsonElement, node: string) : Mapped =
         mapped ((translator ()).State(fields, node))
+
+    /// What the rules have missed in the logs of `Translate`.
+    member _.GapsInLogs: IReadOnlyList<RunGap> = GapReports.convert (translator ()).GapsInLogs
+
+    /// The rules that no call of `State` has applied.
+    member _.GapsInStates: IReadOnlyList<RunGap> = GapReports.convert (translator ()).GapsInStates
 
     /// Writes each log to the target at its index as a plain log, line for line, with text for the application's own lines.
     /// Returns the warnings, or the error that has ended it. `progress` takes a file's path and a line's number.

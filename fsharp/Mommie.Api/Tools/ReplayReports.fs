@@ -26,6 +26,12 @@ type ReplayOptions() =
     /// Whether to evaluate the program's INVARIANTs along a run of real nodes.
     member val ChecksInvariants: bool = false with get, set
 
+    /// Whether that leaves out a trace from the search of a MODEL, which is otherwise refused, and one that records a violation.
+    member val ExemptsCounterexamples: bool = false with get, set
+
+    /// The keys of the gaps that the user has stated. Those get no warning, and leave the verdict as it is.
+    member val StatedGaps: IReadOnlyCollection<string> = [||] with get, set
+
     /// The most candidates that a complete search tries for one event of a plain log.
     member val MaxStates: int = 50_000 with get, set
 
@@ -71,6 +77,10 @@ type ReplayReport =
         /// The number of the application's own lines in plain logs.
         SkippedLines: int
         LeftOut: IReadOnlyList<Shortfall>
+        /// The claims that are not fully checked, stated or not.
+        Gaps: IReadOnlyList<RunGap>
+        /// The violation that an accepted trace records, and so ends in; empty if there is none.
+        Recorded: string
         /// The run up to a refusal or a violation, if steps were asked for.
         Run: TraceReport | null
         /// How many steps precede those of `Run`.
@@ -107,14 +117,39 @@ module internal ReplayReports =
             Ignored = [||]
             SkippedLines = 0
             LeftOut = [||]
+            Gaps = [||]
+            Recorded = ""
             Run = null
             StepsOmitted = 0
             Diagnostics = Convert.diagnostics problems
             Verdict = Verdict.Error
         }
 
-    let private judged (findings: Problem list) (run: (Trace.Recording * int) option) : ReplayReport =
+    /// The report of a replay that was interrupted before it had one.
+    let interrupted: ReplayReport =
+        { unusable [] with
+            Verdict = Verdict.Undecided
+        }
+
+    let private judged
+        (options: ReplayOptions)
+        (all: Problem list, gaps: RunGaps.Gap list)
+        (run: (Trace.Recording * int) option)
+        : ReplayReport =
+        let unstated =
+            [
+                for gap in gaps do
+                    if not (Seq.contains gap.Key options.StatedGaps) then
+                        gap.Warning
+            ]
+
+        let isOfGap (d: Problem) : bool =
+            gaps |> List.exists (fun gap -> gap.Warning.Code = d.Code && gap.Warning.Message = d.Message)
+
+        let findings = List.filter (isOfGap >> not) all @ unstated
+
         { unusable findings with
+            Gaps = GapReports.convert gaps
             Run =
                 run
                 |> Option.map (fun (recording, _) -> Convert.recording (None, false) recording.File recording)
@@ -123,7 +158,7 @@ module internal ReplayReports =
             Verdict =
                 if List.exists Problems.isError findings then
                     Verdict.Refuted
-                elif findings |> List.exists (fun d -> d.Code = "MOM4107" || d.Code = "MOM4109") then
+                elif not unstated.IsEmpty || findings |> List.exists (fun d -> d.Code = "MOM4107") then
                     Verdict.Undecided
                 else
                     Verdict.Ok
@@ -178,7 +213,7 @@ module internal ReplayReports =
         | None -> unusable (List.map placed loaded.Diagnostics)
         | Some(Error problem) -> unusable [ placed problem ]
         | Some(Ok report) ->
-            { judged report.Diagnostics report.Run with
+            { judged options (report.Diagnostics, report.Gaps) report.Run with
                 Accepted = report.IsValid
                 Steps = report.Events
                 Model = report.Model
@@ -304,14 +339,19 @@ module internal ReplayReports =
         let warnings = run.Warnings @ versionWarnings program trace recording
         let watcher = RunClaims.Watcher(typed, recording)
 
+        let checksInvariants =
+            options.ChecksInvariants
+            && recording.Open
+            && not (options.ExemptsCounterexamples && recording.Violated.IsSome)
+
         let before (step: int) (started: Start.Started) (states: World.State list) : unit =
             options.Progress.Invoke("", step - 1, steps)
 
-            if options.ChecksInvariants then
+            if checksInvariants then
                 watcher.After(step - 1, started, states)
 
         let checking =
-            if options.ChecksInvariants then
+            if checksInvariants then
                 { typed with
                     Models = List.map (RunClaims.checkingAll typed) typed.Models
                 }
@@ -328,8 +368,8 @@ module internal ReplayReports =
                         Span = Mommie.Core.Text.Span.none
                     })
 
-        let report (findings: Problem list) (shown: Lazy<Trace.Recording * int>) : ReplayReport =
-            { judged (warnings @ findings) (if options.StepsShown > 0 then Some shown.Value else None) with
+        let report (findings: Problem list, gaps: RunGaps.Gap list) (shown: Lazy<Trace.Recording * int>) : ReplayReport =
+            { judged options (warnings @ findings, gaps) (if options.StepsShown > 0 then Some shown.Value else None) with
                 Steps = steps
                 Model = recording.Model
                 ModelChanges = recording.ModelChanges
@@ -362,8 +402,26 @@ module internal ReplayReports =
                  else
                      recording, 0)
 
-        match Replay.replayToEnd before checking recording with
-        | Error problems ->
+        let violations () : (Problem * Lazy<Trace.Recording * int>) list =
+            [
+                for verdict in watcher.Verdicts do
+                    match snd verdict with
+                    | RunClaims.Verdict.Violated(count, _) ->
+                        let d = (RunClaims.diagnostic run.Place verdict).Value
+                        d, lazy (stopped count d)
+                    | _ -> ()
+            ]
+
+        // The steps up to a violation are valid, so it stands even if the rest is interrupted.
+        let outcome =
+            try
+                Some(Replay.replayToEnd before checking recording)
+            with :? System.OperationCanceledException when not (violations ()).IsEmpty ->
+                None
+
+        match outcome with
+        | None -> report (List.map fst (violations ()), []) (snd (violations ()).Head)
+        | Some(Error problems) ->
             unusable (
                 warnings
                 @ [
@@ -376,27 +434,21 @@ module internal ReplayReports =
                             d
                 ]
             )
-        | Ok(Replay.Outcome.Refused refusal, _) ->
+        | Some(Ok(Replay.Outcome.Refused refusal, _)) ->
             let d = complaint program run refusal
-            report [ d ] (lazy stopped (min refusal.Step steps) { d with Related = [] })
-        | Ok(_, enabled) when recording.Open && steps = 0 && recording.Violated.IsNone ->
-            { report [ LogReplay.checksNothing (run.Place 0) "the trace has no steps" ] whole with
+            report ([ d ], []) (lazy stopped (min refusal.Step steps) { d with Related = [] })
+        | Some(Ok(_, enabled)) when recording.Open && steps = 0 && recording.Violated.IsNone ->
+            { report ([ LogReplay.checksNothing (run.Place 0) "the trace has no steps" ], []) whole with
                 Enabled = Array.ofList enabled
             }
-        | Ok(Replay.Outcome.Accepted, enabled) ->
-            let violations =
-                [
-                    for verdict in watcher.Verdicts do
-                        match snd verdict with
-                        | RunClaims.Verdict.Violated(count, _) ->
-                            lazy stopped count (RunClaims.diagnostic run.Place verdict).Value
-                        | _ -> ()
-                ]
+        | Some(Ok(Replay.Outcome.Accepted, enabled)) ->
+            let found = violations ()
 
             { report
-                  (List.choose (RunClaims.diagnostic run.Place) watcher.Verdicts)
-                  (List.head (violations @ [ whole ])) with
+                  (List.map fst found, List.choose (RunGaps.ofClaim []) watcher.Verdicts)
+                  (List.head (List.map snd found @ [ whole ])) with
                 Accepted = true
+                Recorded = recording.Violated |> Option.fold (fun _ v -> v.Message) ""
                 Enabled = Array.ofList enabled
                 Unexercised =
                     if recording.Open then
@@ -427,7 +479,7 @@ module internal ReplayReports =
         | None, Ok _ -> unusable loaded.Diagnostics
         | None, Error problems -> unusable (loaded.Diagnostics @ problems)
         | Some _, Error problems -> unusable problems
-        | Some _, Ok run when options.ChecksInvariants && not run.Recording.Open ->
+        | Some _, Ok run when options.ChecksInvariants && not (run.Recording.Open || options.ExemptsCounterexamples) ->
             unusable
                 [
                     Problems.error

@@ -71,6 +71,9 @@ type Traces =
         : ReplayReport =
         ReplayReports.ofTraces program (List.ofSeq traces) options
 
+    /// The report of a replay that was interrupted before it had one.
+    static member Interrupted: ReplayReport = ReplayReports.interrupted
+
     /// Whether a directory's file of this name is a log, a trace, or a rotated or compressed part of one.
     static member IsLogName(path: string, isMapped: bool) : bool =
         Mommie.Checking.Logs.LogParts.isLog isMapped path

@@ -46,6 +46,8 @@ type Report =
         /// the INVARIANTs that hold along that run
         Holding: string list
         LeftOut: Budgets.Shortfall list
+        /// the claims that are not fully checked
+        Gaps: RunGaps.Gap list
         Diagnostics: Diagnostic list
         /// the run up to a refusal or a violation, and how many of its first steps are left out
         Run: (Trace.Recording * int) option
@@ -125,7 +127,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
             let node = merger.Order[count - 1]
             spanOf prepared.Logs[node].[(merger.Order |> Seq.take count |> Seq.filter ((=) node) |> Seq.length) - 1]
 
-    let claims () : (Property * RunClaims.Verdict<LogClaims.Place>) list * Budgets.Shortfall list =
+    let claims () : ((Property * RunClaims.Verdict<LogClaims.Place>) * Budgets.Shortfall list) list =
         let judge (claim: RunClaims.Claim) : (Property * RunClaims.Verdict<LogClaims.Place>) * Budgets.Shortfall list =
             let logs: LogClaims.Validated =
                 {
@@ -155,18 +157,18 @@ type private Validation(program: Program, index: Index, options: Options, prepar
             with
             | Some reason -> (claim.Property, RunClaims.Verdict.Unchecked reason), []
             | None ->
-                let verdict, leftOut = LogClaims.judge logs claim
-                (claim.Property, RunClaims.trusting merger.Trusted verdict), leftOut
+                try
+                    let verdict, leftOut = LogClaims.judge logs claim
+                    (claim.Property, RunClaims.trusting merger.Trusted verdict), leftOut
+                // The report keeps the verdicts of the earlier claims, one of which may be a violation.
+                with :? System.OperationCanceledException ->
+                    (claim.Property, RunClaims.Verdict.Unchecked "its check was interrupted"), []
 
-        let verdicts, leftOut =
-            RunClaims.claimsOf program prepared.Started |> List.map judge |> List.unzip
-
-        verdicts
-        @ (if options.ChecksInvariants then
-               RunClaims.ofMonitors program
-           else
-               []),
-        List.concat leftOut
+        [
+            yield! List.map judge (RunClaims.claimsOf program prepared.Started)
+            if options.ChecksInvariants then
+                for verdict in RunClaims.ofMonitors program -> verdict, []
+        ]
 
     let unvalidated () : Budgets.Shortfall list =
         let count = int64 (total - merger.Order.Count)
@@ -244,7 +246,8 @@ type private Validation(program: Program, index: Index, options: Options, prepar
             options.OnValid total total Span.none
 
         let isValid = stop.IsNone && merger.HasChecked
-        let verdicts, leftOut = if isValid then claims () else [], unvalidated ()
+        let judged = if isValid then claims () else []
+        let verdicts = List.map fst judged
 
         {
             Model = world.Model.Name
@@ -273,7 +276,8 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                         if verdict.IsHolds then
                             claim.Name
                 ]
-            LeftOut = leftOut
+            LeftOut = if isValid then List.collect snd judged else unvalidated ()
+            Gaps = judged |> List.choose (fun (verdict, leftOut) -> RunGaps.ofClaim leftOut verdict)
             Diagnostics =
                 [
                     yield! index.Warnings

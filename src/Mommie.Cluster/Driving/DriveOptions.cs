@@ -26,6 +26,8 @@ internal sealed record DriveOptions
     /// <summary>The one schedule to repeat, in place of a search.</summary>
     internal Schedule? Schedule { get; init; }
 
+    internal UncheckedSection Stated { get; init; } = UncheckedSection.None;
+
     /// <summary>The file that diagnostics name for the log.</summary>
     internal string LogPath { get; init; } = "run.ndjson";
 

@@ -29,6 +29,11 @@ internal sealed record DriveReport
 
     internal required IReadOnlyList<Shortfall> LeftOut { get; init; }
 
+    /// <summary>What the runs have left unchecked, whether or not the map states it.</summary>
+    internal required IReadOnlyList<RunGap> Gaps { get; init; }
+
+    internal required UncheckedSection Stated { get; init; }
+
     /// <summary>The run that failed, or else the first undecided one, or else the last. Null if none was finished.</summary>
     internal required JudgedRun? Shown { get; init; }
 

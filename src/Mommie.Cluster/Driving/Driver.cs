@@ -18,11 +18,12 @@ internal sealed class Driver(
     CancellationToken cancel
 )
 {
-    private readonly Judge judge = new(program, options.LogPath, options.MaxStates, cancel);
+    private readonly Judge judge = new(program, options, cancel);
     private readonly Coverage coverage = new(subject.Model.Transitions);
     private readonly SortedSet<string> unrecorded = new(StringComparer.Ordinal);
     private readonly List<Diagnostic> warnings = [];
     private readonly List<Shortfall> leftOut = [];
+    private readonly List<RunGap> gapsOfClaims = [];
     private IReadOnlyList<string>? holding;
     private JudgedRun? shown;
     private int originalMoves;
@@ -47,14 +48,25 @@ internal sealed class Driver(
         }
 
         var fails = shown?.Failure is not null;
+        var open = subject.Translator.Gaps.Where(gap => !options.Stated.Has(gap)).Select(gap => gap.Warning).ToList();
+        RunGap[] gaps = [.. subject.Translator.Gaps, .. gapsOfClaims];
+        var isFinished = !fails && warnings.Count == 0 && undecided == 0;
         return new()
         {
             Model = subject.Model.Name,
             Code =
                 fails ? shown!.Code
-                : undecided > 0 || warnings.Count > 0 ? ExitCode.Undecided
-                : ExitCode.Ok,
-            Diagnostics = [.. Findings(), .. warnings],
+                : isFinished && open.Count == 0 ? ExitCode.Ok
+                : ExitCode.Undecided,
+            Diagnostics =
+            [
+                .. Findings(),
+                .. fails ? [] : open,
+                .. warnings,
+                .. isFinished ? options.Stated.Stale(gaps, IsOfReplay) : [],
+            ],
+            Gaps = gaps,
+            Stated = options.Stated,
             Runs = runs,
             UndecidedRuns = undecided,
             Events = events,
@@ -68,6 +80,10 @@ internal sealed class Driver(
                 shown?.Error is { } error && error.Span.File == options.LogPath ? MoveAt(error.Span.StartLine) : null,
         };
     }
+
+    // A driven run has no files, and uses only the rules of [state].
+    private static bool IsOfReplay(string key) =>
+        key.Split(' ') is ["file" or "field" or "lines", ..] or ["rule", not "state", ..];
 
     private void Search()
     {
@@ -123,6 +139,7 @@ internal sealed class Driver(
         if (replay.Accepted)
             coverage.Add(swarm, replay.Unexercised);
         holding = [.. (holding ?? replay.Holding).Intersect(replay.Holding)];
+        gapsOfClaims.AddRange([.. replay.Gaps.ExceptBy(gapsOfClaims.Select(gap => gap.Key), gap => gap.Key)]);
         // One example for each budget. `replay` has the options that raise them.
         foreach (var shortfall in replay.LeftOut.Where(s => leftOut.All(known => known.Budget != s.Budget)))
             leftOut.Add(

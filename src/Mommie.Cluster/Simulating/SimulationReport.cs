@@ -21,8 +21,8 @@ internal sealed record SimulationReport
     /// <summary>Runs, steps, and the run that went wrong.</summary>
     internal required SimulationResult Result { get; init; }
 
-    /// <summary>Whether INVARIANTs were to be looked at.</summary>
-    internal required bool LooksAtInvariants { get; init; }
+    /// <summary>The sizes of the roles, by the name of their set.</summary>
+    internal required IReadOnlyList<(string Set, int Count)> Members { get; init; }
 
     /// <summary>The INVARIANTs that were looked at.</summary>
     internal required IReadOnlyList<string> Checked { get; init; }
@@ -39,6 +39,12 @@ internal sealed record SimulationReport
     /// <summary>What is wrong, and what one should know.</summary>
     internal required IReadOnlyList<Diagnostic> Diagnostics { get; init; }
 
+    /// <summary>Why the result is undecided unless something is violated; null if it is not.</summary>
+    internal required string? Doubt { get; init; }
+
     /// <summary>How the command ends.</summary>
-    internal required ExitCode Code { get; init; }
+    internal ExitCode Code =>
+        Result.Failure is not null ? ExitCode.Refuted
+        : Doubt is null ? ExitCode.Ok
+        : ExitCode.Undecided;
 }

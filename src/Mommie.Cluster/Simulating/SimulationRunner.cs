@@ -34,10 +34,8 @@ internal sealed record SimulationOptions(
 /// <summary>From a program and its plan to simulated runs and a report.</summary>
 internal sealed class SimulationRunner(RunContext context)
 {
-    // Fewer clients than in a load: what two say in turn is found sooner.
-    private const int DefaultClients = 2;
-
-    private static readonly TimeSpan GracePeriod = TimeSpan.FromSeconds(3);
+    // The simulator runs on another thread, which is abandoned if a step outlasts an interrupt.
+    private volatile SimulationResult reached = new();
 
     /// <summary>Compiles the program, proves the deployment and simulates it.</summary>
     /// <returns>The result of planning, a report if there was a plan, and the trace of the failing run if there was one.</returns>
@@ -52,7 +50,8 @@ internal sealed class SimulationRunner(RunContext context)
         var calls = CallSheet.Find(context.Files, options.Calls, program);
         var loaded = Load(program);
         preparation.Plan.Simulated = true;
-        preparation.Plan.Members = Members(loaded, calls, preparation.Plan.Members);
+        preparation.Plan.EnlargesRoles = true;
+        preparation.Plan.Members = Members(calls, preparation.Plan.Members);
         var prepared = Preparation.Prepare(program, deployment, preparation, context.Progress, context.Cancel);
         if (prepared.Plan is not { } plan)
             return (prepared, null, null);
@@ -86,16 +85,10 @@ internal sealed class SimulationRunner(RunContext context)
             }
         });
 
-    /// <summary>How many members roles have where the command line does not say.</summary>
-    private static Dictionary<string, int> Members(
-        NodeProgram program,
-        CallSheet? calls,
-        IReadOnlyDictionary<string, int> asked
-    )
+    /// <summary>The sizes that the command line gives, or else the file of calls.</summary>
+    private static Dictionary<string, int> Members(CallSheet? calls, IReadOnlyDictionary<string, int> asked)
     {
         var members = new Dictionary<string, int>(calls?.Members ?? new Dictionary<string, int>());
-        if (calls is null && Clients(program) is { } clients)
-            members[clients.Set] = DefaultClients;
         foreach (var (set, count) in asked)
             members[set] = count;
         return members;
@@ -136,7 +129,7 @@ internal sealed class SimulationRunner(RunContext context)
             Proof = plan.Verdict,
             Seed = options.Seed,
             Result = result,
-            LooksAtInvariants = options.Checks is not null,
+            Members = [.. plan.Roles.Select(role => (role.Set, role.Members.Count))],
             Checked = system.Checked,
             NotChecked = system.NotChecked,
             LeftOut = result.Failure is null ? [.. SimulationShortfalls.Of(system, result)] : [],
@@ -151,31 +144,41 @@ internal sealed class SimulationRunner(RunContext context)
                 .. result.Failure is { } failure ? [Found(source, failure)] : Array.Empty<Diagnostic>(),
                 .. isInterrupted ? [Interruption.Warning()] : Array.Empty<Diagnostic>(),
             ],
-            Code =
-                result.Failure is not null ? ExitCode.Refuted
-                : isInterrupted
-                || (options.Checks is null ? result.Attacked : system.Checked.Count) == 0
-                || result.Firings == 0
-                    ? ExitCode.Undecided
-                : ExitCode.Ok,
+            Doubt = isInterrupted ? "interrupted" : Doubt(system, result, options),
         };
         return (report, trace);
     }
 
-    // The simulator stops between two steps and reports what it has. A step that outlasts the grace period is abandoned.
+    private static string? Doubt(SimulatedSystem system, SimulationResult result, SimulationOptions options) =>
+        options.Checks is not null && system.Checked.Count == 0 ? "no INVARIANT was checked"
+        : options.Checks is null && result.Attacked == 0 ? "no attack was attempted; increase --steps"
+        : result.Cuts is [var cut, ..] ? $"a node gave up on {cut.Transition}"
+        : result.FailedTriggers is [var failed, ..] ? $"the trigger of {failed.Error.Transition} was undefined"
+        : result.Firings == 0 ? "no transition fired"
+        : system.NotChecked is { Count: > 0 } skipped
+            ? $"{Words.List(skipped)} went unchecked; to accept that, add {string.Join(' ', system.Checked.Select(name => $"--check {name}"))}"
+        : SimulationShortfalls.IsUnjudged(system, result) ? "no run was judged for delivery"
+        : null;
+
+    // The simulator stops between two steps and reports what it has. If a step does not end, the earlier runs are reported.
     private (SimulationResult Result, string? Trace) Simulate(
         SimulatedSystem system,
         SimulationOptions options,
         SourceText source
     )
     {
-        using var abandon = new CancellationTokenSource();
-        using var registration = context.Cancel.Register(() => abandon.CancelAfter(GracePeriod));
-        return Work.Until(abandon.Token, () =>
+        try
         {
-            var result = RunSeeds(system, options, source);
-            return (result, result.Failure?.Trace(source.Path, source.WholeText));
-        });
+            return Work.Finishing(context.Cancel, () =>
+            {
+                var result = RunSeeds(system, options, source);
+                return (result, result.Failure?.Trace(source.Path, source.WholeText));
+            });
+        }
+        catch (OperationCanceledException) when (context.Cancel.IsCancellationRequested)
+        {
+            return (reached, null);
+        }
     }
 
     private SimulationResult RunSeeds(SimulatedSystem system, SimulationOptions options, SourceText source)
@@ -207,7 +210,7 @@ internal sealed class SimulationRunner(RunContext context)
         : calls is null ? [.. program.Roles.Where(r => r.Inputs.Count == 1).Select(r => r.Name)]
         : [];
 
-    private static SimulatedSystem SystemOf(NodeProgram program, Plan plan, Callers callers, SimulationOptions options)
+    private SimulatedSystem SystemOf(NodeProgram program, Plan plan, Callers callers, SimulationOptions options)
     {
         try
         {
@@ -218,6 +221,8 @@ internal sealed class SimulationRunner(RunContext context)
                 IsFaultless = options.IsFaultless,
                 VariesSchedules = !options.IsFaultless,
                 Amounts = options.Budgets,
+                StopsAtErrors = true,
+                Reached = result => reached = result,
             };
         }
         catch (SettingException e)

@@ -70,6 +70,6 @@ internal static class SimulationShortfalls
             );
     }
 
-    private static bool IsUnjudged(SimulatedSystem system, SimulationResult result) =>
+    internal static bool IsUnjudged(SimulatedSystem system, SimulationResult result) =>
         system is { LooksAtDeployment: true, IsFaultless: false } && result is { Judged: 0, Failure: null };
 }

@@ -3,33 +3,28 @@ using Mommie.Simulation;
 
 namespace Mommie.Cluster.Simulating;
 
-/// <summary>Reports what violates nothing but may leave callers waiting: undone firings, skipped candidates and stalled runs.</summary>
+/// <summary>Reports what violates nothing but may leave callers waiting: undefined triggers, skipped candidates and stalled runs.</summary>
 internal static class SimulationWarnings
 {
     /// <summary>The warnings about a program.</summary>
     internal static IEnumerable<Diagnostic> Of(SourceText program, SimulationResult result)
     {
-        foreach (var undone in result.Undone)
-            yield return Undone(program, undone);
+        foreach (var failed in result.FailedTriggers)
+            yield return Undefined(program, failed);
         foreach (var cut in result.Cuts)
             yield return Skipped(program, cut);
         if (result.FirstStalled is { } first)
             yield return Stalled(program.Path, result.Stalled, first, hasCuts: result.Cuts.Count > 0);
     }
 
-    private static Diagnostic Undone(SourceText program, UndoneInRun undone)
-    {
-        var (transition, line, cause) = undone.Firing;
-        return Diagnostic.Create(
-            "MOM6024",
+    private static Diagnostic Undefined(SourceText program, FailedTrigger failed) =>
+        Diagnostic.Create(
+            "MOM6140",
             Severity.Warning,
-            ProgramLines.SpanOf(program, undone.Firing.File, line),
-            $"{undone.Node} undid a firing of {transition} at line {ProgramLines.Of(line, undone.Firing.File)} in the run with seed {undone.Seed}: {cause}",
-            undone.HasByzantine
-                ? "This happened only in runs with Byzantine nodes. If their statements are not the cause, guard the expression with WHERE or IF."
-                : "Make the expression defined, or guard it with WHERE or IF."
+            ProgramLines.SpanOf(program, failed.Error.File, failed.Error.Line),
+            $"the trigger of {failed.Error.Transition} was undefined at {failed.Node} in the run with seed {failed.Seed}: {failed.Error.Cause}",
+            "Guard the expression with an earlier conjunct. `mommie verify` reports such an error as a violation."
         );
-    }
 
     private static Diagnostic Skipped(SourceText program, CutInRun found) =>
         Diagnostic.Create(

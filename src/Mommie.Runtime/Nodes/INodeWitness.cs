@@ -24,6 +24,12 @@ public interface INodeWitness
 
     /// <summary>A node has taken the restart step, which only changes variables.</summary>
     internal void Restarted(NodeFiring step) { }
+
+    /// <summary>A node has rolled back a firing whose body is undefined.</summary>
+    internal void RolledBack(Principal node, UndoneFiring firing) { }
+
+    /// <summary>A node has taken a transition as not enabled, because a condition of its trigger is undefined.</summary>
+    internal void TriggerFailed(Principal node, UndoneFiring firing) { }
 }
 
 /// <summary>One firing of a node.</summary>

@@ -5,10 +5,10 @@ namespace Mommie.Simulation;
 
 /// <summary>What went wrong in a run.</summary>
 /// <param name="Kind">
-/// <c>invariant</c>, <c>evaluation</c> (it has no value), <c>assertion</c>; <c>deployment</c>: a statement does not mean what it
+/// <c>invariant</c>, <c>evaluation</c> (it or a transition's body is undefined), <c>assertion</c>; <c>deployment</c>: a statement does not mean what it
 /// means in the program; <c>duty</c>: a node does not do what proofs leave to the runtime.
 /// </param>
-/// <param name="Name">The INVARIANT; of an assertion, nothing; of a deployment, the code of the obligation that is broken; the duty.</param>
+/// <param name="Name">The INVARIANT; of an assertion or a body, nothing; of a deployment, the code of the obligation that is broken; the duty.</param>
 /// <param name="Line">Its line in the program; 0 where that is not known.</param>
 /// <param name="Message">What is wrong.</param>
 public sealed record Violation(string Kind, string Name, int Line, string Message)
@@ -58,6 +58,9 @@ internal sealed class Watch : INodeWitness
 
     /// <summary>The transitions that have fired.</summary>
     internal HashSet<(string Role, string Name)> Transitions { get; } = [];
+
+    /// <summary>The first undefined trigger of each transition.</summary>
+    internal Dictionary<(string Role, string Name), (Principal Node, UndoneFiring Error)> FailedTriggers { get; } = [];
 
     /// <summary>Sees everything that this sees.</summary>
     internal INodeWitness? Other { get; set; }
@@ -165,6 +168,19 @@ internal sealed class Watch : INodeWitness
 
     /// <inheritdoc/>
     public void Dropped(Principal node, string input) => Other?.Dropped(node, input);
+
+    void INodeWitness.RolledBack(Principal node, UndoneFiring firing)
+    {
+        if (system.StopsAtErrors)
+        {
+            var message = $"{firing.Transition} at {node} evaluates an undefined expression ({firing.Cause})";
+            Violation ??= new("evaluation", "", firing.Line, message) { File = firing.File };
+        }
+    }
+
+    // This is no certain violation: a node may evaluate the parts of a trigger earlier than the semantics does.
+    void INodeWitness.TriggerFailed(Principal node, UndoneFiring firing) =>
+        FailedTriggers.TryAdd((roles.GetValueOrDefault(node, ""), firing.Transition), (node, firing));
 
     void INodeWitness.Restarted(NodeFiring step)
     {

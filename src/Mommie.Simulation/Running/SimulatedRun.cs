@@ -250,16 +250,15 @@ internal sealed class SimulatedRun
     /// <summary>Whether the run was fault-free, and came to rest with calls open.</summary>
     internal bool IsStalled { get; private set; }
 
-    /// <summary>The latest undone firing of each honest node that has one.</summary>
-    internal IEnumerable<(Principal Node, UndoneFiring Firing)> Undone =>
-        from core in honest
-        let firing = core.Counters.LastUndone
-        where firing is not null
-        select (core.Me, firing);
+    /// <summary>The first undefined trigger of each transition of honest nodes.</summary>
+    internal IEnumerable<(Principal Node, UndoneFiring Error)> FailedTriggers => watch.FailedTriggers.Values;
 
-    /// <summary>The transitions whose candidates honest nodes have skipped.</summary>
+    /// <summary>The transitions whose candidates honest nodes have skipped. Under tiny quotas, a dropped join is an injected fault.</summary>
     internal IEnumerable<(Principal Node, Cut Cut)> Cuts =>
-        honest.SelectMany(core => ((NodeCore)core).CutTransitions.Select(cut => (core.Me, cut)));
+        from core in honest
+        from cut in ((NodeCore)core).CutTransitions
+        where cut.Kind == CutKind.Quorums || !hasTinyQuotas
+        select (core.Me, cut);
 
     private bool IsIdle => scheduler.Now - (partitions.End > lastTurn ? partitions.End : lastTurn) >= patience;
 

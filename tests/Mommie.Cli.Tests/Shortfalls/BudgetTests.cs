@@ -96,7 +96,7 @@ public sealed class BudgetTests
             Tool.Run("replay", scratch.Write("Terms.mommie", program), logs, "--invariants", "--budget", "cuts=0");
 
         var (pairs, counted) = (Replay(ElectionLogs.Program), Replay(Counted));
-        Assert.Equal((ExitCode.Ok, ExitCode.Ok), (pairs.Code, counted.Code));
+        Assert.Equal((ExitCode.Ok, ExitCode.Undecided), (pairs.Code, counted.Code));
         Assert.DoesNotContain("left out", pairs.Output);
         Assert.Matches("left out: the orders of three or more nodes' events .*; try --budget cuts=10", counted.Output);
     }

@@ -63,11 +63,17 @@ public sealed class LogDirectoryTests : IDisposable
         Write("p1.ndjson.gz", Header + Stand(1));
         Write("p2.log", Header);
         Write("old/p3.ndjson", Header);
-        Assert.Matches(@"left out: \S*p1.ndjson.gz, \S*p2.log, \S*old,", Replay().Output);
+        Assert.Matches(
+            @"(?s)p1.ndjson.gz: warning MOM4140.*p2.log: warning MOM4140.*old: warning MOM4140",
+            Replay().Output
+        );
 
         var report = JsonElement.Parse(Replay("--format", "json").Output);
         string Listed(string key) => string.Join(' ', report.GetProperty(key).EnumerateArray());
-        Assert.Equal(3, report.GetProperty("leftOut")[0].GetProperty("count").GetInt32());
+        Assert.Equal(
+            ["file p1.ndjson.gz", "file p2.log", "file old", "claim OneLeader"],
+            report.GetProperty("gaps").EnumerateArray().Select(gap => gap.GetProperty("key").GetString())
+        );
         Assert.Equal(
             ["p1", "p2 p3 p4 p5", "Grant Win", "sent.ts"],
             [Listed("covered"), Listed("trusted"), Listed("unexercised"), Listed("ignoredFields")]

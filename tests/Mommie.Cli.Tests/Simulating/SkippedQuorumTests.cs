@@ -46,7 +46,7 @@ public sealed class SkippedQuorumTests : IDisposable
     public void Simulate_names_the_transition_whose_quorums_were_skipped(string guard, bool warns)
     {
         var run = Run("simulate", "==", guard, 16, "--steps", "400", "--no-invariants", "--log-mode", "none");
-        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
+        Assert.True(run.Code == (warns ? ExitCode.Undecided : ExitCode.Ok), run.Output + run.Error);
         Assert.Equal(
             warns,
             run.Output.Contains("a1 skipped candidate quorums of Close at line 7", StringComparison.Ordinal)

@@ -50,7 +50,7 @@ public sealed class UnansweredCallTests
     public void Simulate_names_an_undone_firing()
     {
         var output = Run("simulate", "", Undefined, "--steps", "200").Output;
-        Assert.Matches("MOM6024.*Serve at line 6.*1 is not a key", output);
+        Assert.Matches(@"\(6,.*error MOM6021: Serve at .*1 is not a key", output);
         Assert.Matches(@"\n0 of \d+ calls answered", output);
     }
 

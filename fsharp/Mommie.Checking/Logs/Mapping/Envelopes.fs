@@ -141,7 +141,11 @@ type Opener(path: string list) =
             match fieldOf "stream" e with
             | Some stream when outer.IsEmpty -> joined (stream.GetRawText()) (text inner) opened
             | _ -> opened (text inner)
-        | _ -> Content.Objects(e :: outer, prefix)
+        // The journal writes null for a long message, and an array of bytes for one with control characters. Either may be an event.
+        | Some inner ->
+            malformed
+                $"the envelope '{steps.Head}' is {abbreviated 40 (inner.GetRawText())}, not a string or an object; with journalctl, pass --all and log without colours, or use -o cat"
+        | None -> Content.Objects(e :: outer, prefix)
 
     member _.Open(line: string) : Content = ofText path [] "" line
 

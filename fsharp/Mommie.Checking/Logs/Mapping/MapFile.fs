@@ -53,6 +53,7 @@ let private sectionNames: string list =
         "sent"
         "outputs"
         "state"
+        "unchecked"
     ]
 
 let private quotes: string list = [ "\"\"\""; "'''"; "\""; "'" ]

@@ -69,45 +69,61 @@ type Mark(path: Step list, value: string option) =
     member _.IsAloneIn(prefix: string) : bool =
         key <> "" && prefix.Contains key && alone.Value.IsMatch prefix
 
-/// The ways in which a condition can hold, each with the marks that it then needs.
-let rec private ways (isField: string -> bool) (e: Expr) : Mark list list =
-    let compared (field: Expr) (literal: Expr) : Mark list =
+/// The marks that a condition needs. This keeps its shape, since the ways in which it can hold are exponentially many.
+[<RequireQualifiedAccess; NoEquality; NoComparison>]
+type Needs =
+    | One of Mark
+    | All of Needs list
+    | Any of Needs list
+
+let rec private needsOf (isField: string -> bool) (e: Expr) : Needs =
+    let compared (field: Expr) (literal: Expr) : Needs list =
         match pathOf isField field, literal.Node with
-        | Some path, StringLiteral word -> [ Mark(path, Some word) ]
-        | Some path, IntLiteral number -> [ Mark(path, Some(string number)) ]
+        | Some path, StringLiteral word -> [ Needs.One(Mark(path, Some word)) ]
+        | Some path, IntLiteral number -> [ Needs.One(Mark(path, Some(string number))) ]
         | _ -> []
 
     match e.Node with
-    | Binary(BinaryOp.And, a, b) ->
-        List.allPairs (ways isField a) (ways isField b)
-        |> List.truncate 100
-        |> List.map (fun (left, right) -> left @ right)
-    | Binary(BinaryOp.Or, a, b) -> ways isField a @ ways isField b
-    | Binary(BinaryOp.Equal, a, b) -> [ compared a b @ compared b a ]
-    | Binary(BinaryOp.In, a, { Node = SetLiteral items }) -> List.map (compared a) items
-    | _ -> [ [] ]
+    | Binary(BinaryOp.And, a, b) -> Needs.All [ needsOf isField a; needsOf isField b ]
+    | Binary(BinaryOp.Or, a, b) -> Needs.Any [ needsOf isField a; needsOf isField b ]
+    | Binary(BinaryOp.Equal, a, b) -> Needs.All(compared a b @ compared b a)
+    | Binary(BinaryOp.In, a, { Node = SetLiteral items }) -> Needs.Any(List.map (compared a >> Needs.All) items)
+    | _ -> Needs.All []
+
+/// The marks of all the ways of meeting the needs with marks that pass the test. None if there is no such way.
+let rec private met (test: Mark -> bool) (needs: Needs) : Mark list option =
+    match needs with
+    | Needs.One mark -> if test mark then Some [ mark ] else None
+    | Needs.All parts ->
+        (Some [], parts)
+        ||> List.fold (fun found part -> found |> Option.bind (fun marks -> met test part |> Option.map ((@) marks)))
+    | Needs.Any parts ->
+        match List.choose (met test) parts with
+        | [] -> None
+        | ways -> Some(List.concat ways)
+
+let rec private tryFindMark (test: Mark -> bool) (needs: Needs) : Mark option =
+    match needs with
+    | Needs.One mark -> if test mark then Some mark else None
+    | Needs.All parts
+    | Needs.Any parts -> List.tryPick (tryFindMark test) parts
 
 /// The marks of a rule. One that compares no field with a literal is known by the keys of `paths`.
-let ofRule (isField: string -> bool) (where: Expr option) (paths: Step list list) : Mark list list =
-    match
-        Option.toList where
-        |> List.collect (ways isField)
-        |> List.filter (List.isEmpty >> not)
-    with
-    | [] ->
-        [
-            for root in List.distinct (List.map (List.truncate 1) paths) -> [ Mark(root, None) ]
-        ]
-    | found -> found
+let ofRule (isField: string -> bool) (where: Expr option) (paths: Step list list) : Needs =
+    match Option.map (needsOf isField) where with
+    | Some needs when (tryFindMark (fun _ -> true) needs).IsSome -> needs
+    | _ ->
+        Needs.Any
+            [
+                for root in List.distinct (List.map (List.truncate 1) paths) -> Needs.One(Mark(root, None))
+            ]
+
+/// Whether the line meets the needs with at least one mark, and has each where the rule reads it.
+let areInPlace (needs: Needs) (line: Subject) : bool =
+    met (fun mark -> mark.Holds line) needs |> Option.exists (List.isEmpty >> not)
 
 /// A mark that the line has out of place. `written` is its whole text, and `prefix` the part before any JSON.
-let misplaced (marks: Mark list list) (line: Subject, written: string, prefix: string) : Mark option =
-    marks
-    |> List.tryPick (fun way ->
-        if
-            way
-            |> List.forall (fun mark -> mark.IsIn(line, written, prefix) || mark.Holds line)
-        then
-            way |> List.tryFind (fun mark -> not (mark.Holds line))
-        else
-            way |> List.tryFind (fun mark -> mark.IsAloneIn prefix && not (mark.Holds line)))
+let misplaced (needs: Needs) (line: Subject, written: string, prefix: string) : Mark option =
+    met (fun mark -> mark.IsIn(line, written, prefix) || mark.Holds line) needs
+    |> Option.bind (List.tryFind (fun mark -> not (mark.Holds line)))
+    |> Option.orElseWith (fun () -> needs |> tryFindMark (fun mark -> mark.IsAloneIn prefix && not (mark.Holds line)))

@@ -26,6 +26,8 @@ type Rule =
         Field: string
         /// of a key of a [state]
         Variable: string option
+        /// what [unchecked] calls it: its section, any variable, and its WHERE, none of which changes when a line is added
+        Title: string
         At: Span
         Applies: Subject -> bool
         /// False for a [state] without WHERE, if the line has none of that section's fields. A default would claim a value there.
@@ -38,7 +40,7 @@ type Rule =
         Reads: Subject -> Step list list
         /// the fields that decide whether it applies
         Names: Step list list
-        Marks: Marks.Mark list list
+        Marks: Marks.Needs
     }
 
 /// The role whose NODE runs at a principal.
@@ -46,6 +48,16 @@ let nodeAt (world: World) (me: string) : Node option =
     world.Instances
     |> Array.tryFind (fun i -> i.Principal.Text = me)
     |> Option.map _.Plan.Node
+
+let private titleOf (section: Section) (variable: string option) : string =
+    [
+        section.Name
+        yield! Option.toList variable
+        for entry in Option.toList (section.TryFind "WHERE") do
+            "where"
+            yield! entry.Text.Split([| ' '; '\t'; '\r'; '\n' |], System.StringSplitOptions.RemoveEmptyEntries)
+    ]
+    |> String.concat " "
 
 /// Compiles sections, and raises `UnusableException`. What it returns raises `UntranslatableException`.
 [<Sealed>]
@@ -400,7 +412,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
             ]
 
     /// Without WHERE, a variable is logged by the lines that have the fields which its evaluation reaches.
-    let variable (where: S.Expr option) (concerns: Subject -> bool) (entry: Entry) : Rule =
+    let variable (section: Section) (where: S.Expr option) (concerns: Subject -> bool) (entry: Entry) : Rule =
         let formulas = ResizeArray<Formula>()
 
         let values = valuesOf entry
@@ -426,6 +438,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         {
             Field = "state"
             Variable = Some entry.Key
+            Title = titleOf section (Some entry.Key)
             At = entry.KeySpan
             Applies = defaultArg (Option.map applies where) (lacks >> Option.isNone)
             Lacks = if where.IsSome then (fun _ -> None) else lacks
@@ -449,6 +462,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 {
                     Field = section.Name
                     Variable = None
+                    Title = titleOf section None
                     At = section.Heading
                     Applies = applies where
                     Concerns = fun _ -> true
@@ -485,7 +499,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
                 where.IsSome
                 || blaming section.Heading (fun () -> List.exists (find line >> Option.isSome) roots)
 
-            List.map (variable where concerns) keys
+            List.map (variable section where concerns) keys
         | _ -> []
 
     member val Rules: Rule list = List.collect rulesOf sections

@@ -66,6 +66,18 @@ let parse (path: string) (text: string) : Result<Parsed, Diagnostic> =
             Envelope = log.TryFind "envelope" |> Option.fold (fun _ -> keys) []
         })
 
+/// The keys of the section [unchecked], each with its place.
+let stated (map: Parsed) : (string * Span) list =
+    [
+        for section in map.Sections do
+            if section.Name = "unchecked" then
+                for entry in section.Entries -> entry.Key, entry.KeySpan
+    ]
+
+/// Whether the map has any other section.
+let translates (map: Parsed) : bool =
+    map.Sections |> List.exists (fun section -> section.Name <> "unchecked")
+
 let private utf8: Text.UTF8Encoding = Text.UTF8Encoding(false)
 
 /// Runs `read` on a line, and blames that line for what goes wrong.
@@ -135,7 +147,7 @@ type Translator internal (map: Parsed, language: Language) =
             else
                 named)
 
-    let logMarks: Marks.Mark list list =
+    let logMarks: Marks.Needs =
         Marks.ofRule language.IsField (map.Log.TryFind "WHERE" |> Option.map Formulas.parse) []
 
     let used = HashSet<Rules.Rule>(HashIdentity.Reference)
@@ -451,9 +463,7 @@ type Translator internal (map: Parsed, language: Language) =
                 let line = { Layers = e :: outer; Me = lazy None }
 
                 rules
-                |> Array.exists (fun rule ->
-                    rule.Field = "restart"
-                    && rule.Marks |> List.exists (List.forall (fun mark -> mark.Holds line)))
+                |> Array.exists (fun rule -> rule.Field = "restart" && Marks.areInPlace rule.Marks line)
 
             match lastObject json with
             | Some(cut, e) when isRestart e -> cut + plain (read (e :: outer, prefix, false))
@@ -551,6 +561,7 @@ type Translator internal (map: Parsed, language: Language) =
             |> List.ofArray
             |> List.filter (fun rule -> rule.Concerns state && rule.Applies state)
 
+        used.UnionWith applying
         let built = applying |> List.collect (fun rule -> List.concat (rule.Build state))
 
         let free =
@@ -590,6 +601,24 @@ type Translator internal (map: Parsed, language: Language) =
 
         List.distinct built @ List.map passed (variablesRead @ unread)
 
+    let gap (key: string) (rule: Rules.Rule) (message: string) (fix: string) : RunGaps.Gap =
+        {
+            Key = key
+            Warning = Diagnostic.warning "MOM4117" rule.At message |> Diagnostic.withMend fix
+        }
+
+    /// `source` is what the rules were tried on.
+    let unused (source: string) (candidates: Rules.Rule seq) : RunGaps.Gap list =
+        [
+            for rule in candidates do
+                if not (used.Contains rule) then
+                    gap
+                        $"rule {rule.Title}"
+                        rule
+                        $"this rule for '{rule.Field}' applies to no {source}"
+                        "Check the names and values of its fields, unless the run had no such event."
+        ]
+
     member _.Nodes: Map<string, string> = dialect.Nodes
     member _.HasRecords: bool = compiler.HasRecords
 
@@ -620,33 +649,32 @@ type Translator internal (map: Parsed, language: Language) =
             listed.Clear()
             partial.Clear()
 
-            [
-                for parts in LogParts.grouped (fun (source: Source, _) -> source.Path) logs do
-                    yield! translate progress parts
-                for rule in rules do
-                    if not (used.Contains rule) then
-                        Diagnostic.warning
-                            "MOM4117"
-                            rule.At
-                            $"this rule for '{rule.Field}' applies to no line of the logs"
-                        |> Diagnostic.withMend
-                            "Check the names and values of its fields, unless the run had no such event."
-                for KeyValue(steps, rule) in lacked do
-                    if used.Contains rule && not (seen.Contains steps) then
-                        Diagnostic.warning
-                            "MOM4117"
-                            rule.At
-                            $"this rule needs the field '{describe steps}' for some lines, but no line has it"
-                        |> Diagnostic.withMend "Check that field's name. The rule has skipped those lines."
-                for KeyValue(rule, (steps, count)) in partial do
-                    if seen.Contains steps then
-                        Diagnostic.warning
-                            "MOM4117"
-                            rule.At
-                            $"""this rule has skipped {Mommie.Checking.Budgets.counted (int64 count) "line"} with only some of its fields, first for lack of '{describe steps}'"""
-                        |> Diagnostic.withMend
-                            "If your logger omits empty values, give that field a default with GET. Otherwise select the lines with a WHERE."
-            ])
+            LogParts.grouped (fun (source: Source, _) -> source.Path) logs
+            |> List.collect (translate progress))
+
+    /// What the rules have missed in the logs that were last translated.
+    member _.GapsInLogs: RunGaps.Gap list =
+        [
+            yield! unused "line of the logs" rules
+            for KeyValue(steps, rule) in lacked do
+                if used.Contains rule && not (seen.Contains steps) then
+                    gap
+                        $"field {describe steps}"
+                        rule
+                        $"this rule needs the field '{describe steps}' for some lines, but no line has it"
+                        "Check that field's name. The rule has skipped those lines."
+            for KeyValue(rule, (steps, count)) in partial do
+                if seen.Contains steps then
+                    gap
+                        $"lines with a part of {rule.Title}"
+                        rule
+                        $"""this rule has skipped {Mommie.Checking.Budgets.counted (int64 count) "line"} with only some of its fields, first for lack of '{describe steps}'"""
+                        "If your logger omits empty values, give that field a default with GET. Otherwise select the lines with a WHERE."
+        ]
+
+    /// The rules of [state] that no call of `State` has applied.
+    member _.GapsInStates: RunGaps.Gap list =
+        unused "state that a node has reported" (rules |> Array.filter (fun rule -> rule.Field = "state"))
 
 /// `header` says which MODEL the logs are of, and where it says so.
 let translator

@@ -386,14 +386,14 @@ let entries: CatalogueEntry list =
             "a real run violates an invariant"
             "The nodes followed the program. Whichever firings explain their logs, the INVARIANT is false or undefined in \
              some order of the events. So the program itself is wrong, perhaps only beyond the bounds of its MODELs."
-            "mommie replay Election.mommie logs --invariants"
+            "mommie replay Election.mommie logs"
             "implementations.md, Checking invariants"
         entry
             "MOM4109"
             "invariant is unchecked in a real run"
             "The logs do not determine the INVARIANT. It reads a node without a log, depends on the order in which deadlines \
              pass, or is false in only some of the runs that explain the logs."
-            "mommie replay Election.mommie n1.ndjson --invariants"
+            "mommie replay Election.mommie n1.ndjson"
             "implementations.md, Checking invariants"
         entry
             "MOM4110"
@@ -426,7 +426,7 @@ let entries: CatalogueEntry list =
             "a check left something out"
             "A budget ran out, or a rule excluded something, so the result does not cover it. Text has this as a `left out` line, \
              and JSON in `leftOut`."
-            "mommie replay Election.mommie logs --invariants --budget pairs=0"
+            "mommie replay Election.mommie logs --budget pairs=0"
             "commands.md, What a check left out"
         entry
             "MOM4115"
@@ -446,7 +446,20 @@ let entries: CatalogueEntry list =
             "MOM4117"
             "a rule of the map applies to no line"
             "The run had no such event, or the rule has a wrong field or value. Then its events were skipped as the \
-             application's own lines."
+             application's own lines, so the result is undecided unless the map states this gap."
             "[restart]\nWHERE = 'msg == \"strating\"'"
             "implementations.md, Logs in another form"
+        entry
+            "MOM4140"
+            "a part of the run is unchecked"
+            "`replay` or `drive` skipped a file, delivered a kind of message that has no record, or tried only some orders of \
+             the events for a claim. The result is undecided, unless the section [unchecked] of the map states this gap."
+            "mommie replay Election.mommie logs --budget pairs=0"
+            "implementations.md, Stating a gap"
+        entry
+            "MOM4141"
+            "a stated gap does not occur"
+            "This run has no such gap. Remove the line, unless other runs need it: it would excuse the gap if that came back."
+            "[unchecked]\n'file notes.txt' = \"not a log\""
+            "implementations.md, Stating a gap"
     ]

@@ -84,14 +84,15 @@ let entries: CatalogueEntry list =
         entry
             "MOM6020"
             "INVARIANT skipped in simulation"
-            "This INVARIANT cannot be compiled to C#. The others are still checked after every step."
+            "This INVARIANT cannot be compiled to C#. The others are still checked after every step, but the result is \
+             undecided unless --check names only those."
             "INVARIANT Small : FORALL s IN SUBSETS(HONEST(R)) : COUNT(s) < 9"
-            "simulation.md"
+            "simulation.md, When the result is undecided"
         entry
             "MOM6021"
             "violation in a simulated run"
-            "An INVARIANT is false or undefined, or an ASSERT failed. The seed reproduces the run; --trace writes a \
-             shrunk version for `mommie replay`."
+            "An INVARIANT is false or undefined, an ASSERT failed, or a transition evaluated an undefined expression. The \
+             seed reproduces the run; --trace writes a shrunk version for `mommie replay`."
             "mommie simulate PaxosSmallQuorum.mommie --deployment hmac.deploy"
             "simulation.md"
         entry
@@ -116,7 +117,7 @@ let entries: CatalogueEntry list =
              back, keeps serving, and retries when something the transition reads changes. Guard the expression with \
              WHERE or IF, unless only Byzantine statements cause this."
             "PUBLISH [ME, c, NOONE] Answer(last[c]); // c is not in DOMAIN(last)"
-            "simulation.md, Warnings"
+            "hosting.md"
         entry
             "MOM6025"
             "unanswered calls in a fault-free simulation"
@@ -138,16 +139,17 @@ let entries: CatalogueEntry list =
             "MOM6027"
             "candidates skipped in a simulated run"
             "A node gave up the search for a quorum, or dropped a waiting join for lack of quota. The transition may be \
-             enabled and never fire, although the model checker fires it. A real node logs this as event 41."
+             enabled and never fire, although the model checker fires it. So the result is undecided. A real \
+             node logs this as event 41."
             "WHEN [q R == 67, ME, NOONE] Vote v {{ n == *ns; }} WHERE isPrime(SUM(ns))"
             "matching.md, Quorums"
         entry
             "MOM6028"
             "no simulated run was judged for delivery"
             "One run in three goes on without faults until every statement has arrived or nothing moves. No run got that far, \
-             so a deployment that never delivers a statement would have passed."
+             so a deployment that never delivers a statement would have passed. The result is undecided."
             "mommie simulate Election.mommie --deployment macs.deploy --steps 10"
-            "simulation.md"
+            "simulation.md, When the result is undecided"
         entry
             "MOM6040"
             "backup is not final"
@@ -187,4 +189,11 @@ let entries: CatalogueEntry list =
              cannot be undone."
             "mommie upgrade --keys keys --service-format 5"
             "upgrading.md, What upgrade checks"
+        entry
+            "MOM6140"
+            "undefined trigger in a simulated run"
+            "A WHERE or a pattern hit a missing key, VALUE(NIL) or an overflow, so the node took the transition as not enabled. \
+             The result is undecided, since a node may evaluate a part of a trigger earlier than `verify` does."
+            "WHEN [c C == 1, ME, NOONE] Ask a WHERE cells[a.key] > 0 // a.key is not in DOMAIN(cells)"
+            "simulation.md, When the result is undecided"
     ]

@@ -12,6 +12,9 @@ namespace Mommie.Cli.Commands;
 /// <summary><c>mommie drive PROGRAM -- COMMAND</c>: tests an implementation in any language, with one process for each principal.</summary>
 internal sealed class DriveCommand
 {
+    /// <summary>The schedule's file, beside the log.</summary>
+    internal const string ScheduleName = "run.schedule";
+
     private const string UsualDirectory = "mommie-drive";
     private const long UsualStepMilliseconds = 10_000;
 
@@ -37,7 +40,7 @@ internal sealed class DriveCommand
     };
     private readonly Option<string?> map = new("--map")
     {
-        Description = "Translate the nodes' messages and state by this file",
+        Description = "Translate the nodes' messages and state by this file, which may also state gaps",
         HelpName = "FILE",
     };
     private readonly Option<bool> fifo = new("--fifo")
@@ -111,12 +114,14 @@ internal sealed class DriveCommand
         Files.ExpectWritable(page);
         Files.ExpectWritableDirectory(directory);
         var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-        var subject = SubjectOf(parse, source);
+        var (stated, rules) = UncheckedSection.Read(parse.GetValue(map) is { } path ? session.Files.Read(path) : null);
+        var subject = SubjectOf(parse, source, rules);
         var options = search.Read(parse) with
         {
             Schedule = parse.GetValue(schedule) is { } file
                 ? Schedule.Read(session.Files.Read(file), subject.Model)
                 : null,
+            Stated = stated,
             LogPath = Path.Combine(directory, "run.ndjson"),
             MaxStates = parse.GetValue(maxStates) ?? new ReplayOptions().MaxStates,
             StepsShown = page is null ? 0 : ReplayCommand.MostStepsDrawn,
@@ -125,7 +130,7 @@ internal sealed class DriveCommand
         using (var progress = new ProgressLine(session.Terminal))
             report = new Driver(source, subject, options, progress.Show, session.Terminal.Interrupted).Run();
 
-        var summary = Save(parse, report, options.LogPath, Path.Combine(directory, "run.schedule"));
+        var summary = Save(parse, report, options.LogPath, Path.Combine(directory, ScheduleName));
         renderer.Drive(summary);
         if (summary.Log is { } log)
             renderer.Line($"wrote {log}");
@@ -134,7 +139,7 @@ internal sealed class DriveCommand
         return report.Code;
     }
 
-    private Subject SubjectOf(ParseResult parse, SourceText source)
+    private Subject SubjectOf(ParseResult parse, SourceText source, SourceText? rules)
     {
         var text = parse.GetValue(setting);
         var (driven, problems) = session.Compute(() => DrivenModel.Read(source, parse.GetValue(model), text));
@@ -155,17 +160,14 @@ internal sealed class DriveCommand
         return new(
             driven,
             text,
-            new(driven, MapOf(parse, source, driven)),
+            new(driven, rules is null ? null : MapOf(parse, source, driven, rules)),
             KeepsOrder: _ => isFifo,
             Start: () => new ProcessGroup(command, timeout, session.Terminal.Interrupted)
         );
     }
 
-    private LogMap? MapOf(ParseResult parse, SourceText source, DrivenModel driven)
+    private LogMap MapOf(ParseResult parse, SourceText source, DrivenModel driven, SourceText file)
     {
-        if (parse.GetValue(map) is not { } path)
-            return null;
-        var file = session.Files.Read(path);
         var whole = parse.GetValue(setting) is { } text ? source.WithText($"{source.Text}\n{text}\n") : source;
         var read = session.Compute(() => LogMap.Read(whole, file, driven.Name));
         return read.Diagnostics.Count == 0 ? read : throw new InputException(read.Diagnostics);

@@ -8,7 +8,7 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
 {
     private const int MostNamed = 10;
 
-    /// <summary>The skipped entries, any of which could have changed the verdict.</summary>
+    /// <summary>The skipped entries, for a command without a verdict.</summary>
     internal IEnumerable<Shortfall> LeftOut =>
         Skipped.Count == 0
             ? []
@@ -16,12 +16,28 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
             [
                 new(
                     "file-names",
-                    $"{string.Join(", ", Skipped.Take(MostNamed))}{(Skipped.Count > MostNamed ? $" and {Words.Number(Skipped.Count - MostNamed)} more" : "")}, "
-                        + $"since a directory stands for its {(IsMapped ? ".ndjson, .jsonl, .log and .json" : ".ndjson and .jsonl")} files, each part once",
+                    $"{string.Join(", ", Skipped.Take(MostNamed))}{(Skipped.Count > MostNamed ? $" and {Words.Number(Skipped.Count - MostNamed)} more" : "")}, {Reason}",
                     Skipped.Count,
                     ""
                 ),
             ];
+
+    private string Reason =>
+        $"since a directory stands for its {(IsMapped ? ".ndjson, .jsonl, .log and .json" : ".ndjson and .jsonl")} files, each part once";
+
+    /// <summary>The skipped entries, any of which could have changed the verdict, apart from the command's own files.</summary>
+    internal IEnumerable<RunGap> Gaps(IEnumerable<string?> ownFiles) =>
+        Skipped
+            .ExceptBy(ownFiles.OfType<string>().Select(Path.GetFullPath), Path.GetFullPath)
+            .Where(path => Path.GetFileName(path) != DriveCommand.ScheduleName)
+            .Select(path =>
+                UncheckedSection.Other(
+                    $"file {Path.GetFileName(path)}",
+                    path,
+                    $"this was not read, {Reason}",
+                    "Name the logs instead of their directory."
+                )
+            );
 
     internal static LogPaths Of(IEnumerable<string> arguments, bool isMapped = false)
     {

@@ -19,8 +19,12 @@ internal sealed class OpenLogs(Session session) : IDisposable
             )),
         ];
 
-    /// <summary>Replaces each log by its translation, and returns the warnings.</summary>
-    internal IReadOnlyList<Diagnostic> Translate(SourceText program, SourceText mapText, ReplayOptions options)
+    /// <summary>Replaces each log by its translation, and returns the warnings and what the rules have missed.</summary>
+    internal (IReadOnlyList<Diagnostic> Warnings, IReadOnlyList<RunGap> Gaps) Translate(
+        SourceText program,
+        SourceText mapText,
+        ReplayOptions options
+    )
     {
         var map = session.Compute(() => LogMap.ReadFor(program, mapText, options.Model, Logs));
         if (map.Diagnostics.Count > 0)
@@ -35,7 +39,7 @@ internal sealed class OpenLogs(Session session) : IDisposable
             if (found.Any(problem => problem.Severity == Severity.Error))
                 throw new InputException(found);
             Logs = [.. Logs.Zip(targets, (log, target) => new LogStream(log.LogPath, target))];
-            return found;
+            return (found, map.GapsInLogs);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

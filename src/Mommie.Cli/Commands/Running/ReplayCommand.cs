@@ -19,7 +19,11 @@ internal static class ReplayCommand
         var file = TraceCommand.TraceFiles();
         var invariants = new Option<bool>("--invariants")
         {
-            Description = "Also evaluate the program's INVARIANTs along a run of real nodes",
+            Description = "Evaluate the program's INVARIANTs (default: for real nodes' runs that record no violation)",
+        };
+        var noInvariants = new Option<bool>("--no-invariants")
+        {
+            Description = "Check only that the program allows each step",
         };
         var html = new Option<string?>("--html")
         {
@@ -44,7 +48,7 @@ internal static class ReplayCommand
         };
         var map = new Option<string?>("--map")
         {
-            Description = "Translate the application's own logs by the rules in this file",
+            Description = "Translate the application's own logs by the rules in this file, which may also state gaps",
             HelpName = "FILE",
         };
         var translated = new Option<bool>("--translated")
@@ -57,6 +61,7 @@ internal static class ReplayCommand
             program,
             file,
             invariants,
+            noInvariants,
             html,
             maxStates,
             budgets,
@@ -71,24 +76,36 @@ internal static class ReplayCommand
                 result.AddError("--translated needs --map");
             else if (IsGiven(translated) && (IsGiven(invariants) || IsGiven(html)))
                 result.AddError("--translated validates nothing, so it takes neither --invariants nor --html");
+            else if (IsGiven(invariants) && IsGiven(noInvariants))
+                result.AddError("--invariants and --no-invariants exclude each other");
         });
         command.SetAction(parse => session.Run(parse, renderer =>
             {
                 var page = parse.GetValue(html);
                 Files.ExpectWritable(page);
                 var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
-                var rules = parse.GetValue(map) is { } path ? session.Files.Read(path) : null;
+                var mapText = parse.GetValue(map) is { } path ? session.Files.Read(path) : null;
+                var (stated, rules) = UncheckedSection.Read(mapText);
                 var paths = LogPaths.Of(parse.GetRequiredValue(file), rules is not null);
                 var options = new ReplayOptions
                 {
                     Model = parse.GetValue(model),
                     IsMapped = rules is not null,
-                    ChecksInvariants = parse.GetValue(invariants),
+                    ChecksInvariants = !parse.GetValue(noInvariants),
+                    ExemptsCounterexamples = !parse.GetValue(invariants),
+                    StatedGaps = stated.Keys,
                     MaxStates = parse.GetValue(maxStates),
                     Budgets = budgets.Read(parse),
                     StepsShown = page is null ? 0 : MostStepsDrawn,
                 };
-                var request = new Request(source, rules, paths, options);
+                var request = new Request(
+                    source,
+                    rules,
+                    paths,
+                    options,
+                    stated,
+                    [.. paths.Gaps([source.Path, mapText?.Path, page])]
+                );
                 return parse.GetValue(translated)
                     ? PrintTranslation(session, request)
                     : Validate(session, renderer, request, page);
@@ -101,7 +118,11 @@ internal static class ReplayCommand
         using var logs = new OpenLogs(session);
         IReadOnlyList<Diagnostic> warnings;
         using (var progress = new ReplayProgress(session.Terminal))
-            warnings = Open(logs, request, progress);
+        {
+            var (found, gaps) = Open(logs, request, progress);
+            warnings = [.. found, .. gaps.Where(gap => !request.Stated.Has(gap)).Select(gap => gap.Warning)];
+        }
+
         foreach (var line in logs.Events())
             session.Terminal.Output.WriteLine(line.Any(char.IsControl) ? Words.Printable(line) : line);
         if (warnings.Count > 0)
@@ -122,8 +143,10 @@ internal static class ReplayCommand
         }
         catch (OperationCanceledException) when (session.Terminal.Interrupted.IsCancellationRequested)
         {
-            renderer.Diagnostics([progress.Interrupted], ExitCode.Undecided);
-            return ExitCode.Undecided;
+            summary = new(Traces.Interrupted, request.Paths.Logs, progress.Unit == "events")
+            {
+                Diagnostics = [progress.Interrupted],
+            };
         }
 
         renderer.Replay(summary);
@@ -137,20 +160,24 @@ internal static class ReplayCommand
         return summary.Code;
     }
 
-    /// <summary>Opens the files, and translates them if there is a map. Returns the warnings.</summary>
-    private static IReadOnlyList<Diagnostic> Open(OpenLogs logs, Request request, ReplayProgress progress)
+    /// <summary>Opens the files, and translates them if there is a map.</summary>
+    private static (IReadOnlyList<Diagnostic> Warnings, IReadOnlyList<RunGap> Gaps) Open(
+        OpenLogs logs,
+        Request request,
+        ReplayProgress progress
+    )
     {
         request.Options.Progress = progress.Show;
         request.Options.OnValid = progress.OnValid;
         logs.Open(request.Paths.Logs);
-        return request.Map is null ? [] : logs.Translate(request.Program, request.Map, request.Options);
+        return request.Map is null ? ([], []) : logs.Translate(request.Program, request.Map, request.Options);
     }
 
     private static ReplaySummary Replay(Session session, Request request, ReplayProgress progress)
     {
-        var (program, _, paths, options) = request;
+        var (program, _, paths, options, stated, skipped) = request;
         using var files = new OpenLogs(session);
-        var warnings = Open(files, request, progress);
+        var (warnings, missed) = Open(files, request, progress);
         var logs = files.Logs;
         var isPlain = options.IsMapped || options.Model is not null || session.Compute(() => logs.Any(Traces.IsPlain));
         if (options.Model is not null && logs.FirstOrDefault(Traces.IsTagged) is { } tagged)
@@ -163,14 +190,47 @@ internal static class ReplayCommand
 
         progress.Unit = isPlain ? "events" : "steps";
         var traces = isPlain ? [] : paths.Logs.Select(session.Files.ReadLog).ToList();
-        var report = session.Compute(() =>
+        var report = Work.Finishing(session.Terminal.Interrupted, () =>
             isPlain ? Traces.ReplayLogs(program, logs, options) : Traces.ReplayMerged(program, traces, options)
         );
-        return new(report, paths.Logs, isPlain, options.ChecksInvariants, [.. paths.LeftOut, .. report.LeftOut])
+        var isInterrupted = session.Terminal.Interrupted.IsCancellationRequested;
+        var open = skipped.Concat(missed).Where(gap => !stated.Has(gap)).Select(gap => gap.Warning).ToList();
+        RunGap[] gaps = [.. skipped, .. missed, .. isInterrupted ? [] : report.Gaps];
+        return new(report, paths.Logs, isPlain)
         {
-            Diagnostics = [.. warnings, .. report.Diagnostics],
+            Code =
+                report.Verdict == Verdict.Ok && (open.Count > 0 || isInterrupted)
+                    ? ExitCode.Undecided
+                    : ExitCodes.Of(report.Verdict),
+            AsksForInvariants = !options.ExemptsCounterexamples,
+            Gaps = gaps,
+            Stated = stated,
+            Diagnostics =
+            [
+                .. warnings,
+                .. open,
+                .. report.Diagnostics,
+                .. isInterrupted ? [Interruption.Warning()]
+                : report.Accepted ? stated.Stale(gaps, IsForOthers)
+                : [],
+            ],
         };
+
+        bool IsForOthers(string key) =>
+            key.Split(' ')[0] switch
+            {
+                "message" => true,
+                "claim" or "orders" => !options.ChecksInvariants,
+                _ => false,
+            };
     }
 
-    private sealed record Request(SourceText Program, SourceText? Map, LogPaths Paths, ReplayOptions Options);
+    private sealed record Request(
+        SourceText Program,
+        SourceText? Map,
+        LogPaths Paths,
+        ReplayOptions Options,
+        UncheckedSection Stated,
+        IReadOnlyList<RunGap> SkippedFiles
+    );
 }

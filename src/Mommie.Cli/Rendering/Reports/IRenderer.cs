@@ -42,7 +42,7 @@ internal interface IRenderer
 
     /// <summary>What <c>replay</c> found.</summary>
     void Replay(ReplaySummary summary) =>
-        Diagnostics([.. summary.Diagnostics, .. LeftOut.Remarks(summary.Shortfalls)], summary.Code);
+        Diagnostics([.. summary.Diagnostics, .. LeftOut.Remarks(summary.Report.LeftOut)], summary.Code);
 
     /// <summary>What <c>drive</c> found.</summary>
     void Drive(DriveSummary summary) =>

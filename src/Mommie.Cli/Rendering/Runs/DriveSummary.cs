@@ -19,7 +19,10 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
             .. OfUnrecorded(),
             .. LeftOut.Lines(Report.LeftOut),
             .. Repeat is null ? [] : new[] { $"to repeat it: {Repeat}" },
+            .. GapList.Lines,
         ];
+
+    private GapList GapList => new(Report.Gaps, Report.Stated, Report.Code);
 
     internal void Write(Utf8JsonWriter json)
     {
@@ -35,6 +38,7 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
         JsonRenderer.Strings(json, "holding", Report.Holding);
         JsonRenderer.Strings(json, "withoutRecord", Report.Unrecorded);
         LeftOut.Write(json, Report.LeftOut);
+        GapList.Write(json);
         json.WriteString("log", Log);
         json.WriteString("schedule", ScheduleFile);
         json.WriteString("repeat", Repeat);

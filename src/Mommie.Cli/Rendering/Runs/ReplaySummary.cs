@@ -7,24 +7,28 @@ namespace Mommie.Cli.Rendering;
 /// <param name="Report">The result.</param>
 /// <param name="Paths">The files that were read.</param>
 /// <param name="IsPlain">Whether they are plain logs.</param>
-/// <param name="ChecksInvariants">Whether INVARIANTs were asked for.</param>
-/// <param name="Shortfalls">The report's, and the files that were not read.</param>
-internal sealed record ReplaySummary(
-    ReplayReport Report,
-    IReadOnlyList<string> Paths,
-    bool IsPlain,
-    bool ChecksInvariants,
-    IReadOnlyList<Shortfall> Shortfalls
-)
+internal sealed record ReplaySummary(ReplayReport Report, IReadOnlyList<string> Paths, bool IsPlain)
 {
     private const int MostFieldsListed = 10;
 
     /// <summary>The report's, after those of a map.</summary>
     internal IReadOnlyList<Diagnostic> Diagnostics { get; init; } = Report.Diagnostics;
 
-    internal ExitCode Code => ExitCodes.Of(Report.Verdict);
+    /// <summary>The report's verdict, unless a gap in the input or an interrupt leaves it undecided.</summary>
+    internal ExitCode Code { get; init; } = ExitCodes.Of(Report.Verdict);
 
-    internal IEnumerable<string> Lines => [.. Report.Accepted ? OfValid() : [], .. LeftOut.Lines(Shortfalls)];
+    /// <summary>Whether the command has <c>--invariants</c>.</summary>
+    internal bool AsksForInvariants { get; init; }
+
+    /// <summary>The report's, after those of the files and the map.</summary>
+    internal IReadOnlyList<RunGap> Gaps { get; init; } = [];
+
+    internal UncheckedSection Stated { get; init; } = UncheckedSection.None;
+
+    internal IEnumerable<string> Lines =>
+        [.. Report.Accepted ? OfValid() : [], .. LeftOut.Lines(Report.LeftOut), .. GapList.Lines];
+
+    private GapList GapList => new(Gaps, Stated, Code);
 
     internal void Write(Utf8JsonWriter json)
     {
@@ -40,7 +44,8 @@ internal sealed record ReplaySummary(
         JsonRenderer.Strings(json, "unexercised", Report.Unexercised);
         JsonRenderer.Strings(json, "ignoredFields", Report.Ignored);
         json.WriteNumber("skippedLines", Report.SkippedLines);
-        LeftOut.Write(json, Shortfalls);
+        LeftOut.Write(json, Report.LeftOut);
+        GapList.Write(json);
     }
 
     private IEnumerable<string> OfValid()
@@ -56,9 +61,13 @@ internal sealed record ReplaySummary(
         yield return $"{what}, all valid{trusted}";
         if (Report.ModelChanges.Length > 0)
             yield return $"set: {Words.Printable(Report.ModelChanges)}";
+        if (Report.Verdict == Verdict.Refuted)
+            yield return "violated: the program allows this run, but an INVARIANT does not";
+        else if (Report.Recorded.Length > 0)
+            yield return $"it is a counterexample, and ends as it records: {Report.Recorded}";
         if (Report.Holding.Count > 0)
             yield return $"holds in the runs that were tried: {string.Join(", ", Report.Holding)}";
-        if (ChecksInvariants && Report is { Verdict: Verdict.Ok, Holding.Count: 0 })
+        if (AsksForInvariants && Report is { Verdict: Verdict.Ok, Holding.Count: 0, Gaps.Count: 0 })
             yield return "the program has no INVARIANT";
         if (Report.Unexercised.Count > 0)
             yield return $"never exercised: {string.Join(", ", Report.Unexercised)}";

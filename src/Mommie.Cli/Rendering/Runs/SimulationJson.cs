@@ -12,6 +12,10 @@ internal static class SimulationJson
         json.WriteString("program", report.Program);
         json.WriteString("deployment", report.Deployment);
         json.WriteString("proof", report.Proof);
+        json.WriteStartObject("members");
+        foreach (var (set, count) in report.Members)
+            json.WriteNumber(set, count);
+        json.WriteEndObject();
         json.WriteNumber("seed", report.Seed);
         json.WriteNumber("runs", report.Result.Runs);
         json.WriteNumber("steps", report.Result.Steps);

@@ -10,6 +10,7 @@ internal static class SimulationText
     {
         var result = report.Result;
         var last = report.Seed + result.Runs - 1;
+        yield return $"members: {string.Join(',', report.Members.Select(role => $"{role.Set}={role.Count}"))}";
         yield return $"{Words.Count(result.Runs, "run")} with {(result.Runs == 1 ? "seed" : "seeds")} "
             + $"{report.Seed}{(result.Runs == 1 ? "" : $" to {last}")}: {Words.Count(result.Steps, "step")}, "
             + $"{Words.Number(result.Firings)} firings, {Words.Count(result.Restarts, "restart")}";
@@ -28,9 +29,7 @@ internal static class SimulationText
             yield return $"  {number + 1}. {step}";
         var found =
             result.Failure is not null ? "violated"
-            : report.LooksAtInvariants && report.Checked.Count == 0 ? "undecided: no INVARIANT was checked"
-            : !report.LooksAtInvariants && result.Attacked == 0 ? "undecided: no attack was attempted; increase --steps"
-            : result.Firings == 0 ? "undecided: no transition fired"
+            : report.Doubt is { } doubt ? $"undecided: {doubt}"
             : "nothing is violated";
         yield return $"{report.Program} under {report.Deployment}: {found}";
     }

@@ -12,6 +12,11 @@ internal sealed class Translator(DrivenModel model, LogMap? map = null)
     // A statement lies deeper than the body that it comes from.
     private static readonly JsonDocumentOptions Reading = new() { MaxDepth = 1024 };
 
+    private readonly SortedSet<string> untyped = new(StringComparer.Ordinal);
+
+    /// <summary>The kinds of message so far that nothing gives a record or says to have none, and the rules that no state has used.</summary>
+    internal IEnumerable<RunGap> Gaps => [.. untyped.Select(Untyped), .. map?.GapsInStates ?? []];
+
     /// <summary>The principal that a node means by a name. Null if there is none.</summary>
     internal string? Principal(string name) =>
         map?.Nodes.GetValueOrDefault(name) ?? (model.Principals.Contains(name) ? name : null);
@@ -24,8 +29,13 @@ internal sealed class Translator(DrivenModel model, LogMap? map = null)
             return given;
         if (map is { HasRecords: true })
             return Parsed(map.Records(send.Body, node), "a message", send.Body);
-        if (Protocol.Text(send.Body, "type") is not { } type || !model.HasRecord(type))
+        var type = Protocol.Text(send.Body, "type");
+        if (type is null || !model.HasRecord(type))
+        {
+            untyped.Add(type ?? "without a type");
             return [];
+        }
+
         var statement = Protocol.Line(json =>
         {
             json.WriteString("record", type);
@@ -43,6 +53,14 @@ internal sealed class Translator(DrivenModel model, LogMap? map = null)
         map is null ? state
         : Parsed(map.State(state, node), "a state", state) is [var mapped] ? mapped
         : null;
+
+    private static RunGap Untyped(string kind) =>
+        UncheckedSection.Other(
+            $"message {kind}",
+            "",
+            $"a message {Words.Printable(Words.Short(kind))} was delivered unchecked, since it stands for no RECORD",
+            "Give it the name of its RECORD as its `type`, or a `statement`, which is null if it has none."
+        );
 
     private static List<JsonElement> Parsed(Mapped result, string what, JsonElement original) =>
         result.Problem is { } problem

@@ -32,10 +32,9 @@ internal sealed record JudgedRun(Recording Run, ReplayReport? Replay)
 
 /// <summary>Validates the logs of runs, exactly as <c>replay</c> does.</summary>
 /// <param name="program">The program.</param>
-/// <param name="logPath">The file that diagnostics name.</param>
-/// <param name="maxStates">As in <see cref="ReplayOptions.MaxStates"/>.</param>
+/// <param name="drive">The log's path, the limit of states and the stated gaps.</param>
 /// <param name="cancel">Ends a validation.</param>
-internal sealed class Judge(SourceText program, string logPath, int maxStates, CancellationToken cancel)
+internal sealed class Judge(SourceText program, DriveOptions drive, CancellationToken cancel)
 {
     internal JudgedRun Of(Recording run, bool checksInvariants = true, int stepsShown = 0)
     {
@@ -44,11 +43,16 @@ internal sealed class Judge(SourceText program, string logPath, int maxStates, C
         var options = new ReplayOptions
         {
             ChecksInvariants = checksInvariants,
-            MaxStates = maxStates,
+            MaxStates = drive.MaxStates,
+            StatedGaps = drive.Stated.Keys,
             StepsShown = stepsShown,
             Progress = (_, _, _) => cancel.ThrowIfCancellationRequested(),
         };
-        LogStream[] logs = [new(logPath, new MemoryStream(run.Log))];
-        return new(run, Work.Until(cancel, () => Traces.ReplayLogs(program, logs, options)));
+        LogStream[] logs = [new(drive.LogPath, new MemoryStream(run.Log))];
+        var judged = new JudgedRun(run, Work.Finishing(cancel, () => Traces.ReplayLogs(program, logs, options)));
+        // An interrupted check of the claims counts only if it has found a violation.
+        if (judged.Error is null)
+            cancel.ThrowIfCancellationRequested();
+        return judged;
     }
 }

@@ -20,6 +20,9 @@ public abstract partial class NodeCore
     private Fifo<Waiting> changes = new();
     private Fifo<Match> delayed = new();
 
+    // The first evaluation error in the current search of a match, if there is a witness.
+    private Exception? triggerError;
+
     /// <inheritdoc/>
     public TimeSpan? NextDeadline =>
         Setting.DeadlinesFollowTimers && DeadlineTime?.NextExpiry is { } expiry && !(NextTimer < expiry)
@@ -127,6 +130,7 @@ public abstract partial class NodeCore
     private bool Find(Match match)
     {
         match.LeaveWaitLists();
+        triggerError = null;
         try
         {
             return match.Message?.IsHead != false && match.Find();
@@ -143,6 +147,12 @@ public abstract partial class NodeCore
             {
                 hasCutQuorums = false;
                 NoteCut(match, CutKind.Quorums);
+            }
+
+            if (triggerError is { } error)
+            {
+                var line = new SourceLine(match.Transition.Line, match.Transition.File);
+                Witness?.TriggerFailed(Me, UndoneFiring.Of(NameOf(match), line, error));
             }
         }
     }

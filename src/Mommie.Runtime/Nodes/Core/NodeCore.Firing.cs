@@ -173,6 +173,7 @@ public abstract partial class NodeCore
         undone++;
         lastUndone = firing;
         Setting.Undone?.Invoke(firing);
+        Witness?.RolledBack(Me, firing);
     }
 
     // False where the body had no value and everything is as before. INIT has no match.

@@ -258,6 +258,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         if (HasNoValue(exception))
         {
             errors++;
+            triggerError ??= Witness is null ? null : exception;
             return true;
         }
 

@@ -107,8 +107,8 @@ public sealed class SetOptionTests : IDisposable
 
         Assert.Equal(ExitCode.Refuted, Tool.Run(["verify", program, .. options]).Code);
 
-        Assert.Equal(
-            $"{trace}: 3 steps of changed MODEL small, all valid\nset: {Set}\n",
+        Assert.StartsWith(
+            $"{trace}: 3 steps of changed MODEL small, all valid\nset: {Set}\nit is a counterexample",
             Tool.Run("replay", program, trace).Output
         );
         Assert.Contains($"set: {Set}", Tool.Run("trace", trace).Output);

@@ -82,6 +82,7 @@ public sealed class LinkLogTests
             "trusts the statements of other nodes",
             Spec(Mutex),
             "afe".Select(e => MutexEvents[e]),
+            "--no-invariants",
             "--model",
             "two"
         );

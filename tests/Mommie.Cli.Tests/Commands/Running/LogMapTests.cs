@@ -155,7 +155,7 @@ public sealed class LogMapTests : IDisposable
         scratch.Write("logs/node-2.log", Line);
         scratch.Write("logs/node.log", "ready\n");
         scratch.Write("logs/notes.txt", "");
-        Assert.Matches(@"(?s)2 events, all valid.*\.log and \.json files", ReplayDirectory().Output);
+        Assert.Matches(@"(?s)notes.txt: .*\.log and \.json files.*2 events, all valid", ReplayDirectory().Output);
 
         scratch.Write("logs/a.2027-01-04.0.log", "ready\n");
         scratch.Write("logs/a.2027-01-04.2.log", "ready\n");

@@ -578,7 +578,7 @@ public sealed class PlainLogTests
             string.Join(lineEnd, lines).Replace('\'', '"'),
             Encoding.GetEncoding(encoding)
         );
-        var result = Tool.Run("replay", place.Write("Bank.mommie", Bank), place.Root);
+        var result = Tool.Run("replay", place.Write("Bank.mommie", Bank), place.Root, "--no-invariants");
         Assert.Contains("run.NDJSON(204,1,204,1): error MOM4102: s sends Paid", result.Output);
     }
 
@@ -595,7 +595,7 @@ public sealed class PlainLogTests
             ])
         );
         place.Write("s.jsonl", Json([Header, Receipt, Reply]) + "{\"node\":\"s\",\"sta");
-        var result = Tool.Run("replay", program, place.Root);
+        var result = Tool.Run("replay", program, place.Root, "--no-invariants");
         Assert.Equal(ExitCode.Ok, result.Code);
         Assert.Contains("s.jsonl(4,1,4,1): warning MOM4106", result.Output);
         Assert.Contains("2 logs merged: 6 events, all valid", result.Output);
@@ -637,6 +637,7 @@ public sealed class PlainLogTests
 
     private static string Json(string[] lines) => string.Concat(lines.Select(line => line.Replace('\'', '"') + "\n"));
 
+    /// <summary>Most tests log only some nodes, so the claims are left out unless a test asks for them.</summary>
     private static (ExitCode Code, string Output) Replay(string program, string[] events, params string[] options)
     {
         using var place = new Scratch();
@@ -644,7 +645,7 @@ public sealed class PlainLogTests
             "replay",
             place.Write("P.mommie", program),
             place.Write("run.ndjson", Json([Header, .. events])),
-            .. options,
+            .. options.Contains("--invariants") ? options : ["--no-invariants", .. options],
         ]);
         return (result.Code, result.Output);
     }

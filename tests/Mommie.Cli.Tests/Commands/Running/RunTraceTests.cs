@@ -31,7 +31,7 @@ public sealed class RunTraceTests : IDisposable
     {
         var lines = File.ReadAllLines(Record("r2"));
         Assert.All(lines.Skip(1), line => Assert.Contains("\"node\":\"r2\"", line));
-        var replayed = Tool.Run("replay", Program, scratch.PathOf("run.trace"));
+        var replayed = Tool.Run("replay", Program, scratch.PathOf("run.trace"), "--no-invariants");
         Assert.True(replayed.Code == ExitCode.Ok, replayed.Output);
         Assert.Contains("covers r2, and trusts the statements of other nodes", replayed.Output);
 

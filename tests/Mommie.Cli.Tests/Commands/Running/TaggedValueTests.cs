@@ -60,10 +60,13 @@ public sealed class TaggedValueTests
         string Of(string node) => Header.Replace("'open'", $"'nodes':['{node}'],'open'");
         Assert.Equal(
             ExitCode.Ok,
-            Replay([
-                [Of("r"), Deliver(Sorted), Read],
-                [Of("w"), Append(Fields)],
-            ]).Code
+            Replay(
+                [
+                    [Of("r"), Deliver(Sorted), Read],
+                    [Of("w"), Append(Fields)],
+                ],
+                "--no-invariants"
+            ).Code
         );
     }
 
@@ -86,11 +89,11 @@ public sealed class TaggedValueTests
         );
 
     [Fact]
-    public void Invariants_are_checked_on_request()
+    public void Invariants_are_checked_unless_an_option_turns_that_off()
     {
         string[] run = [Header, Append(Fields), Deliver(Fields), Read];
-        Assert.Equal(ExitCode.Ok, Replay([run]).Code);
-        var (code, output) = Replay([run], "--invariants");
+        Assert.Equal(ExitCode.Ok, Replay([run], "--no-invariants").Code);
+        var (code, output) = Replay([run]);
         Assert.Equal(ExitCode.Refuted, code);
         Assert.Contains("(4,1,4,1): error MOM4108: Young is violated", output);
         Assert.Contains("holds in the runs that were tried: Natural", output);
