@@ -211,8 +211,12 @@ type Planner =
         let sizeIn (members: (string * string list) list) (role: string) : int =
             members |> List.sumBy (fun (name, all) -> if name = role then all.Length else 0)
 
-        let grow (sizes: Map<string, int>, cluster: Cluster.Cluster) (role: string) : Map<string, int> * Cluster.Cluster =
-            let wanted = List.max (2 :: [ for model in program.Models -> sizeIn model.Principals role ])
+        let grow
+            (sizes: Map<string, int>, cluster: Cluster.Cluster)
+            (role: string)
+            : Map<string, int> * Cluster.Cluster =
+            let wanted =
+                List.max (2 :: [ for model in program.Models -> sizeIn model.Principals role ])
 
             let keepsOthers (larger: Cluster.Cluster) : bool =
                 cluster.Members
@@ -227,7 +231,9 @@ type Planner =
             |> Option.defaultValue (sizes, cluster)
 
         let rec depth (role: Model.Tree.Role) : int =
-            role.Parent |> Option.bind program.TryFindRole |> Option.fold (fun _ parent -> depth parent + 1) 0
+            role.Parent
+            |> Option.bind program.TryFindRole
+            |> Option.fold (fun _ parent -> depth parent + 1) 0
 
         // Subsets come first, since the size of their parent would limit them once it is fixed.
         program.Roles
@@ -282,7 +288,12 @@ type Planner =
                 let known = addresses tree
 
                 Cluster.find program deployment sizes
-                |> Result.map (if options.EnlargesRoles then enlarged program deployment sizes else id)
+                |> Result.map (
+                    if options.EnlargesRoles then
+                        enlarged program deployment sizes
+                    else
+                        id
+                )
                 |> Result.map (fun cluster ->
                     Cluster.number program deployment cluster
                     |> Plans.plan program catalogue deployment cluster timeouts (fun p -> Map.tryFind p known))

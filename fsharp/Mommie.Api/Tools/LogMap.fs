@@ -121,10 +121,12 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
         mapped ((translator ()).State(fields, node))
 
     /// What the rules have missed in the logs of `Translate`.
-    member _.GapsInLogs: IReadOnlyList<RunGap> = GapReports.convert (translator ()).GapsInLogs
+    member _.GapsInLogs: IReadOnlyList<RunGap> =
+        GapReports.convert (translator ()).GapsInLogs
 
     /// The rules that no call of `State` has applied.
-    member _.GapsInStates: IReadOnlyList<RunGap> = GapReports.convert (translator ()).GapsInStates
+    member _.GapsInStates: IReadOnlyList<RunGap> =
+        GapReports.convert (translator ()).GapsInStates
 
     /// Writes each log to the target at its index as a plain log, line for line, with text for the application's own lines.
     /// Returns the warnings, or the error that has ended it. `progress` takes a file's path and a line's number.

@@ -144,7 +144,8 @@ module internal ReplayReports =
             ]
 
         let isOfGap (d: Problem) : bool =
-            gaps |> List.exists (fun gap -> gap.Warning.Code = d.Code && gap.Warning.Message = d.Message)
+            gaps
+            |> List.exists (fun gap -> gap.Warning.Code = d.Code && gap.Warning.Message = d.Message)
 
         let findings = List.filter (isOfGap >> not) all @ unstated
 
@@ -368,7 +369,10 @@ module internal ReplayReports =
                         Span = Mommie.Core.Text.Span.none
                     })
 
-        let report (findings: Problem list, gaps: RunGaps.Gap list) (shown: Lazy<Trace.Recording * int>) : ReplayReport =
+        let report
+            (findings: Problem list, gaps: RunGaps.Gap list)
+            (shown: Lazy<Trace.Recording * int>)
+            : ReplayReport =
             { judged options (warnings @ findings, gaps) (if options.StepsShown > 0 then Some shown.Value else None) with
                 Steps = steps
                 Model = recording.Model
@@ -479,7 +483,10 @@ module internal ReplayReports =
         | None, Ok _ -> unusable loaded.Diagnostics
         | None, Error problems -> unusable (loaded.Diagnostics @ problems)
         | Some _, Error problems -> unusable problems
-        | Some _, Ok run when options.ChecksInvariants && not (run.Recording.Open || options.ExemptsCounterexamples) ->
+        | Some _, Ok run when
+            options.ChecksInvariants
+            && not (run.Recording.Open || options.ExemptsCounterexamples)
+            ->
             unusable
                 [
                     Problems.error

@@ -277,7 +277,9 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                             claim.Name
                 ]
             LeftOut = if isValid then List.collect snd judged else unvalidated ()
-            Gaps = judged |> List.choose (fun (verdict, leftOut) -> RunGaps.ofClaim leftOut verdict)
+            Gaps =
+                judged
+                |> List.choose (fun (verdict, leftOut) -> RunGaps.ofClaim leftOut verdict)
             Diagnostics =
                 [
                     yield! index.Warnings

@@ -126,4 +126,6 @@ let areInPlace (needs: Needs) (line: Subject) : bool =
 let misplaced (needs: Needs) (line: Subject, written: string, prefix: string) : Mark option =
     met (fun mark -> mark.IsIn(line, written, prefix) || mark.Holds line) needs
     |> Option.bind (List.tryFind (fun mark -> not (mark.Holds line)))
-    |> Option.orElseWith (fun () -> needs |> tryFindMark (fun mark -> mark.IsAloneIn prefix && not (mark.Holds line)))
+    |> Option.orElseWith (fun () ->
+        needs
+        |> tryFindMark (fun mark -> mark.IsAloneIn prefix && not (mark.Holds line)))
