@@ -29,7 +29,11 @@ internal sealed record SimulationOptions(
     long? Runs,
     bool IsFaultless,
     IReadOnlyDictionary<string, long> Budgets
-);
+)
+{
+    /// <summary>Whether the user has chosen the steps or the runs, and so accepts that they may be too few to include every kind of run.</summary>
+    internal bool HasChosenLength { get; init; }
+}
 
 /// <summary>From a program and its plan to simulated runs and a report.</summary>
 internal sealed class SimulationRunner(RunContext context)
@@ -157,7 +161,8 @@ internal sealed class SimulationRunner(RunContext context)
         : result.Firings == 0 ? "no transition fired"
         : system.NotChecked is { Count: > 0 } skipped
             ? $"{Words.List(skipped)} went unchecked; to accept that, add {string.Join(' ', system.Checked.Select(name => $"--check {name}"))}"
-        : SimulationShortfalls.IsUnjudged(system, result) ? "no run was judged for delivery"
+        : SimulationShortfalls.IsUnjudged(system, result) && (result.Settling > 0 || !options.HasChosenLength)
+            ? "no run was judged for delivery"
         : null;
 
     // The simulator stops between two steps and reports what it has. If a step does not end, the earlier runs are reported.

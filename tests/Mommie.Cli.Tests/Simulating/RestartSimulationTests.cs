@@ -98,7 +98,7 @@ public sealed class RestartSimulationTests : IDisposable
             "--deployment",
             Deployment,
             "--members",
-            "C=2",
+            "C=2,D=1",
             "--log-mode",
             "group",
             "--steps",

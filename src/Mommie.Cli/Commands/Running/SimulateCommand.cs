@@ -123,6 +123,10 @@ internal static class SimulateCommand
                         parse.GetValue(noFaults),
                         budgets.Read(parse)
                     )
+                    {
+                        HasChosenLength =
+                            parse.GetResult(steps) is { Implicit: false } || parse.GetValue(runs) is not null,
+                    }
                 )
             )
         );
