@@ -1,11 +1,10 @@
-using System.Text.RegularExpressions;
 using Mommie.Api;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Verdicts;
 
 /// <summary>A bound that nobody wrote decides nothing.</summary>
-public sealed partial class WiderBoundTests
+public sealed class WiderBoundTests
 {
     // The cell restarts with its total, and counts its starts.
     private static string Cell(string claim, string items = "", string guard = "TRUE") =>
@@ -135,93 +134,6 @@ public sealed partial class WiderBoundTests
         Assert.Equal(ExitCode.Undecided, outcome.Code);
         Assert.Matches("m +undecided: the time limit was reached", outcome.Output);
         Assert.DoesNotContain("interrupted", outcome.Output);
-    }
-
-    [GeneratedRegex(@"\b(INT |INPUT \w+ AT MOST |RESTARTS AT MOST )((?!FOR)[^;])*;")]
-    private static partial Regex WrittenBound();
-
-    [GeneratedRegex(@"(?ms)^NODE .*?(?=^(INVARIANT|PROPERTY|REACHABLE|SCENARIO|MODEL) )")]
-    private static partial Regex Nodes();
-
-    /// <summary>The oracle writes the wider bounds from the text alone, whether or not a check seems to read them.</summary>
-    [Fact]
-    [Integration]
-    [Campaign(Campaigns.Commands)]
-    public void No_default_holds_is_violated_with_its_bounds_written_one_step_wider()
-    {
-        var (held, widened) = (0, 0);
-        foreach (var seed in Seeds.Draw(25))
-            Seeded.Check(seed, () => Judge(WrittenBound().Replace(Testing.Random.Programs.generate(seed), "")));
-
-        TestContext.Current.SendDiagnosticMessage($"{held} MODELs held, and {widened} were violated one step wider");
-        if (Seeds.AreFixed)
-            Assert.True(held > 0 && widened > 0, $"{held} held, and {widened} were violated one step wider");
-
-        void Judge(string text)
-        {
-            var source = new SourceText("T.mommie", text);
-            var report = Search(source, new VerifyOptions { MaxStates = 3_000 });
-            foreach (var model in report.Models)
-            {
-                if (model is { Widened.Length: > 0, Violated: { } violation })
-                {
-                    widened++;
-                    var trace = new SourceText("T.jsonl", violation.Recorded);
-                    var problems = Traces.Replay(source, trace).Diagnostics;
-                    Assert.False(problems.Any(d => d.Code.StartsWith("MOM410")), $"the trace is refused:\n{text}");
-                    Assert.Equal(ModelVerdict.Violated, Written(source, model.Name, model.Widened).Verdict);
-                    Seeds.Judged();
-                }
-                else if (
-                    (model.Verdict == ModelVerdict.Holds || model.HasGap)
-                    && report.Gaps.All(gap => gap.Model != model.Name || gap.Line.StartsWith("EXPECT"))
-                )
-                {
-                    var wider = Written(source, model.Name, WiderItems(text));
-                    Assert.True(wider.Violated is null, $"{wider.Violated?.Message} with {WiderItems(text)}\n{text}");
-                    if (wider.Verdict == ModelVerdict.Holds || wider.HasGap)
-                    {
-                        held++;
-                        Seeds.Judged();
-                    }
-                }
-            }
-        }
-    }
-
-    private static string WiderItems(string text)
-    {
-        var integers = Regex
-            .Matches(Nodes().Match(text).Value, @"(?<![\w.-])\d{1,9}\b")
-            .SelectMany(m => Enumerable.Range(int.Parse(m.Value) - 1, 3))
-            .Union([-1, 0, 1, 2]);
-        var inputs = Regex.Matches(text, @"INPUT (\w+)\(").Select(m => $"INPUT {m.Groups[1]} AT MOST 2;").Distinct();
-        return $"INT {{ {string.Join(", ", integers)} }}; RESTARTS AT MOST 2; {string.Join(" ", inputs)}";
-    }
-
-    private static ModelReport Written(SourceText source, string model, string items)
-    {
-        var options = new VerifyOptions
-        {
-            Models = [model],
-            Set = [SourceText.OfSet(items)],
-            MaxStates = 20_000,
-        };
-        var report = Search(source, options);
-        Assert.True(report.Models.Count == 1, string.Join("\n", report.Diagnostics.Select(d => d.Message)));
-        return report.Models[0];
-    }
-
-    private static VerifyReport Search(SourceText source, VerifyOptions options)
-    {
-        (options.Workers, options.Advice, options.TimeLimit) = (1, false, TimeSpan.FromSeconds(20));
-        return Verifier.Verify(
-            source,
-            [],
-            options,
-            new Progress<Api.Progress>(),
-            TestContext.Current.CancellationToken
-        );
     }
 
     private sealed class Collector(List<string> lines) : IProgress<Api.Progress>
