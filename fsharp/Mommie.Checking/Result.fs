@@ -65,7 +65,7 @@ type Options =
         Reductions: Set<Reduction>
         /// give up (Undecided) when this many distinct states have been found
         MaxStates: int64 option
-        /// with one worker, cancel the safety search, or that of a scenario, once it has tried this many matches and lies
+        /// with one worker, cancel a search once it has tried this many matches and lies
         MaxEffort: int64
         /// of `Budgets.Verify`
         Amounts: Budgets.Amounts

@@ -149,7 +149,7 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
         : ModelReport * Text.Diagnostic list =
         // Only the verdict counts, so the searches for warnings get nothing.
         let budgets =
-            readOnlyDict [ for b in Mommie.Checking.Budgets.Verify.all -> b.Name, 0L ]
+            readOnlyDict [ Mommie.Checking.Budgets.Verify.warnings.Name, 0L ]
 
         let asked =
             VerifyOptions(MaxStates = maxStates, Workers = options.Workers, Budgets = budgets)

@@ -190,8 +190,7 @@ type ModelChecker
                  conclude clock (model, scenarios) parts.Result.Value parts.Goals
                  |> finish clock model))
 
-    /// Without the wider search.
-    member _.CheckAsWritten(written: Model) : Checked =
+    member _.Check(written: Model) : Checked =
         let clock = Stopwatch.StartNew()
         let model, scenarios = Reachables.scenarios source request program written
 
@@ -200,10 +199,7 @@ type ModelChecker
             (model, scenarios)
             (search (WiderSearch.forewarning program model request) program model)
             (lazy (Reachability.check request source.Path program model))
-
-    member this.Check(written: Model) : Checked =
-        let clock = Stopwatch.StartNew()
-        finish clock written (this.CheckAsWritten written)
+        |> finish clock model
 
     /// Without the SCENARIOs and REACHABLEs, which have no gaps.
     member _.CheckClaims(model: Model) : Checked =

@@ -45,7 +45,7 @@ type Verifier =
                 Scenarios = []
             }
 
-    /// One MODEL of a loaded program, within the bounds that it has as written.
+    /// One MODEL of a loaded program, as `Verify` checks it. Its gaps do not count.
     static member internal CheckModel
         (
             source: SourceText,
@@ -58,7 +58,7 @@ type Verifier =
         let request = ModelChecks.request options progress cancel source
 
         let found =
-            ModelChecks.ModelChecker(Checker.check, options, request, source, program).CheckAsWritten model
+            ModelChecks.ModelChecker(Checker.check, options, request, source, program).Check model
 
         found.Report, found.Diagnostics
 

@@ -28,7 +28,10 @@ let private on (plan: Plan) (search: Started -> Answer) : Answer =
     | NoValue(_, message, _)
     | Unsupported(_, message) -> undecided plan message
 
-let private search (options: Options) (plan: Plan) : Answer = on plan (decide options plan)
+let private search (options: Options) (plan: Plan) : Answer =
+    on plan (fun started ->
+        started.World.Left <- options.MaxEffort
+        decide options plan started)
 
 /// What the coarse machine says about an exact plan. A violation is a run of the exact machine.
 let coarsely (options: Options) (exact: Plan) : Answer =

@@ -247,7 +247,7 @@ type private Trials(options: Options, program: Program, model: Model) =
 let private reasonOf (states: int64) (result: ModelResult) : string =
     match result.Verdict with
     // The search reports the end of its effort as a cancellation.
-    | Verdict.Undecided reason when reason <> "cancelled" -> reason
+    | Verdict.Undecided reason when not (reason.EndsWith("cancelled", StringComparison.Ordinal)) -> reason
     | _ -> $"""it takes more work than {Budgets.counted states "state"} may"""
 
 /// Searches beyond the unwritten bounds of a MODEL, whose own search has given `first`. None unless that holds, and has such bounds.

@@ -143,7 +143,7 @@ public sealed class ImportTests : IDisposable
     }
 
     [Fact]
-    public void A_captured_binder_is_a_warning_that_strict_commands_do_not_pass()
+    public void A_captured_binder_is_a_gap_that_strict_commands_do_not_pass_even_if_stated()
     {
         File.AppendAllText(module, "\nINVARIANT Sane : FORALL [sender, _, _] Count c : c.value >= 0\n");
         WriteProgram("");
@@ -151,8 +151,9 @@ public sealed class ImportTests : IDisposable
 
         WriteProgram("CONST Node sender;\nOVERRIDE MODEL small { N = { a, b }; sender = a; }");
         var lenient = Tool.Run("verify", program);
-        Assert.Equal(ExitCode.Ok, lenient.Code);
+        Assert.Equal(ExitCode.Undecided, lenient.Code);
         Assert.Matches(@"warning MOM2909: declaring 'sender' as a CONST .* of lib/Counting\.mommie", lenient.Output);
+        File.AppendAllText(program, "\nEXPECT CAPTURED sender;");
         Assert.Equal(ExitCode.Undecided, Tool.Run("verify", program, "--strict").Code);
         Assert.Equal(ExitCode.Ok, Tool.Run("gate", scratch.Root, "--update").Code);
         Assert.Contains("error MOM2909", Tool.Run("gate", scratch.Root, "--strict").Output);

@@ -162,8 +162,7 @@ public sealed class RenderingTests
         var text = Render("text", r => r.Verification(Samples.Whole));
         Assert.Contains("holds in MODEL two", text);
         Assert.Contains("Agreement is violated", text);
-        Assert.Contains("Byzantine nodes use integers 0 .. 1", text);
-        Assert.Matches(@"never fired \(two\) +Replica.Suspect", text);
+        Assert.Contains("1 transition never fired: Suspect", text);
         Assert.Contains("10 distinct states were allowed", text);
         Assert.All(text.Split('\n').Where(line => line.Contains("MODEL") && !line.StartsWith("DEPLOYMENT")), line =>
             Assert.DoesNotContain("proved", line)
@@ -206,7 +205,7 @@ public sealed class RenderingTests
     [Fact]
     public void The_summary_prints_verdicts_then_qualifications_then_complete_failures() =>
         Assert.Matches(
-            @"(?s)\AMODEL +verdict.*DEPLOYMENT +verdict.*warning MOM8005.*first seen here.*bound \(small\).*undecided \(large\)"
+            @"(?s)\AMODEL +verdict.*undecided: 10 distinct.*DEPLOYMENT +verdict.*warning MOM8005.*first seen here"
                 + @".*assumes +SHA-256 is secure.*the run, 1 step:.*fix: Use HMAC-SHA256.*attack:.*3\. r2 accepts it\n\nP: refuted\n\z",
             Render("text", r => r.Verification(Samples.Whole))
         );

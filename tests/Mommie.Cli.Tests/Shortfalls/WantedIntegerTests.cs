@@ -7,7 +7,9 @@ namespace Mommie.Cli.Tests.Shortfalls;
 public sealed class WantedIntegerTests
 {
     private const string Guard = "b.chain == 7";
-    private const string Claim = "INVARIANT Clean : FORALL f IN F : !f.fooled";
+
+    // It holds with any integers, or the wider search would report a violation instead.
+    private const string Claim = "INVARIANT Clean : FORALL f IN F : f.fooled || !f.fooled";
 
     private const string Chained = $$"""
         PROGRAM Chained
@@ -28,7 +30,7 @@ public sealed class WantedIntegerTests
 
     [Theory]
     [InlineData(Guard, "valid(b)")]
-    [InlineData(Claim, "PROPERTY Clean : FORALL f IN F : ALWAYS !f.fooled")]
+    [InlineData(Claim, "PROPERTY Clean : FORALL f IN F : ALWAYS (f.fooled || !f.fooled)")]
     [InlineData(
         "  TRANSITION Take",
         "  TRANSITION Other WHEN [_, ME, NOONE] Ping p WHERE p.n == 1 @@{ fooled <- FALSE; @@}\n  TRANSITION Take"
@@ -41,6 +43,17 @@ public sealed class WantedIntegerTests
         using var scratch = new Scratch();
         var program = scratch.Write("Chained.mommie", Chained.Replace(part, other));
         Assert.Contains("MOM4034", Tool.Run("verify", program).Output);
+    }
+
+    [Fact]
+    public void Writing_the_integers_of_the_fix_decides_the_model()
+    {
+        var outcome = Tool.RunWith(Chained, "verify", "-");
+        Assert.Equal(ExitCode.Undecided, outcome.Code);
+        Assert.Contains("fix: Write INT { 0, 1, 7 }; in the MODEL.", outcome.Output);
+
+        var written = Chained.Replace("F = { f1 };", "F = { f1 }; INT { 0, 1, 7 };");
+        Assert.Equal(ExitCode.Ok, Tool.RunWith(written, "verify", "-").Code);
     }
 
     [Fact]

@@ -70,7 +70,7 @@ public sealed class LinearizableTests : IDisposable
     public void A_MODEL_in_which_no_call_follows_an_answer_gets_a_warning()
     {
         var alone = Text(isCached: Cached).Replace("c1, c2", "c1").Replace("AT MOST 2", "AT MOST 1");
-        Expect(ExitCode.Ok, "MOM4016.*stale result would go unnoticed", Tool.Run("verify", Save(alone)));
+        Expect(ExitCode.Undecided, "MOM4016.*stale result would go unnoticed", Tool.Run("verify", Save(alone)));
         Assert.DoesNotContain("MOM4016", Tool.Run("verify", Save(Text())).Output);
     }
 

@@ -24,7 +24,7 @@ public sealed partial class LinkTests : IDisposable
           TRANSITION Receive WHEN [SENDER, ME, NOONE] Item i @@{ received <- APPEND(received, i.value); @@}
         }
         INVARIANT InOrder : FORALL r IN R : r.received == SLICE(SENDER.sent, 0, LEN(r.received))
-        MODEL m { S = { s }; R = { r1 }; SENDER = s; INPUT send AT MOST 3; }
+        MODEL m { S = { s }; R = { r1 }; SENDER = s; INT 0 .. 1; INPUT send AT MOST 3; }
         """;
 
     private readonly Scratch scratch = new();
@@ -92,7 +92,7 @@ public sealed partial class LinkTests : IDisposable
     public void A_guard_that_ignores_a_message_gets_a_warning(string guard, bool warns) =>
         Assert.Equal(
             warns,
-            Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), ExitCode.Ok).Contains("MOM4060")
+            Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), warns ? ExitCode.Undecided : ExitCode.Ok).Contains("MOM4060")
         );
 
     [Fact]

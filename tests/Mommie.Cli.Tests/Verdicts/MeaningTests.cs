@@ -18,7 +18,7 @@ public sealed class MeaningTests
 
     [Theory]
     [MemberData(nameof(All))]
-    public void Verify_gives_the_expected_report(string name) => Expect(name, Tool.Run("verify", PathOf(name)));
+    public void Verify_gives_the_expected_report(string name) => Expect(name, Tool.Run("verify", PathOf(name), "--verbose"));
 
     [Theory]
     [Integration]
@@ -29,7 +29,7 @@ public sealed class MeaningTests
     public void Tlc_gives_the_same_report(string name)
     {
         TlcTests.NeedsTlc();
-        Expect(name, Tool.Run("tlc", PathOf(name), "--workers", "1"));
+        Expect(name, Tool.Run("tlc", PathOf(name), "--workers", "1", "--verbose"));
     }
 
     [Fact]

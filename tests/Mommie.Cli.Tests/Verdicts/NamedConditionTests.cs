@@ -51,7 +51,7 @@ public sealed class NamedConditionTests
     public void A_BOUND_can_call_one()
     {
         var text = Bank + Conditions + "INVARIANT I : FORALL x IN B : x.balance < 3" + Model("BOUND total() == 4;");
-        Assert.Equal(Verdict.Ok, Verification.Verify(text).Verdict);
+        Assert.Equal(ModelVerdict.Holds, Verification.Verify(text).Models[0].Verdict);
     }
 
     [Theory]

@@ -89,7 +89,7 @@ public sealed class ReachableTests
     public void CHECK_selects_it()
     {
         var report = Verification.Verify(Counter.Replace("AT MOST 2;", "AT MOST 2; CHECK Two;") + Two + Three);
-        Assert.Equal(Verdict.Ok, report.Verdict);
+        Assert.Equal(Verdict.Undecided, report.Verdict);
         Assert.Equal("Two", Assert.Single(report.Models[0].Reachable).Name);
         Assert.Contains(report.Diagnostics, d => d.Code == "MOM4013" && d.Message.Contains("Three"));
     }

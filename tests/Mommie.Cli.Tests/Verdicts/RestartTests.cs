@@ -49,7 +49,7 @@ public sealed class RestartTests
     [InlineData("P RESTART;", "STABLE", "", Once, true)]
     [InlineData("P RESTART;", "", "RESTARTS AT MOST 0;", Once, true)]
     [InlineData("P AMNESIA;", "STABLE", "", Once, false)]
-    [InlineData("P RESTART;", "", "", OneOnce, true)]
+    [InlineData("P RESTART;", "", "RESTARTS AT MOST 1;", OneOnce, true)]
     [InlineData("P RESTART;", "", "RESTARTS AT MOST 2;", OneOnce, false)]
     [InlineData("P RESTART AT MOST 1;", "", "RESTARTS AT MOST 2;", OneOnce, true)]
     [InlineData("P RESTART; P AMNESIA AT MOST 1;", "STABLE", "RESTARTS AT MOST 2;", OneOnce, true)]

@@ -43,9 +43,9 @@ public sealed class ResumeTests
     {
         using var scratch = new Scratch();
         var program = Walk.Replace("NODE", "ROLE Liar L; FAULTS { L BYZANTINE; } RECORD Mark { Int n; } NODE")
-            .Replace("TRANSITION Up", "TRANSITION Hear WHEN [_, ME, NOONE] Mark(7) @@{ marked <- 1; @@} TRANSITION Up")
+            .Replace("TRANSITION Up", "TRANSITION Hear WHEN [_, ME, NOONE] Mark(7) @@{ marked <- 0; @@} TRANSITION Up")
             .Replace("R = {", "L = { l1 }; R = {");
-        string[] verify = ["verify", scratch.Write("Walk.mommie", program), "--model", "m"];
+        string[] verify = ["verify", scratch.Write("Walk.mommie", program), "--model", "m", "--budget", "wider=0"];
         Assert.Contains("MOM4034", Tool.Run([.. verify, "--resume", Interrupted(scratch, verify)]).Output);
     }
 

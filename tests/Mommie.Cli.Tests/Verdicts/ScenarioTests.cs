@@ -22,7 +22,8 @@ public sealed class ScenarioTests
 
         """;
 
-    private const string Plain = "INVARIANT Trivial : TRUE\nMODEL m { P = { a, b }; INPUT add AT MOST 2; }\n";
+    private const string Items = "P = { a, b }; INPUT add AT MOST 2; INT 0 .. 1; RESTARTS AT MOST 1;";
+    private const string Plain = $"INVARIANT Trivial : TRUE\nMODEL m {{ {Items} }}\n";
 
     [Theory]
     [InlineData("a.add(1);", 2)]
@@ -71,7 +72,7 @@ public sealed class ScenarioTests
     public void A_search_with_START_covers_the_prefix_and_what_follows(string steps, string claim, ModelVerdict verdict)
     {
         var program =
-            $"{Counter}{claim}\nMODEL m {{ P = {{ a, b }}; INPUT add AT MOST 2; START s; }}\nSCENARIO s IN m {{ {steps} }}";
+            $"{Counter}{claim}\nMODEL m {{ {Items} START s; }}\nSCENARIO s IN m {{ {steps} }}";
         var model = Verification.Verify(program).Models[0];
         Assert.Equal(verdict, model.Verdict);
         if (model.Violated is { } run)

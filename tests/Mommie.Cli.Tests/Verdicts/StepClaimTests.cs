@@ -98,7 +98,7 @@ public sealed class StepClaimTests : IDisposable
     [Fact]
     public void A_claim_whose_variables_never_change_gets_a_warning() =>
         Expect(
-            ExitCode.Ok,
+            ExitCode.Undecided,
             "MOM4016: Idle holds",
             Tool.Run("verify", Save("INVARIANT Idle : FORALL s IN S : s.idle > OLD(s.idle)"))
         );

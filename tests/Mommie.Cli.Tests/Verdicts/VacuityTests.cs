@@ -48,9 +48,8 @@ public sealed class VacuityTests
     private static void AssertVacuous(string program, string code, string text)
     {
         var outcome = Tool.RunWith(program, "verify", "-");
-        Assert.Equal(ExitCode.Ok, outcome.Code);
+        Assert.Equal(ExitCode.Undecided, outcome.Code);
         Assert.Contains(text, Assert.Single(outcome.Output.Split('\n'), line => line.Contains($"warning {code}")));
-        Assert.Equal(ExitCode.Undecided, Strict(program).Code);
     }
 
     private static void AssertExercised(string program)
@@ -76,9 +75,9 @@ public sealed class VacuityTests
     public void A_vacuous_temporal_formula_is_reported(string formula, string text)
     {
         var outcome = Tool.RunWith(Door(formula), "verify", "-");
-        Assert.Equal(ExitCode.Ok, outcome.Code);
+        Assert.Equal(ExitCode.Undecided, outcome.Code);
         Assert.Contains(outcome.Output.Split('\n'), line => line.Contains("warning MOM4016") && line.Contains(text));
-        Assert.Equal(ExitCode.Undecided, Strict(Door(formula)).Code);
+        Assert.Equal(ExitCode.Ok, Tool.RunWith($"{Door(formula)}\nEXPECT VACUOUS P;", "verify", "-").Code);
     }
 
     [Theory]
@@ -120,8 +119,8 @@ public sealed class VacuityTests
         var json = Tool.RunWith(Program, "verify", "-", "--format", "json");
         Assert.Empty(JsonNode.Parse(json.Output)!["vacuous"]!.AsArray());
 
-        var continued = Tool.RunWith(Program, "verify", "-", "--strict", "--continue");
-        Assert.EndsWith("Node.Never", Assert.Single(continued.Output.Split('\n'), line => line.Contains("MOM4019")));
+        var continued = Tool.RunWith(Program, "verify", "-", "--continue", "--format", "json");
+        Assert.Equal("Node.Never", (string?)Assert.Single(JsonNode.Parse(continued.Output)!["vacuous"]!.AsArray()));
     }
 
     [Fact]
@@ -130,7 +129,7 @@ public sealed class VacuityTests
         const string Models = "MODEL down { D = { d1 }; FAULTY = { d1 }; } MODEL up { D = { d1 }; }";
         var outcome = Strict(Door("FORALL d IN CORRECT(D) : d.jammed LEADSTO d.open", Models));
         Assert.Equal(ExitCode.Undecided, outcome.Code);
-        Assert.Matches("MOM4019.*P: d.jammed", outcome.Output);
+        Assert.Matches("MOM4016: P .* d.jammed", outcome.Output);
     }
 
     [Theory]

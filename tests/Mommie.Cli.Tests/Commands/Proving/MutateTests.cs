@@ -226,10 +226,10 @@ public sealed class MutateTests
                 "undecided" => ExitCode.Undecided,
                 _ => ExitCode.Refuted,
             };
-            var verdict = Tool.Run(
-                "verify",
-                place.Write("M.mommie", Mutate(program, "--write", mutant.Name).Output)
-            ).Code;
+            var outcome = Tool.Run("verify", place.Write("M.mommie", Mutate(program, "--write", mutant.Name).Output));
+            // A gap catches no mutant.
+            var hasGap = outcome.Code == ExitCode.Undecided && outcome.Output.Contains("add this line");
+            var verdict = hasGap ? ExitCode.Ok : outcome.Code;
             Assert.Equal((mutant.Name, expected), (mutant.Name, verdict));
         }
     }

@@ -234,7 +234,6 @@ public sealed class ProveTests : IDisposable
     [InlineData("prove --property Noted --lemma Truthful", "--lemma and --property exclude each other")]
     [InlineData("prove --solver no-such-solver", "MOM3130")]
     [InlineData("prove --time-limit soon", "--time-limit expects a time")]
-    [InlineData("verify --time-limit 1s", "--time-limit requires --prove")]
     public void Bad_input_is_refused(string command, string message)
     {
         var program = Save(Programs.Truthful, "PROPERTY Noted : FORALL w IN W : w.done LEADSTO w.done");

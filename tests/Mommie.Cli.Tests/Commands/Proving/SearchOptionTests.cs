@@ -213,7 +213,7 @@ public sealed class SearchOptionTests
         string Run(params string[] options)
         {
             var all = Tool.RunWith(Failing, ["verify", "-", "--simulate", "200", .. options]).Output;
-            return all[all.IndexOf("checks (small)", StringComparison.Ordinal)..];
+            return all[all.IndexOf("simulated (small)", StringComparison.Ordinal)..];
         }
 
         Assert.Equal(Run("--seed", "1", "--workers", "1"), Run("--seed", "1", "--workers", "3"));

@@ -49,7 +49,7 @@ public sealed class SetOptionTests : IDisposable
 
     [Theory]
     [InlineData("text", "holds in changed MODEL small")]
-    [InlineData("text", "set (small)     N = { n1, n2, n3 };")]
+    [InlineData("text", "set (small)  N = { n1, n2, n3 };")]
     [InlineData("msbuild", "MODEL small as written, since --set has changed it: N = { n1, n2, n3 };")]
     [InlineData("sarif", "MODEL small as written")]
     public void Every_format_shows_the_change(string format, string expected)
