@@ -135,7 +135,7 @@ internal sealed class GateCheck(GateRun run)
 
         if (run.ProofsOfInvariants(manifest, entry, observed.Report, observed.Outputs) is { } proofs)
         {
-            proofs.Check();
+            proofs.Check(acceptsOverflow: baseline.InheritsGaps);
             run.Record(proofs);
             observed.Outputs.AddInvariants(proofs);
         }

@@ -61,7 +61,8 @@ internal sealed class StoredProofs(
         && (name == InvariantCertificate.LemmaFile || name == InvariantCertificate.ScriptFile);
 
     /// <summary>Proves the invariants from the committed lemmas. Never infers.</summary>
-    internal void Check()
+    /// <param name="acceptsOverflow">Whether a proof stands beside a lie that can overflow, as it did when it was recorded.</param>
+    internal void Check(bool acceptsOverflow)
     {
         foreach (var path in Paths.Where(path => !File.Exists(path)))
             Fail(
@@ -72,7 +73,7 @@ internal sealed class StoredProofs(
             );
         if (Lemmas() is not { } lemmas)
             return;
-        var report = Prove(lemmas, infers: false);
+        var report = Prove(lemmas, infers: false, acceptsOverflow);
         Remember(report, lemmas);
         Record(report, claim =>
             written is null
@@ -146,13 +147,14 @@ internal sealed class StoredProofs(
     private string? Lemmas() =>
         written is null ? disk.TryRead(LemmaPath)?.Text : InvariantCertificate.LemmasOf(written);
 
-    private VerifyReport Prove(string? lemmas, bool infers)
+    private VerifyReport Prove(string? lemmas, bool infers, bool acceptsOverflow = false)
     {
         var temporal = InvariantCertificate.PropertiesOf(program);
         var options = new ProveOptions
         {
             Invariants = [.. invariants.Except(temporal)],
             Properties = [.. invariants.Intersect(temporal)],
+            AcceptOverflow = acceptsOverflow,
         };
         if (written is null)
         {
