@@ -148,8 +148,7 @@ type private Trial(options: MutateOptions, progress: IProgress<Progress>, cancel
         (status: string, source: SourceText, program: Model.Tree.Program, model: string, maxStates: int64)
         : ModelReport * Text.Diagnostic list =
         // Only the verdict counts, so the searches for warnings get nothing.
-        let budgets =
-            readOnlyDict [ Mommie.Checking.Budgets.Verify.warnings.Name, 0L ]
+        let budgets = readOnlyDict [ Mommie.Checking.Budgets.Verify.warnings.Name, 0L ]
 
         let asked =
             VerifyOptions(MaxStates = maxStates, Workers = options.Workers, Budgets = budgets)

@@ -92,7 +92,8 @@ public sealed partial class LinkTests : IDisposable
     public void A_guard_that_ignores_a_message_gets_a_warning(string guard, bool warns) =>
         Assert.Equal(
             warns,
-            Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), warns ? ExitCode.Undecided : ExitCode.Ok).Contains("MOM4060")
+            Run("verify", Stream.Replace("Item i @@", $"Item i {guard} @@"), warns ? ExitCode.Undecided : ExitCode.Ok)
+                .Contains("MOM4060")
         );
 
     [Fact]

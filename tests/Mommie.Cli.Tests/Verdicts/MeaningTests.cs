@@ -18,7 +18,8 @@ public sealed class MeaningTests
 
     [Theory]
     [MemberData(nameof(All))]
-    public void Verify_gives_the_expected_report(string name) => Expect(name, Tool.Run("verify", PathOf(name), "--verbose"));
+    public void Verify_gives_the_expected_report(string name) =>
+        Expect(name, Tool.Run("verify", PathOf(name), "--verbose"));
 
     [Theory]
     [Integration]

@@ -71,8 +71,7 @@ public sealed class ScenarioTests
     [InlineData("a.add(1);", "PROPERTY I : EXISTS p IN P : ALWAYS p.heard >= 0", ModelVerdict.Violated)]
     public void A_search_with_START_covers_the_prefix_and_what_follows(string steps, string claim, ModelVerdict verdict)
     {
-        var program =
-            $"{Counter}{claim}\nMODEL m {{ {Items} START s; }}\nSCENARIO s IN m {{ {steps} }}";
+        var program = $"{Counter}{claim}\nMODEL m {{ {Items} START s; }}\nSCENARIO s IN m {{ {steps} }}";
         var model = Verification.Verify(program).Models[0];
         Assert.Equal(verdict, model.Verdict);
         if (model.Violated is { } run)

@@ -102,7 +102,11 @@ public sealed class UnansweredCallTests : IDisposable
 
     [Fact]
     public void A_refusal_is_not_an_answer_for_vacuity() =>
-        Expect(ExitCode.Undecided, "MOM4016", Tool.Run("verify", Save(Text(Both).Replace("IF (r.v == NIL)", "IF (r.n > 0)"))));
+        Expect(
+            ExitCode.Undecided,
+            "MOM4016",
+            Tool.Run("verify", Save(Text(Both).Replace("IF (r.v == NIL)", "IF (r.n > 0)")))
+        );
 
     [Theory]
     [InlineData(" FROM 0", "UNKNOWN failed, busy", "the claim is violated")]

@@ -67,8 +67,10 @@ public sealed partial class WiderBoundCampaignTests
     {
         string Any(params string[] choices) => choices[random.Next(choices.Length)];
         string Number() => Any("0", "1", "2", "3", "7", "20");
-        string Guard(string n) => Any("TRUE", $"{n} > 0", $"{n} <= a", $"{n} != {Number()}", $"b < {Number()}", $"{n} == {Number()}");
-        string Update(string n) => Any($"a <- a + {n};", $"a <- a - {n};", $"a <- {n};", "b <- b + 1;", $"b <- MAX(b, {n});");
+        string Guard(string n) =>
+            Any("TRUE", $"{n} > 0", $"{n} <= a", $"{n} != {Number()}", $"b < {Number()}", $"{n} == {Number()}");
+        string Update(string n) =>
+            Any($"a <- a + {n};", $"a <- a - {n};", $"a <- {n};", "b <- b + 1;", $"b <- MAX(b, {n});");
         string Claim() => $"s.{Any("a", "b", "starts")} {Any("!=", "<=", "!=", ">= -1 +")} {Number()}";
         var amount = Any("n", "1");
         return $$"""
