@@ -12,6 +12,7 @@ internal sealed class GapReview(Observation observed, bool strict)
 {
     private const string Unfired = "MOM4019";
     private const string Unchecked = "MOM4013";
+    private const string StaleLine = "MOM4064";
     private const string NothingChecked = "MOM8005";
 
     private readonly Baseline baseline = observed.Baseline;
@@ -51,7 +52,7 @@ internal sealed class GapReview(Observation observed, bool strict)
         var others = report
             .Diagnostics.Where(d => d.Severity != Severity.Info && !failing.Contains(d) && !excused.Contains(d))
             .Where(d => d.Code != NothingChecked || IsOfEmptyCheck(d))
-            .Select(d => d.Code == NothingChecked && !baseline.InheritsGaps ? d.AsError() : d);
+            .Select(d => d.Code == StaleLine || (d.Code == NothingChecked && !baseline.InheritsGaps) ? d.AsError() : d);
         return [.. others, .. failing.Select(warning => warning.AsError())];
     }
 

@@ -98,7 +98,15 @@ let private ofModel (scope: Scope) (check: ModelChecks.Checked) : Found list =
 
     let lacksLies = "some lies are not searched"
 
+    let strings =
+        scope.Typed.Models
+        |> List.filter (fun m -> m.Name = check.Report.Name)
+        |> List.collect (fun m -> Omissions.ofStrings (ResolvedModel.ResolvedModel(scope.Typed, m)) check.Result.Limits)
+
     [
+        for d in strings do
+            gap "all its strings are equal" (Statement.Expect(Expected.Unsearched, check.Report.Name)) d
+
         for d in check.Diagnostics do
             let around (expected: Expected) : Statement =
                 Statement.Expect(expected, subjectAt scope d.Span)
@@ -145,11 +153,34 @@ let private unexercised (scope: Scope) (checks: ModelChecks.Checked list) : Foun
                     yield! List.map (ofProgram Expected.Vacuous unmet.Property) (warningsOf check "MOM4016" unmet)
     ]
 
-/// The claims that no MODEL checks, selected or not.
-let private unchecked (scope: Scope) : Found list =
+/// The MODELs whose violation is there to stay, each with its claim: those that the program states, and those that the gate records.
+let private seededBugs (scope: Scope) (checks: ModelChecks.Checked list) : (string * string) list =
+    [
+        for d in scope.Written.Declarations do
+            match d with
+            | Expectation(Expected.Violated model, subjects, _, span) when span.File = scope.Written.Name.Span.File ->
+                for subject in subjects do
+                    model.Text, Syntax.Expectations.subject subject
+            | _ -> ()
+
+        for check in checks do
+            match check.Report.Violated with
+            | NonNull violation when scope.Request.ContinueAfterViolation -> check.Report.Name, violation.Property
+            | _ -> ()
+    ]
+
+/// The claims that no MODEL checks, selected or not. A violated MODEL decides only the claim that it violates.
+let private unchecked (scope: Scope) (checks: ModelChecks.Checked list) : Found list =
+    let bugs = seededBugs scope checks
+
+    let decides (name: string) (m: Model.Tree.Model) : bool =
+        if List.exists (fst >> (=) m.Name) bugs then
+            List.contains (m.Name, name) bugs
+        else
+            List.contains name m.Check || List.contains name m.Reaches
+
     let isChecked (name: string) : bool =
-        scope.Typed.Models
-        |> List.exists (fun m -> List.contains name m.Check || List.contains name m.Reaches)
+        List.exists (decides name) scope.Typed.Models
 
     [
         for p in scope.Typed.Properties do
@@ -165,7 +196,7 @@ let private unchecked (scope: Scope) : Found list =
             if scope.Typed.Models.IsEmpty then
                 "Add a MODEL."
             else
-                "Name it after CHECK in a MODEL."
+                "Name it after CHECK in a MODEL that holds."
         )
         |> ofProgram Expected.Unchecked name)
 
@@ -184,5 +215,5 @@ let find (scope: Scope) (input: Diagnostic list) (checks: ModelChecks.Checked li
             yield! unexercised scope checks
 
             if not scope.IsChanged then
-                yield! unchecked scope
+                yield! unchecked scope checks
     ]

@@ -136,9 +136,10 @@ type ModelChecker
     let widened (model: Model) (own: Checked) : Checked =
         match Search.WiderBounds.examine request program model own.Result with
         | None -> own
-        | Some(Search.WiderBounds.Outcome.Holds(widening, states)) ->
+        | Some(Search.WiderBounds.Outcome.Holds(widening, result)) ->
             { own with
-                Report = WiderSearch.holding (widening, states) own.Result own.Report
+                Report = WiderSearch.holding (widening, result.DistinctStates) own.Result own.Report
+                Diagnostics = own.Diagnostics @ WiderSearch.furtherGaps (widening, result) own.Diagnostics
             }
         | Some(Search.WiderBounds.Outcome.Unfinished _) when request.Cancel.IsCancellationRequested -> own
         | Some(Search.WiderBounds.Outcome.Unfinished(tried, bounds, reason)) ->

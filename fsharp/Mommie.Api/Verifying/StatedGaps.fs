@@ -80,6 +80,13 @@ let private stale
         checks.Length = scope.Typed.Models.Length
         && checks |> List.forall (fun c -> c.Report.Verdict = ModelVerdict.Holds)
 
+    // No search runs a transition on which nothing checked depends, so none knows whether it can fire.
+    let isLeftOut (transition: string) : bool =
+        scope.Typed.Nodes
+        |> List.exists (fun n -> n.Transitions |> List.exists (fun t -> $"{n.Role}.{t.Name}" = transition))
+        && checks
+           |> List.forall (fun c -> c.Report.Coverage |> Seq.forall (fun t -> t.Transition <> transition))
+
     let isStale (s: Stated) : bool =
         match s.Kind with
         | Expected.Violated model ->
@@ -91,6 +98,7 @@ let private stale
                    && r.Verdict <> ModelVerdict.Undecided
                    && not (statesViolation r s))
         | Expected.Unchecked when scope.ProvesInvariants -> false
+        | Expected.Unfired when isLeftOut s.Subject -> false
         | kind ->
             knowsAllGaps
             && not (gaps |> List.exists (fun gap -> lineOf gap = line kind s.Subject))

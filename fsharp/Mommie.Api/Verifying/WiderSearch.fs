@@ -30,13 +30,29 @@ let holding
         Remarks = Convert.strings (List.ofSeq report.Remarks @ [ line ])
     }
 
+/// The gaps that only the wider MODEL has, such as a link that a second call blocks. It may hold for that reason alone.
+let furtherGaps (widening: WiderBounds.Widening, wider: Result.ModelResult) (known: Diagnostic list) : Diagnostic list =
+    [
+        for d in wider.Diagnostics do
+            if
+                List.contains d.Code [ "MOM4033"; "MOM4060" ]
+                && not (
+                    known
+                    |> List.exists (fun other -> other.Code = d.Code && Span.same other.Span d.Span)
+                )
+            then
+                { d with
+                    Message = $"{d.Message} (with {asWidened widening})"
+                }
+    ]
+
 /// The report of a violation that needs wider bounds, and what explains it. Its trace records those bounds as it would record `--set`,
 /// so `replay` and `explore` open it in the MODEL that has the run.
 let violated
     (source: SourceText, program: Program, request: Result.Options)
-    (widening: WiderBounds.Widening, wider: Model, result: Result.ModelResult)
+    (widening: WiderBounds.Widening, { Model = wider; Items = items }: WiderBounds.Wider, result: Result.ModelResult)
     : ModelReport * Diagnostic list =
-    let name, needed = wider.Name, asWidened widening
+    let name, needed = wider.Name, String.concat " " items
 
     let widerSource, _ =
         ModelChanges.load source [ name ] [ SourceText.OfSet $"{source.ChangesOf name} {needed}" ]

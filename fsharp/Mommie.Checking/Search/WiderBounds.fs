@@ -24,12 +24,21 @@ type Widening =
         Integers: int64 list
     }
 
+/// A MODEL with wider bounds.
+[<NoEquality; NoComparison>]
+type Wider =
+    {
+        Model: Model
+        /// those that it has beyond the written MODEL
+        Items: string list
+    }
+
 /// What lies one step beyond the unwritten bounds of a MODEL.
 [<RequireQualifiedAccess; NoEquality; NoComparison>]
 type Outcome =
-    | Holds of Widening * states: int64
+    | Holds of Widening * ModelResult
     /// with the bounds that the violation needs, and the MODEL that has them. The run has been replayed.
-    | Violated of Widening * Model * ModelResult
+    | Violated of Widening * Wider * ModelResult
     /// Writing the bounds `toWrite` leaves a search that finishes.
     | Unfinished of tried: Widening * toWrite: Unwritten list * reason: string
 
@@ -104,6 +113,8 @@ let private integersOf (options: Options) (resolved: ResolvedModel) (lacked: int
     let computed =
         Refusals.guarded resolved plan (fun _ -> Runs.MissedIntegers.computedEarly (Budgets.Allowance Map.empty) plan)
         |> Result.defaultValue []
+        // The machine has integers of its own near 2^30, with which it tests for overflow.
+        |> List.filter (fun n -> abs (float n) < 1e9)
 
     let near =
         [ 0L; 1L; yield! written; yield! constants; yield! computed ]
@@ -116,7 +127,7 @@ let private integersOf (options: Options) (resolved: ResolvedModel) (lacked: int
     |> List.except [ 0L; 1L ]
     |> List.sortBy (fun n -> abs (float n), n < 0L)
 
-let private widen (widening: Widening) (model: Model) : Model =
+let private withBounds (widening: Widening) (model: Model) : Model =
     let two = Build.integer 2L
 
     let apply (model: Model) (bound: Unwritten) : Model =
@@ -142,6 +153,45 @@ let private widen (widening: Widening) (model: Model) : Model =
     // A START's scripts hold only for their own bounds, so it is matched again.
     { List.fold apply model widening.Bounds with
         Opening = model.Opening |> Option.map (fun opening -> { opening with Resolved = None })
+    }
+
+/// The default SEQ and DEPTH drop if a type has too many values. More integers must not cost the search its longer sequences, so it
+/// states any that would drop.
+let private widen (program: Program) (widening: Widening) (model: Model) : Wider =
+    let sizesOf (model: Model) : Plan.Sizes list =
+        let resolved = ResolvedModel(program, model)
+
+        Omissions.plansOf resolved (resolved.Plan(Check.Invariants, Plan.allReductions))
+        |> List.map _.Sizes
+
+    let wider = withBounds widening model
+
+    let sizes =
+        if List.contains Unwritten.Integers widening.Bounds then
+            List.zip (sizesOf model) (sizesOf wider)
+        else
+            []
+
+    let kept (size: Plan.Sizes -> Plan.Size) : int option =
+        sizes
+        |> List.tryFind (fun (before, after) -> (size after).Most < (size before).Most)
+        |> Option.map (fun (before, _) -> (size before).Most)
+
+    let stated (most: int option) (written: Expr option) : Expr option =
+        most |> Option.map (int64 >> Build.integer) |> Option.orElse written
+
+    let longest, deepest = kept _.Longest, kept _.Deepest
+
+    {
+        Model =
+            { wider with
+                Longest = stated longest model.Longest
+                Deepest = stated deepest model.Deepest
+            }
+        Items =
+            items widening
+            @ [ for most in Option.toList longest -> $"SEQ AT MOST {most};" ]
+            @ [ for most in Option.toList deepest -> $"DEPTH {most};" ]
     }
 
 let private only (isKept: Unwritten -> bool) (widening: Widening) : Widening =
@@ -175,12 +225,21 @@ type private Trials(options: Options, program: Program, model: Model) =
             Cancel = options.Cancel
         }
 
+    let check (limits: Options) (widening: Widening) : ModelResult =
+        Checker.check limits program (widen program widening model).Model
+
+    /// A search that may decide, and so also looks for gaps.
     member _.Search(states: int64, widening: Widening) : ModelResult =
-        Checker.check (limited states) program (widen widening model)
+        check
+            { limited states with
+                SafetyOnly = false
+                Amounts = options.Amounts
+            }
+            widening
 
     /// A short search, and then walks, which get deeper than a search that has run out.
-    member this.Hunt(states: int64, widening: Widening) : Found option =
-        let searched = this.Search(states, widening)
+    member _.Hunt(states: int64, widening: Widening) : Found option =
+        let searched = check (limited states) widening
 
         let result =
             if searched.Verdict.IsUndecided then
@@ -190,7 +249,7 @@ type private Trials(options: Options, program: Program, model: Model) =
                         MaxStates = None
                     }
 
-                { Checker.check walking program (widen widening model) with
+                { check walking widening with
                     Manner = Manner.BreadthFirst
                     Walked = None
                     ByWalk = true
@@ -274,7 +333,7 @@ let examine (options: Options) (program: Program) (model: Model) (first: ModelRe
 
         let violated (found: Found) : Outcome =
             let needed, result = trials.Shrink found
-            Outcome.Violated(needed, widen needed model, result)
+            Outcome.Violated(needed, widen program needed model, result)
 
         let unfinished (toWrite: Unwritten list) (reason: string) : Outcome =
             trials.HuntInStages all
@@ -303,7 +362,7 @@ let examine (options: Options) (program: Program) (model: Model) (first: ModelRe
             let result = trials.Search(budget, all)
 
             match result.Verdict with
-            | Verdict.Holds -> Some(Outcome.Holds(all, result.DistinctStates))
+            | Verdict.Holds -> Some(Outcome.Holds(all, result))
             | Verdict.Violated -> Some(violated (all, result))
             | Verdict.Undecided _ ->
                 Some(inParts (reasonOf budget result) [ only (_.IsIntegers >> not) all; only _.IsIntegers all ])

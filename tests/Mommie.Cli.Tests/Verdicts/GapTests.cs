@@ -67,6 +67,11 @@ public sealed partial class GapTests
 
     private const string Alarm = "TRANSITION Alarm WHERE jammed @@{ jammed <- open; @@}";
 
+    private static readonly string Named = Door(
+        "VAR String name <- \"\"; INPUT paint(String s); TRANSITION Paint ON paint(s) @@{ name <- s; @@}",
+        "INVARIANT Plain : FORALL d IN D : d.name == \"\""
+    );
+
     private static readonly Dictionary<string, string> Programs = new()
     {
         ["EXPECT UNFIRED Door.Alarm;"] = Door(Alarm),
@@ -84,6 +89,9 @@ public sealed partial class GapTests
         ["EXPECT UNSEARCHED Reader.Take;"] = Chain("e.hash == next(e.previous, e.op)", "EXTERN FREE;"),
         ["EXPECT UNSEARCHED Entry;"] = Chain("TRUE", "LIES Entry e {{ WHERE e.op != e.op; }}"),
         ["EXPECT BLOCKED Receiver.Take;"] = Stream,
+        // Only the wider search has a second Item to block.
+        ["EXPECT BLOCKED Receiver.Accept;"] = Stream.Replace("Take", "Accept").Replace("INPUT send AT MOST 2;", ""),
+        ["EXPECT UNSEARCHED m;"] = Named,
     };
 
     public static TheoryData<string> Lines => [.. Programs.Keys];
@@ -161,6 +169,47 @@ public sealed partial class GapTests
 
         Assert.Equal("EXPECT CAPTURED voter;", line);
         AssertQuiet(Tool.Run("verify", scratch.Write("Variant.mommie", Program + line)));
+    }
+
+    [Fact]
+    public void The_fix_for_a_single_string_gives_inputs_others()
+    {
+        const string Item = "BOUND \"a\" != \"b\";";
+
+        Assert.Contains(Item, Verify(Named).Output);
+        Assert.Equal(ExitCode.Refuted, Verify(Named.Replace("d1 };", $"d1 }}; {Item}")).Code);
+    }
+
+    [Fact]
+    public void A_model_with_a_seeded_bug_checks_no_other_claim()
+    {
+        var program = Door(
+            "",
+            "INVARIANT Shut : FORALL d IN D : !d.open\nREACHABLE Jams : EXISTS d IN D : d.jammed",
+            "MODEL good { D = { d1 }; CHECK Free; } MODEL bug { D = { d1 }; }\nEXPECT VIOLATED Shut IN bug;"
+        );
+
+        Assert.Equal("EXPECT UNCHECKED Jams;", Advised(Verify(program, "--model", "good")));
+    }
+
+    [Fact]
+    public void A_line_about_a_transition_that_no_search_runs_is_not_stale() =>
+        AssertQuiet(
+            Verify(
+                Door("OUTPUT rang(); TRANSITION Bell WHERE jammed @@{ EMIT rang(); @@}", "EXPECT UNFIRED Door.Bell;")
+            )
+        );
+
+    [Fact]
+    public void A_stale_line_fails_the_gate()
+    {
+        using var scratch = new Scratch();
+        scratch.Write("Doors.mommie", Door("", "EXPECT VIOLATED Free IN m;"));
+
+        var outcome = Tool.Run("gate", scratch.Root, "--update", "--hashes");
+
+        Assert.Equal(ExitCode.Refuted, outcome.Code);
+        Assert.Contains("error MOM4064", outcome.Output);
     }
 
     [Fact]

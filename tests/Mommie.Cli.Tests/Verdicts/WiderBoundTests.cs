@@ -64,6 +64,31 @@ public sealed class WiderBoundTests
     }
 
     [Fact]
+    public void More_integers_do_not_shorten_the_sequences()
+    {
+        // Each payment is checked against the balance before its batch.
+        const string Program = """
+            PROGRAM Batches
+            ROLE Teller T;
+            RECORD Payment { Int payee; Int amount; }
+            NODE Teller IN T {
+              VAR Int balance <- 10;
+              INPUT submit(SEQ<Payment> batch);
+              TRANSITION Pay ON submit(batch) WHERE FORALL i IN DOMAIN(batch) : batch[i].amount IN 1 .. balance
+              @@{ FOREACH (p IN batch) { balance <- balance - p.amount; } @@}
+            }
+            INVARIANT Solvent : FORALL t IN T : t.balance >= 0
+            MODEL m { T = { t1 }; }
+            """;
+
+        var violation = Verification.Verify(Program).Models[0].Violated;
+
+        Assert.NotNull(violation);
+        var replay = Traces.Replay(new("P.mommie", Program), new("run.jsonl", violation.Recorded));
+        Assert.DoesNotContain(replay.Diagnostics, d => d.Code.StartsWith("MOM410"));
+    }
+
+    [Fact]
     public void A_property_is_searched_wider_too()
     {
         var program = Cell("TRUE") + "\nPROPERTY Settles : FORALL c IN C : EVENTUALLY ALWAYS c.calls < 2";

@@ -120,6 +120,14 @@ let private perRun (program: Program) (model: Model) (budget: RunBudget) : Limit
         Chosen = chosenAs Unwritten.Restarts model (Budgets.most model budget)
     }
 
+/// The limit of a MODEL in which lies, inputs or the results of EXTERNs have strings.
+let onlyWrittenStrings: Limit =
+    {
+        Text = "the only strings tried are those that occur in the program"
+        Widen = "ASSUME \"another\" != \"\";"
+        Chosen = Chosen.ByTool "only the program's strings"
+    }
+
 /// How often the MODEL calls an INPUT.
 let calls (program: Program) (model: Model) (input: string) : Limit list =
     [
@@ -186,11 +194,7 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
                     Chosen = Chosen.ByTool $"no {opaque} in inputs or results"
                 }
         if List.exists (hasString program) (lies @ handed @ answers) then
-            {
-                Text = "the only strings tried are those that occur in the program"
-                Widen = "ASSUME \"another\" != \"\";"
-                Chosen = Chosen.ByTool "only the program's strings"
-            }
+            onlyWrittenStrings
         for input in inputs |> List.map _.Name |> List.distinct do
             yield! calls program model input
         for budget in Mommie.Core.Syntax.RunBudgets.all do

@@ -199,6 +199,20 @@ let find (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list) : Dia
     List.distinct (List.collect ofDefinitions plans @ predicted)
     @ List.filter (isPredicted >> not) (ofMissed plans notes)
 
+/// The warning for a MODEL with these limits, if all the strings that it supplies are equal. Like a single junk value, they could never conflict.
+let ofStrings (resolved: ResolvedModel) (limits: Restrictions.Limit list) : Diagnostic list =
+    [
+        if
+            List.contains Restrictions.onlyWrittenStrings limits
+            && resolved.Plan(Check.Invariants, allReductions).Strings.Length = 1
+        then
+            Diagnostic.warning
+                "MOM4033"
+                resolved.Model.Span
+                $"the program writes only one string, so in MODEL {resolved.Model.Name} all inputs and lies hold the same one"
+            |> Diagnostic.withMend "Write others into the MODEL, as in: BOUND \"a\" != \"b\";"
+    ]
+
 /// The MODEL item for 0, 1 and these integers. A long range would make the search too large.
 let intItem (integers: int64 list) : string =
     let all = List.sort (List.distinct (0L :: 1L :: integers))

@@ -281,7 +281,7 @@ let entries: CatalogueEntry list =
             "internals/features.md"
         entry
             "MOM4033"
-            "a MODEL omits Byzantine behaviour"
+            "a MODEL omits some lies or inputs"
             "The MODEL cannot produce the behaviour that the message names, such as a lie with some digest or hash, so a \
              verdict of holds would not cover it. The MODEL is undecided unless `EXPECT UNSEARCHED` states this."
             "WHEN [_, ME, _] Entry e WHERE e.hash == link(e.previous, e.op)"
@@ -329,7 +329,7 @@ let entries: CatalogueEntry list =
             "MOM4064"
             "an EXPECT line does not apply"
             "The checks have no such gap or violation. The line may be misspelt, or the program may have changed. Delete it, \
-             or it could hide a later gap."
+             or it could hide a later gap. The gate fails on it."
             "EXPECT UNFIRED Voter.Grant;   (Grant fires)"
             "model-checking.md, Gaps"
         entry
