@@ -253,7 +253,10 @@ public sealed class SimulatedSystem
 
     internal bool HasGivenUp(string claim) => GivenUp.ContainsKey(claim);
 
-    /// <summary>What a client calls: its first INPUT, or those that LINEARIZABLE claims list. Other INPUTs may get no answer.</summary>
+    internal IReadOnlyList<string> InputsOf(string role) =>
+        [.. Program.Roles.Single(r => r.Name == role).Inputs.Select(input => input.Name)];
+
+    /// <summary>What a client expects an answer to: its first INPUT, or those that LINEARIZABLE claims list. Other INPUTs may get no answer.</summary>
     internal IReadOnlyList<string> CallsOf(string role)
     {
         var listed = Invariants
@@ -262,7 +265,7 @@ public sealed class SimulatedSystem
             .Select(operation => operation.Input.Name)
             .Distinct()
             .ToList();
-        return listed.Count > 0 ? listed : [Program.Roles.Single(r => r.Name == role).Inputs[0].Name];
+        return listed.Count > 0 ? listed : [InputsOf(role)[0]];
     }
 
     private bool IsJudged(Invariant claim) => claim.Holds is not null && !HasGivenUp(claim.Name);

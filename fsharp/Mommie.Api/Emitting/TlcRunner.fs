@@ -142,6 +142,13 @@ type TlcRunner =
                 | ModelVerdict.Holds ->
                     { tlc.Report with
                         ChosenBounds = own.Report.ChosenBounds
+                        Restrictions =
+                            Convert.strings
+                                [
+                                    yield! tlc.Report.Restrictions
+                                    if not (Seq.isEmpty own.Report.ChosenBounds) then
+                                        $"""the embedded checker has searched it with {String.Join("; ", own.Report.ChosenBounds)}"""
+                                ]
                         Vacuous = own.Report.Vacuous
                     }
                 | _ ->

@@ -58,7 +58,7 @@ type DrivenModel private (program: Program, model: Model, outside: OutsideMoves.
         let read (program: Program) : Result<DrivenModel, Mommie.Core.Text.Diagnostic list> =
             choose program
             |> Result.bind (fun model ->
-                OutsideMoves.start program model
+                OutsideMoves.start program (Mommie.Checking.Search.WiderBounds.withOwnIntegers program model)
                 |> Result.map (fun outside -> DrivenModel(program, model, outside)))
 
         match loaded.Program |> Option.fold (fun _ -> read) (Error loaded.Diagnostics) with

@@ -155,6 +155,25 @@ let private withBounds (widening: Widening) (model: Model) : Model =
         Opening = model.Opening |> Option.map (fun opening -> { opening with Resolved = None })
     }
 
+/// The MODEL with the program's own integers for its inputs, unless it writes INT.
+let withOwnIntegers (program: Program) (model: Model) : Model =
+    let takesIntegers =
+        program.Nodes
+        |> List.collect _.Inputs
+        |> List.collect _.Parameters
+        |> List.exists (_.Type >> typesIn program >> List.contains TInt)
+
+    if takesIntegers && isDefault model model.Ints then
+        let widening =
+            {
+                Bounds = [ Unwritten.Integers ]
+                Integers = integersOf defaults (ResolvedModel(program, model)) []
+            }
+
+        withBounds widening model
+    else
+        model
+
 /// The default SEQ and DEPTH drop if a type has too many values. More integers must not cost the search its longer sequences, so it
 /// states any that would drop.
 let private widen (program: Program) (widening: Widening) (model: Model) : Wider =

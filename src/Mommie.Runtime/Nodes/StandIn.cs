@@ -226,7 +226,7 @@ public abstract class StandIn
 public readonly record struct Sample(ulong Number)
 {
     /// <summary>An Int that is not negative.</summary>
-    public long Int => (long)(Number >> 1);
+    public long Int => (long)(IsSmall ? Number >> 62 : Number >> 1);
 
     /// <summary>A Bool.</summary>
     public bool Bool => (Number & 1) == 1;
@@ -237,11 +237,19 @@ public readonly record struct Sample(ulong Number)
     /// <summary>The name that it gives instead, where the calls that led to it are told.</summary>
     internal string? Told { get; init; }
 
+    // A simulation makes calls from small numbers, so that some are alike and pass guards. That goes for every Int in the arguments.
+    private bool IsSmall { get; init; }
+
     /// <summary>Another number, for a part of the value.</summary>
     /// <param name="part">The number of the part.</param>
     /// <returns>What the part is made from.</returns>
     public Sample Part(int part) =>
-        part == 0 ? this : new(unchecked((Number + (ulong)part) * 0x9E3779B97F4A7C15 + 1442695040888963407));
+        part == 0
+            ? this
+            : new(unchecked((Number + (ulong)part) * 0x9E3779B97F4A7C15 + 1442695040888963407))
+            {
+                IsSmall = IsSmall || Number < 8,
+            };
 
     /// <summary>A digest of no known value.</summary>
     /// <typeparam name="T">The RECORD or TYPE.</typeparam>

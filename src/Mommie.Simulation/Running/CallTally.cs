@@ -7,7 +7,7 @@ namespace Mommie.Simulation;
 internal sealed class CallTally
 {
     private readonly Dictionary<Principal, Queue<NodeCall>> open = [];
-    private readonly List<Principal> awaiting = [];
+    private readonly List<(Principal Node, IReadOnlyList<string> Inputs)> awaiting = [];
 
     internal CallTally(SimulatedSystem system, Faults faults)
     {
@@ -18,7 +18,7 @@ internal sealed class CallTally
                 open[node] = new();
                 if (system.Callers.Awaiting.Contains(role.Name))
                 {
-                    awaiting.Add(node);
+                    awaiting.Add((node, system.CallsOf(role.Name)));
                 }
             }
         }
@@ -32,7 +32,9 @@ internal sealed class CallTally
 
     /// <summary>The open calls of the nodes that expect an answer to each.</summary>
     internal IEnumerable<(Principal Node, NodeCall Call)> Awaited =>
-        awaiting.SelectMany(node => open[node].Select(call => (node, call)));
+        awaiting.SelectMany(a =>
+            open[a.Node].Where(call => a.Inputs.Contains(call.Port)).Select(call => (a.Node, call))
+        );
 
     /// <summary>The application calls a node.</summary>
     internal void Call(Principal node, NodeCall call)

@@ -17,6 +17,9 @@ public sealed record Callers(string? Clients, IReadOnlyList<(string Principal, s
 /// <summary>Makes the calls of one run.</summary>
 internal sealed class Caller
 {
+    // The stream of random numbers that decides whether clients call all their INPUTs.
+    private const int OtherInputs = 101;
+
     private readonly Scheduler scheduler;
     private readonly Dice dice;
     private readonly SwarmWeights weights;
@@ -48,7 +51,8 @@ internal sealed class Caller
                 var seat in seats.Where(s => system.Plan.Principals.Any(p => p.Name == s.Me.Name && p.Role == role))
             )
             {
-                var inputs = system.CallsOf(role);
+                // Another INPUT may get no answer, which ends its client's calls. So half of the runs leave those out.
+                var inputs = dice.Other(OtherInputs).Chance(0.5) ? system.InputsOf(role) : system.CallsOf(role);
                 void CallAgain() => Later(() => Call(seat, inputs.Count == 1 ? inputs[0] : weights.Pick(dice, inputs)));
                 seat.Output += _ => CallAgain();
                 seat.Restarted += CallAgain;

@@ -66,6 +66,27 @@ public sealed class SimulationVerdictTests : IDisposable
         Assert.Equal(ExitCode.Ok, Simulate("", "", Claim, "--timeout", "pause=1s", "--check", "Unused").Code);
     }
 
+    [Theory]
+    [Integration]
+    [InlineData("INPUT pay(Int id, Int n); ON pay(id, n) @@{ IF (n IN 1 .. 1000) { owes <- TRUE; } EMIT done(); @@}")]
+    [InlineData("INPUT look(); INPUT pay(); ON look() @@{ EMIT done(); @@} ON pay() @@{ owes <- TRUE; @@}")]
+    public void Every_input_is_called_and_with_small_integers(string members)
+    {
+        var program = $$"""
+            PROGRAM Debts
+            ROLE Client C; ROLE Bank B;
+            RECORD Hello { }
+            NODE Client IN C { VAR Bool owes <- FALSE; OUTPUT done(); INIT @@{ PUBLISH [ME, B, NOONE] Hello(); @@} {{members}} }
+            NODE Bank IN B { WHEN [_, ME, NOONE] Hello @@{ @@} }
+            INVARIANT Free : FORALL c IN C : !c.owes
+            """;
+        var deployment = scratch.Write("lan.deploy", "[Authentication]\nC <-> B : HMAC-SHA256;");
+
+        var outcome = Tool.Run("simulate", scratch.Write("Debts.mommie", program), "--deployment", deployment);
+
+        Assert.True(outcome.Code == ExitCode.Refuted, outcome.Output + outcome.Error);
+    }
+
     private Outcome Simulate(string guard, string body, string rest, params string[] options)
     {
         var program = $$"""

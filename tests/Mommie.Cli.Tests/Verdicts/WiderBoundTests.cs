@@ -88,6 +88,19 @@ public sealed class WiderBoundTests
         Assert.DoesNotContain(replay.Diagnostics, d => d.Code.StartsWith("MOM410"));
     }
 
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("INT 0 .. 1;", false)]
+    public void Drive_calls_with_the_same_integers(string items, bool isWider)
+    {
+        var (model, _) = DrivenModel.Read(new("P.mommie", Cell("TRUE", items, guard: "n <= 10")), null, null);
+        var random = new Random(1);
+
+        var calls = Enumerable.Range(0, 200).Select(_ => model!.Arguments("c1", "add", random.Next));
+
+        Assert.Equal(isWider, calls.Contains("{\"n\":11}"));
+    }
+
     [Fact]
     public void A_property_is_searched_wider_too()
     {

@@ -19,6 +19,8 @@ internal static class SimulateCommand
     {
         var program = Arguments.Program();
         var plan = new PlanArguments();
+        plan.Members.Description =
+            "Role sizes (default: the largest of any MODEL, and at least two if every ASSUME allows)";
         var seed = new Option<long>("--seed")
         {
             Description = "Seed of the first run; later runs use consecutive seeds",
