@@ -177,7 +177,7 @@ let withOwnIntegers (program: Program) (model: Model) : Model =
 /// The default SEQ and DEPTH drop if a type has too many values. More integers must not cost the search its longer sequences, so it
 /// states any that would drop.
 let private widen (program: Program) (widening: Widening) (model: Model) : Wider =
-    let sizesOf (model: Model) : Plan.Sizes list =
+    let sizesOf (model: Model) : Settings.Sizes list =
         let resolved = ResolvedModel(program, model)
 
         Omissions.plansOf resolved (resolved.Plan(Check.Invariants, Plan.allReductions))
@@ -191,7 +191,7 @@ let private widen (program: Program) (widening: Widening) (model: Model) : Wider
         else
             []
 
-    let kept (size: Plan.Sizes -> Plan.Size) : int option =
+    let kept (size: Settings.Sizes -> Settings.Size) : int option =
         sizes
         |> List.tryFind (fun (before, after) -> (size after).Most < (size before).Most)
         |> Option.map (fun (before, _) -> (size before).Most)
@@ -199,7 +199,8 @@ let private widen (program: Program) (widening: Widening) (model: Model) : Wider
     let stated (most: int option) (written: Expr option) : Expr option =
         most |> Option.map (int64 >> Build.integer) |> Option.orElse written
 
-    let longest, deepest = kept _.Longest, kept _.Deepest
+    let longest, deepest =
+        kept (fun sizes -> sizes.Longest), kept (fun sizes -> sizes.Deepest)
 
     {
         Model =

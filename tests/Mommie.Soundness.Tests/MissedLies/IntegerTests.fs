@@ -1,9 +1,11 @@
-/// A search says where only an integer outside the default INT would get a lie.
+/// The wider search finds the violations that need a lie with an integer outside the default INT.
 module Mommie.Soundness.Tests.MissedLies.IntegerTests
 
 open Expecto
 open Mommie.Core.Semantics
 open Mommie.Checking.Result
+open Mommie.Checking.Search
+open Mommie.Soundness.Tests.FeatureRewrites
 open Mommie.Soundness.Tests.MissedLies.Guesses
 
 let private taking (transition: string) (items: string) : string =
@@ -46,18 +48,25 @@ let private refused: string list =
         $"WHEN [F >= 1, ME, NOONE] Block b WHERE b.n IN open {fooled}"
     ]
 
+let private widened (program: Mommie.Core.Model.Tree.Program) : WiderBounds.Outcome option =
+    let model = List.last program.Models
+    let first = Mommie.Checking.Checker.check defaults program model
+    Expect.equal first.Verdict Verdict.Holds "with 0 and 1"
+    WiderBounds.examine defaults program model first
+
+let private neededBy (program: Mommie.Core.Model.Tree.Program) : string =
+    match widened program with
+    | Some(WiderBounds.Outcome.Violated(_, wider, _)) -> String.concat " " wider.Items
+    | _ -> failtest "the wider search finds no violation"
+
 [<Tests>]
 let all: Test =
     testList
         "missed integers"
         [
             for transition in missed do
-                test $"the fix finds the violation: {transition}" {
-                    let result = check Plan.allReductions (taking transition "")
-                    Expect.equal (result.Verdict, omissions result) (Verdict.Holds, [ "MOM4034" ]) "by default"
-
-                    let fix = (result.Diagnostics |> List.find (fun d -> d.Code = "MOM4034")).Mend
-                    let item = System.Text.RegularExpressions.Regex.Match(string fix, "INT .*;").Value
+                test $"the item that it names has the violation: {transition}" {
+                    let item = neededBy (retyped (taking transition ""))
                     Expect.equal (check Plan.allReductions (taking transition item)).Verdict Verdict.Violated item
                     Expect.isEmpty (omissions (check Plan.allReductions (taking transition "INT 0 .. 1;"))) "as stated"
                 }
@@ -70,7 +79,7 @@ let all: Test =
                 ] do
                 test $"{name} is tried with more integers" {
                     let program =
-                        Mommie.Soundness.Tests.FeatureRewrites.retyped (
+                        retyped (
                             "PROGRAM T ROLE Leader L; ROLE Follower F; FAULTS { L BYZANTINE; } RECORD Block { Int n; }
                              NODE Follower IN F { VAR Int x <- 0; VAR Bool open <- FALSE; INPUT go();
                                TRANSITION Open ON go() @@{ open <- TRUE; @@}
@@ -78,13 +87,12 @@ let all: Test =
                             + claims
                         )
 
-                    let result =
-                        Mommie.Checking.Checker.check defaults program (List.last program.Models)
-
-                    Expect.equal (result.Verdict, omissions result) (Verdict.Holds, [ "MOM4034" ]) "the result"
+                    Expect.equal (neededBy program) "INT 0 .. 2;" "the item"
                 }
             test "the warning does not need the reduction lies" {
-                let result = check (Plan.allReductions.Remove Plan.Lies) (taking missed.Head "")
+                let result =
+                    check (Plan.allReductions.Remove Plan.Lies) (taking $"{any} WHERE b.n IN open {fooled}" "")
+
                 Expect.equal (omissions result) [ "MOM4034" ] "the warnings"
             }
             for transition in refused do
