@@ -23,7 +23,7 @@ public sealed class MutantShortfallTests
           TRANSITION Hear WHEN [_, ME, NOONE] Vote v WHERE fresh(v.term) @@{ term <- v.term; @@}
         }
         INVARIANT Marked : FORALL [_, _, _] Vote v : v.fresh && small(v.term) && natural(v.term)
-        MODEL m { V = { v1 }; T = { t1 }; }
+        MODEL m { V = { v1 }; T = { t1 }; INT 0 .. 1; INPUT vote AT MOST 1; }
         """;
 
     /// <summary>The first mutant drops the cap, and so has infinitely many states.</summary>

@@ -661,7 +661,9 @@ let private import: Gen<Declaration> =
         (Gen.oneof [ Gen.constant []; listOf 1 12 omission ])
 
 let private declaration: Gen<Declaration> =
-    let overriding (d: Declaration) : Declaration = if d.IsNode then d else Override(d, at)
+    let overriding (d: Declaration) : Declaration =
+        if d.IsNode || d.IsExpectation then d else Override(d, at)
+
     Gen.frequency [ 9, plainDeclaration; 3, Gen.map overriding plainDeclaration; 1, import ]
 
 let private overrides (d: Declaration) : bool =
