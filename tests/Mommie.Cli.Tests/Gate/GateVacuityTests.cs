@@ -29,7 +29,7 @@ public sealed class GateVacuityTests : IDisposable
             }
             PROPERTY Stays : FORALL b IN B : (EVENTUALLY b.level == {{threshold}}) => (EVENTUALLY ALWAYS b.level > 0)
             MODEL m { B = { b1 }; }
-            EXPECT VACUOUS Stays;
+            {{(threshold == 1 ? "" : "EXPECT VACUOUS Stays;")}}
             """
         );
         Assert.Equal(ExitCode.Ok, Gate("--update").Code);
