@@ -48,14 +48,14 @@ let private refused: string list =
         $"WHEN [F >= 1, ME, NOONE] Block b WHERE b.n IN open {fooled}"
     ]
 
-let private widened (program: Mommie.Core.Model.Tree.Program) : WiderBounds.Outcome option =
+let private widened (options: Options) (program: Mommie.Core.Model.Tree.Program) : WiderBounds.Outcome option =
     let model = List.last program.Models
-    let first = Mommie.Checking.Checker.check defaults program model
+    let first = Mommie.Checking.Checker.check options program model
     Expect.equal first.Verdict Verdict.Holds "with 0 and 1"
-    WiderBounds.examine defaults program model first
+    WiderBounds.examine options program model first
 
-let private neededBy (program: Mommie.Core.Model.Tree.Program) : string =
-    match widened program with
+let private neededBy (options: Options) (program: Mommie.Core.Model.Tree.Program) : string =
+    match widened options program with
     | Some(WiderBounds.Outcome.Violated(_, wider, _)) -> String.concat " " wider.Items
     | _ -> failtest "the wider search finds no violation"
 
@@ -66,7 +66,7 @@ let all: Test =
         [
             for transition in missed do
                 test $"the item that it names has the violation: {transition}" {
-                    let item = neededBy (retyped (taking transition ""))
+                    let item = neededBy defaults (retyped (taking transition ""))
                     Expect.equal (check Plan.allReductions (taking transition item)).Verdict Verdict.Violated item
                     Expect.isEmpty (omissions (check Plan.allReductions (taking transition "INT 0 .. 1;"))) "as stated"
                 }
@@ -87,13 +87,15 @@ let all: Test =
                             + claims
                         )
 
-                    Expect.equal (neededBy program) "INT 0 .. 2;" "the item"
+                    Expect.equal (neededBy defaults program) "INT 0 .. 2;" "the item"
                 }
-            test "the warning does not need the reduction lies" {
-                let result =
-                    check (Plan.allReductions.Remove Plan.Lies) (taking $"{any} WHERE b.n IN open {fooled}" "")
+            test "the wider search does not need the reduction lies" {
+                let eager =
+                    { defaults with
+                        Reductions = Plan.allReductions.Remove Plan.Lies
+                    }
 
-                Expect.equal (omissions result) [ "MOM4034" ] "the warnings"
+                Expect.stringStarts (neededBy eager (retyped (taking missed.Head ""))) "INT" "the item"
             }
             for transition in refused do
                 test $"no integer helps: {transition}" {

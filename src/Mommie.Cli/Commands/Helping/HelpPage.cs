@@ -36,6 +36,12 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 new("Several machines", "--shard --results --merge"),
                 new("Reports", "--all --write")
             ),
+            "gate" => new(
+                "gate protocols --update --hashes",
+                new("What to check", "--long --strict --solver"),
+                new("Recording", "--update --accept --hashes --emit"),
+                new("Several machines", "--shard --results --merge")
+            ),
             "tlc" => new(
                 "tlc Counter.mommie --model small --workers 4",
                 new("Search", "--model --workers --continue --simulate --depth --seed"),

@@ -46,7 +46,7 @@ internal static class GateCommand
         };
         var strict = new Option<bool>("--strict")
         {
-            Description = "Fail on what `verify --strict` reports as vacuous, even if the manifest records it",
+            Description = "Fail on any gap, even one that an EXPECT line states",
         };
         var solver = Arguments.Solver();
         var command = new Command("gate", "Check programs, proofs and TLA+ against their manifests (for CI)")
