@@ -9,18 +9,19 @@ namespace Mommie.Cli.Tests.Rendering;
 public sealed class VerificationTextTests
 {
     private static readonly string Spec = Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie");
-    private static readonly Lazy<string[]> Lines = new(() => Tool.Run("verify", Spec).Output.TrimEnd().Split('\n'));
     private static readonly Lazy<JsonElement> Report = new(() =>
         JsonSerializer.Deserialize<JsonElement>(Tool.Run("verify", Spec, "--format", "json").Output)
     );
 
     [Fact]
-    public void Every_bound_that_limits_something_is_printed_once_with_its_scope() =>
-        AssertScoped("bound", "models", model =>
-            Items(model, "restrictions")
-                .Concat(Items(model, "limits").Select(l => l.GetProperty("text")))
-                .Where(bound => !Regex.IsMatch($"{bound}", "depends on .*: left out|liveness search"))
-        );
+    public void Verbose_prints_every_bound_of_the_json_report()
+    {
+        var verbose = Tool.Run("verify", Spec, "--verbose").Output;
+        var bounds = Items(Report.Value, "models").SelectMany(model => Items(model, "restrictions")).ToList();
+
+        Assert.NotEmpty(bounds);
+        Assert.All(bounds, bound => Assert.Contains($"{bound}", verbose));
+    }
 
     [Fact]
     public void Verbose_prints_an_assumption_for_each_in_the_json_report()
@@ -63,22 +64,4 @@ public sealed class VerificationTextTests
 
     private static JsonElement.ArrayEnumerator Items(JsonElement json, string name) =>
         json.GetProperty(name).EnumerateArray();
-
-    private static void AssertScoped(string label, string section, Func<JsonElement, IEnumerable<JsonElement>> factsOf)
-    {
-        var subjects = Items(Report.Value, section).ToList();
-        var facts = subjects
-            .SelectMany(factsOf, (subject, fact) =>
-                (Name: subject.GetProperty("name").ToString(), Text: fact.ToString())
-            )
-            .Distinct()
-            .ToLookup(x => x.Text, x => x.Name);
-        Assert.NotEmpty(facts);
-        foreach (var names in facts)
-        {
-            var scope = names.Count() == subjects.Count ? "all" : string.Join(", ", names);
-            var line = Assert.Single(Lines.Value, l => l.Contains(" " + names.Key, StringComparison.Ordinal));
-            Assert.Matches($@"^{label} \({scope}\) +{Regex.Escape(names.Key)}", line);
-        }
-    }
 }

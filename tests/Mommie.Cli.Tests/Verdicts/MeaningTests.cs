@@ -30,7 +30,7 @@ public sealed class MeaningTests
     public void Tlc_gives_the_same_report(string name)
     {
         TlcTests.NeedsTlc();
-        Expect(name, Tool.Run("tlc", PathOf(name), "--workers", "1", "--verbose"));
+        Expect(name, Tool.Run("tlc", PathOf(name), "--workers", "1"));
     }
 
     [Fact]

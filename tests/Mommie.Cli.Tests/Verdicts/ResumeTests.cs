@@ -80,7 +80,10 @@ public sealed class ResumeTests
     {
         using var scratch = new Scratch();
         var imported = scratch.Write("Walk.mommie", Walk);
-        var variant = scratch.Write("Variant.mommie", "PROGRAM Variant\nIMPORT \"Walk.mommie\";\n");
+        var variant = scratch.Write(
+            "Variant.mommie",
+            "PROGRAM Variant\nIMPORT \"Walk.mommie\";\nEXPECT VACUOUS Never;"
+        );
         string[] verify = ["verify", variant, "--model", "m"];
         var checkpoint = Interrupted(scratch, verify);
         Assert.Equal(ExitCode.Ok, Tool.Run([.. verify, "--resume", checkpoint]).Code);

@@ -204,12 +204,11 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         }
     }
 
-    /// <summary>Why a MODEL is undecided, short enough for the table: a longer reason is cut at its first colon, or else at a word.</summary>
+    /// <summary>Why a MODEL is undecided, short enough for the table: a longer reason is cut at a word.</summary>
     internal static string Cause(ModelReport m) =>
         (m.Reason ?? "the search did not end") switch
         {
             { Length: <= MaxCauseWidth } whole => whole,
-            var reason when reason.IndexOf(':') is > 0 and <= MaxCauseWidth and var colon => reason[..colon],
             var reason => $"{reason[..Math.Max(0, reason.LastIndexOf(' ', MaxCauseWidth))]} ...",
         };
 
