@@ -102,8 +102,16 @@ public sealed class StatusTests
         await cluster.UntilReadyAsync("s1");
         Assert.Equal("Healthy\n", await http.GetStringAsync("/health/ready", Cancel));
         Assert.NotEqual(false, Passes(check));
+        // On a busy machine, the gauges may lag behind the probe.
+        const string Connected = "\nmommie_peer_connected{[^}]*principal=\"s1\"[^}]*peer=\"s2\"[^}]*} 1";
         var metrics = await http.GetStringAsync("/metrics", Cancel);
-        Assert.Matches("\nmommie_peer_connected{[^}]*principal=\"s1\"[^}]*peer=\"s2\"[^}]*} 1", metrics);
+        for (var tries = 0; tries < 600 && !System.Text.RegularExpressions.Regex.IsMatch(metrics, Connected); tries++)
+        {
+            await Task.Delay(100, Cancel);
+            metrics = await http.GetStringAsync("/metrics", Cancel);
+        }
+
+        Assert.Matches(Connected, metrics);
         Assert.Matches("\nmommie_quota_limit_bytes{[^}]*} 67108864", metrics);
         Assert.Contains("# TYPE mommie_statements_sent_total counter", metrics);
 

@@ -41,7 +41,8 @@ public sealed class EarlyOutputTests : IDisposable
         var waiting = client.CallAsync(EchoProgram.AskFor(calls + 1), TestContext.Current.CancellationToken);
         await client.StatusAsync();
         Assert.False(waiting.IsCompleted);
-        Assert.Equal([.. Enumerable.Range(1, calls + 1).Select(number => 2L * number), 0], await HearAsync(client));
+        var heard = await HearAsync(client, pending: waiting);
+        Assert.Equal([.. Enumerable.Range(1, calls + 1).Select(number => 2L * number), 0], heard);
     }
 
     [Fact]
@@ -72,11 +73,12 @@ public sealed class EarlyOutputTests : IDisposable
         await Cluster.UntilAsync(async () => (await client.StatusAsync()).Outputs == calls);
     }
 
-    // Subscribes, and returns the answers up to that of one more call.
-    private static async Task<List<long>> HearAsync(NodeHost client, long last = 0)
+    // Subscribes, and returns the answers up to that of one more call. Concurrent calls have no order, so that follows the pending one.
+    private static async Task<List<long>> HearAsync(NodeHost client, long last = 0, Task? pending = null)
     {
         var answers = Channel.CreateUnbounded<long>();
         client.Output += output => answers.Writer.TryWrite((long)output.Arguments[0]);
+        await (pending ?? Task.CompletedTask);
         await client.CallAsync(EchoProgram.AskFor(last));
         var heard = new List<long>();
         do
