@@ -3,7 +3,7 @@ namespace Mommie.Replication;
 /// <summary>
 /// The replicas rejected a command, because the state machine threw this exception or because they cannot decode the command.
 /// </summary>
-/// <param name="message">The reason. A state machine must give the same one at every replica.</param>
+/// <param name="message">The reason, for the caller. Builds may word it differently.</param>
 public sealed class CommandRejectedException(string message) : Exception(message)
 {
     internal static CommandRejectedException NoQuery(object machine) =>
@@ -11,8 +11,8 @@ public sealed class CommandRejectedException(string message) : Exception(message
 }
 
 /// <summary>
-/// A command was executed and has no usable result: the state machine threw an unexpected exception, or the result is too
-/// large or cannot be serialised. Changes that it made to the state stay.
+/// A command has failed, and was undone: the state machine threw an unexpected exception, or the result is too large or cannot be
+/// serialised. With an inner exception, the command has taken effect, and only this client cannot decode its result.
 /// </summary>
 /// <param name="message">What happened.</param>
 /// <param name="cause">The exception at the client, if there was one.</param>

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Mommie.Replication;
 
-/// <summary>The library's log messages: event ids 90 to 124.</summary>
+/// <summary>The library's log messages: event ids 90 to 125.</summary>
 internal static partial class ReplicationLog
 {
     [LoggerMessage(
@@ -187,4 +187,11 @@ internal static partial class ReplicationLog
         "{Node} has now finished the batch at position {Position}, so it must not be skipped"
     )]
     public static partial void Completed(ILogger logger, string node, long position);
+
+    [LoggerMessage(
+        125,
+        LogLevel.Error,
+        "{Node} answers no caller until a quorum confirms its digest of position {Position}, or of a later state. If none does, see \"Divergence\" in the manual"
+    )]
+    public static partial void Disputed(ILogger logger, string node, long position);
 }

@@ -1,4 +1,5 @@
 using System.Text;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Testing.Worlds;
 using Mommie.Runtime.Hosting;
@@ -40,6 +41,9 @@ internal sealed class CallLedger(World world, Lineage lineage)
     private readonly List<Operation> operations = [];
     private readonly Dictionary<History, (string Host, Answer Answer)> firstAnswers = [];
 
+    // The commands that have failed in format 6, by id. Like a query, each has a position in the history, but is no part of it.
+    private Dictionary<long, History> undone = [];
+
     public int Answered => operations.Count(operation => operation.Result is not null);
 
     /// <summary>Whether clocks have been wrong in another way than one machine's being far ahead, which must unsettle only its own calls.</summary>
@@ -67,7 +71,8 @@ internal sealed class CallLedger(World world, Lineage lineage)
     {
         firstAnswers.TryAdd(history, (host, answer));
         var (other, first) = firstAnswers[history];
-        if (first.Status != answer.Status || !first.Payload.Span.SequenceEqual(answer.Payload.Span))
+        var (expected, found) = IsAtomic(history) ? (first.Withheld(), answer.Withheld()) : (first, answer);
+        if (expected.Status != found.Status || !expected.Payload.Span.SequenceEqual(found.Payload.Span))
         {
             ReportDifference(
                 this[history.Call],
@@ -93,18 +98,26 @@ internal sealed class CallLedger(World world, Lineage lineage)
             );
         }
 
+        undone = firstAnswers
+            .Where(one => IsAtomic(one.Key) && one.Value.Answer.Status != AnswerStatus.Ok)
+            .Select(one => one.Key)
+            .Where(step => prefixes.ElementAtOrDefault(step.Length - 1) == step.Parent)
+            .DistinctBy(step => step.Call)
+            .ToDictionary(step => step.Call);
         var seen = operations.ConvertAll(operation => PositionOf(operation, prefixes, executed));
         CheckOrder(seen);
         CheckSettled(seen, executed);
         CheckValues(prefixes, seen, pages, reference);
     }
 
+    private static bool IsAtomic(History history) => ServiceFormat.Of(history.Stage.Encoding).IsAtomic;
+
     private static bool IsSame(Operation operation, Answer expected) =>
         (expected.Status, operation.Result, operation.Error) switch
         {
             (AnswerStatus.Ok, { } result, _) => result.Payload.Span.SequenceEqual(expected.Payload.Span),
-            (AnswerStatus.Rejected, _, CommandRejectedException e) => e.Message
-                == Encoding.UTF8.GetString(expected.Payload.Span),
+            (AnswerStatus.Rejected, _, CommandRejectedException e) => Answer.Reject(e.Message) is var found
+                && (found.IsWithheld || found.Payload.Span.SequenceEqual(expected.Payload.Span)),
             (AnswerStatus.Failed, _, CommandFailedException) => true,
             _ => false,
         };
@@ -130,6 +143,9 @@ internal sealed class CallLedger(World world, Lineage lineage)
             case (_, CallRefusedException or ServiceClosedException) when position is not null:
                 world.Report("refused", $"{operation} was refused, but was executed anyway");
                 return null;
+            case (_, CommandRejectedException or CommandFailedException)
+                when position is null && undone.TryGetValue(operation.Id, out var step):
+                return step.Length - 1;
             case (_, CommandRejectedException or CommandFailedException) when !operation.IsQuery && position is null:
                 world.Report("failed", $"{operation} was never executed, but ended with: {operation.Error!.Message}");
                 return null;
@@ -163,7 +179,7 @@ internal sealed class CallLedger(World world, Lineage lineage)
                 latest = At(byEnd.Dequeue()) >= At(latest) ? earlier : latest;
             }
 
-            if (At(operation) < At(latest) + (operation.IsQuery ? 0 : 1))
+            if (At(operation) < At(latest) + (operation.IsQuery || undone.ContainsKey(operation.Id) ? 0 : 1))
             {
                 world.Report(
                     "stale",
@@ -209,14 +225,14 @@ internal sealed class CallLedger(World world, Lineage lineage)
         var answered = operations.Where(o => seen[(int)o.Id] is not null).ToLookup(o => seen[(int)o.Id]);
         foreach (var step in prefixes)
         {
-            Stage StageOf(Operation operation) => operation.Result?.Stage ?? step.Stage;
+            Stage StageOf(Operation operation) => operation.Result?.Stage ?? undone.GetValueOrDefault(operation.Id, step).Stage;
             var applied = step.Parent is null ? default : reference.Apply(this[step.Call].Payload, step.Stage);
             foreach (var operation in answered[step.Length].OrderBy(o => (StageOf(o).Encoding, StageOf(o).Version)))
             {
                 var expected =
-                    step.Parent is not null && operation.Id == step.Call
-                        ? applied
-                        : reference.Query(operation.Payload, StageOf(operation));
+                    step.Parent is not null && operation.Id == step.Call ? applied
+                    : undone.ContainsKey(operation.Id) ? reference.Apply(operation.Payload, StageOf(operation))
+                    : reference.Query(operation.Payload, StageOf(operation));
                 if (!IsSame(operation, expected))
                 {
                     var found = operation.Result is { } result

@@ -6,7 +6,7 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Testing.Judging;
 
-/// <summary>A state machine that goes through a service's upgrades, and is restored only where one re-encodes the state.</summary>
+/// <summary>A state machine that goes through a service's upgrades, and is restored only where one re-encodes the state, or a command fails.</summary>
 /// <param name="create">Makes it.</param>
 /// <param name="stages">The service's stages, in order.</param>
 /// <param name="table">The static objects of the service's format 5, if it has reached that.</param>

@@ -62,7 +62,7 @@ internal sealed class Witness(
 
     public bool NeedsCheck => inner.Checked is not null;
 
-    private Stage Stage => new(CodecContext.Current!.Format, version);
+    private Stage Stage => new(CodecContext.Current!.Rules.Number, version);
 
     /// <summary>The state machine's own part of what <see cref="MachineRunner.Snapshot"/> returns in a format.</summary>
     public static IReadOnlyList<Page> OwnPages(IReadOnlyList<Page> snapshot, int format) =>

@@ -17,6 +17,7 @@ namespace Mommie.Replication.Testing.Scenarios;
 internal sealed class Cluster
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RaiseTime = TimeSpan.FromSeconds(1);
 
     private readonly SortedDictionary<string, SimulatedHost> hosts = new(StringComparer.Ordinal);
     private readonly HostLimits limits;
@@ -100,6 +101,7 @@ internal sealed class Cluster
             Keys = Path.Combine(Keys, name),
             Replica = hosts.ContainsKey(name) ? name : null,
             Limits = limits,
+            StartsInLatestVersion = Setting.StartsInLatestVersion,
         };
 
     /// <summary>Starts the first hosts, and moves the service to <see cref="Setting.FirstVersion"/>.</summary>
@@ -107,6 +109,11 @@ internal sealed class Cluster
     {
         Members.ToList().ForEach(host => host.Start());
         LatestVersion = Setting.Create("script", NullLogger.Instance).LatestVersion;
+        for (var version = 2; Setting.StartsInLatestVersion && version <= LatestVersion; version++)
+        {
+            Stages.Add(Stages[^1] with { Version = version });
+        }
+
         while (Version < Setting.FirstVersion)
         {
             await RaiseVersionAsync();
@@ -123,13 +130,26 @@ internal sealed class Cluster
     /// <summary>Raises the service to any later format.</summary>
     public async Task RaiseFormatAsync()
     {
-        var target = Dice.Next(Format + 1, ServiceFormat.Latest + 1);
+        var target = Dice.Next(Format + 1, ServiceFormat.Portable + 1);
         World.Log("operator", $"upgrade --service-format {target}");
 
         // A Byzantine member can hold up a step that is not forced.
         var isForced = Members.Any(host => host.IsByzantine);
         await UpgradeAsync(client => client.RaiseFormatAsync(target, isForced, default));
         Stages.Add(Stages[^1] with { Encoding = Format = target });
+        if (target == ServiceFormat.Portable)
+        {
+            // The hosts take this step themselves, unless a member is missing or a handover is under way.
+            if (!await UntilAsync(() => Members.Any(HasLatestFormat), RaiseTime))
+            {
+                await UpgradeAsync(client => client.RaiseFormatAsync(ServiceFormat.Latest, isForced: true, default));
+            }
+
+            Stages.Add(Stages[^1] with { Encoding = Format = ServiceFormat.Latest });
+        }
+
+        static bool HasLatestFormat(SimulatedHost host) =>
+            host.Host?.Current?.View.Current?.Format == ServiceFormat.Latest;
     }
 
     /// <summary>Runs a command of the operator in a process of its own.</summary>

@@ -10,7 +10,7 @@ using Mommie.Replication.Testing.Worlds;
 namespace Mommie.Replication.Testing.Scenarios;
 
 /// <summary>
-/// A connection to a Byzantine host, which forges answers, chunks and links, and signs facts that are false. Its replica follows
+/// A connection to a Byzantine host, which forges answers, messages, reports, chunks and links, and signs facts that are false. Its replica follows
 /// the protocol: <c>mommie simulate</c> covers one that does not.
 /// </summary>
 internal sealed class LyingStream(Stream inner, ReplicaHost host, Cluster cluster) : UnseekableStream
@@ -85,13 +85,19 @@ internal sealed class LyingStream(Stream inner, ReplicaHost host, Cluster cluste
                 new(AnswerStatus.Expired, default),
             ]),
             Request.Vouch => Answer.Ok(Forged.Digest()),
+            Request.Explain => Answer.Ok(Prose.Encode([Answer.Reject("forged").Withheld()])),
             Request.Chunks => Answer.Ok(new byte[] { 0, 1, 0, 0, 0, 42 }),
             Request.Chain => Answer.Ok(ServiceJson.Write(new Introduction([.. FalseLinks()]))),
             Request.Watch when ServiceJson.Read<HostStatus>(truth.Payload.Span) is var status => Answer.Ok(
-                ServiceJson.Write(status with { Facts = [.. status.Facts, .. FalseFacts()] })
+                ServiceJson.Write(status with { Facts = [.. status.Facts, .. FalseFacts()], Build = FalseBuild() })
             ),
             _ => truth,
         };
+
+    private BuildReport? FalseBuild() =>
+        host.Current is { Epoch: { } epoch, Keys: { } keys }
+            ? BuildReport.Sign(cluster.Dice.Of([.. epoch.Members]).Name, keys.Signing, epoch, 99, 99)
+            : null;
 
     private IEnumerable<ChainLink> FalseLinks() =>
         from replica in host.Replicas

@@ -53,6 +53,9 @@ internal sealed record Setting(
     /// <summary>The application version of the first calls. A host with an old build has only version 1.</summary>
     public int FirstVersion { get; init; } = 1;
 
+    /// <summary>Whether the hosts choose the first version instead, as outside a simulation.</summary>
+    public bool StartsInLatestVersion { get; init; }
+
     /// <summary>How often there are faults. The operator attempts at least one change each time.</summary>
     public int Rounds { get; init; } = 4;
 

@@ -69,6 +69,7 @@ internal sealed class EpochRoute : IDisposable
     // It is the default timeout, so that an ordinary election sends no query to Apply.
     private const long LongestQueryMilliseconds = 10_000;
 
+    private static readonly TimeSpan ProseTime = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan CheckPeriod = TimeSpan.FromMilliseconds(250);
 
     private readonly SessionClient owner;
@@ -242,6 +243,29 @@ internal sealed class EpochRoute : IDisposable
         }
 
         return null;
+    }
+
+    /// <summary>
+    /// Puts the withheld messages into a receipt's answers, as far as t + 1 hosts agree on them in time. The replicas that have
+    /// answered or vouched have them already, so it waits only if one of those has failed or words them differently.
+    /// </summary>
+    public async Task ExplainAsync(Guid session, long sequence, List<Answer> answers)
+    {
+        var (request, tally) = (Prose.RequestFor(session, sequence), new Prose.Tally(answers, Epoch.Witnesses));
+        var pending = AdmittedFrom(0)
+            .ConvertAll(host => AskAsync(host.Index, host.Admission.Connection, Request.Explain, request, default));
+        for (var start = Clock.Timestamp; pending.Count > 0 && !tally.IsComplete && Clock.Since(start) < ProseTime; )
+        {
+            await Signal.WaitAsync(Task.WhenAny(pending), ProseTime, default);
+            foreach (var task in pending.FindAll(task => task.IsCompleted))
+            {
+                pending.Remove(task);
+                if (await task.NoContext() is { Answer: { Status: AnswerStatus.Ok, Payload: var prose } })
+                {
+                    tally.Add(prose);
+                }
+            }
+        }
     }
 
     public void Dispose() => closing.Cancel();

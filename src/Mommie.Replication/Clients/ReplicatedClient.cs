@@ -81,7 +81,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
     /// <returns>The state machine's result.</returns>
     /// <exception cref="CallRefusedException">The command cannot be serialised or is too large, or the credential is not valid; it was not sent.</exception>
     /// <exception cref="CommandRejectedException">The replicas rejected the command.</exception>
-    /// <exception cref="CommandFailedException">The command was executed and has no usable result.</exception>
+    /// <exception cref="CommandFailedException">The command has failed, or this client cannot decode its result.</exception>
     /// <exception cref="ServiceClosedException">A final backup has closed the service.</exception>
     /// <exception cref="OutcomeUnknownException">No answer came within <see cref="ReplicationOptions.Timeout"/>, or a replica ran out of memory.</exception>
     public Task<TResult> InvokeAsync(TCommand command, CancellationToken cancellation = default) =>
@@ -144,7 +144,7 @@ public sealed class ReplicatedClient<TCommand, TResult> : IAsyncDisposable
                 {
                     (isQuery, askedAt) = (false, start);
                 }
-                else if (answer.Status == AnswerStatus.Outdated && context.IsLegacy)
+                else if (answer.Status == AnswerStatus.Outdated && !context.IsPortable)
                 {
                     context = format = ContextOf(ServiceFormat.Latest);
                 }

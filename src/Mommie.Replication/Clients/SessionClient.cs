@@ -207,6 +207,11 @@ internal sealed class SessionClient : IDisposable
                 session.Choice.Missed(delivery.Host);
             }
 
+            if (answers.Exists(one => one.IsWithheld))
+            {
+                await route.ExplainAsync(session.Id, session.Sequence, answers).NoContext();
+            }
+
             return new(default, answers);
         }
 

@@ -22,7 +22,8 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
 
     public static CodecContext CurrentOrLatest => current ?? Latest;
 
-    public int Format => Rules.Number;
+    /// <summary>The format whose encoding applies.</summary>
+    public int Format => Math.Min(Rules.Number, ServiceFormat.Portable);
 
     public ServiceFormat Rules { get; private set; } = ServiceFormat.Of(format);
 
@@ -69,6 +70,18 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
 
     /// <summary>If it is set, each dictionary that takes a snapshot decodes its values, and adds the first failure.</summary>
     public List<string>? Unreadable { get; private set; }
+
+    /// <summary>Whether a snapshot is only a checkpoint for undoing a command, so that its pages may be deferred.</summary>
+    public bool IsCheckpoint { get; set; }
+
+    /// <summary>Is told of the copies that dictionaries hand out. Null except while a command of format 6 runs.</summary>
+    public CopyWatch? Copies { get; set; }
+
+    /// <summary>If it is set, it takes the refusal of each value that the application version would not store whole.</summary>
+    public Action<UnsupportedValueException>? Lost { get; set; }
+
+    /// <summary>If it is set, it collects the mutable objects that are encoded.</summary>
+    public HashSet<object>? Encoded { get; set; }
 
     /// <summary>This context once the call, restore or migration is over.</summary>
     public CodecContext Settled => settled ?? this;
@@ -128,7 +141,7 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     {
         var call = Derive();
         (call.Rules, call.IsForCall, call.IsInput) = (ServiceFormat.Of(callerFormat), true, isInput && IsVerifying);
-        if (callerFormat != Format)
+        if (call.Format != Format)
         {
             // The replicas of a later service must agree in any time zone.
             (call.Legacy, call.Warn) = (LegacyJson.Portable, null);
@@ -138,7 +151,7 @@ internal sealed class CodecContext(int format, Action<string>? warn = null)
     }
 
     private CodecContext Derive() =>
-        new(Format, Warn)
+        new(Rules.Number, Warn)
         {
             Version = Version,
             Table = Table,

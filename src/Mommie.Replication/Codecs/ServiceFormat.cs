@@ -22,8 +22,11 @@ internal readonly record struct ServiceFormat(int Number)
     /// <summary>Only constants travel by name, so a value means the same in every process.</summary>
     public const int Portable = 5;
 
+    /// <summary>The encoding of format 5. A command that fails changes nothing, and replicas do not compare its message.</summary>
+    public const int Atomic = 6;
+
     /// <summary>The format of new services, and the highest that this build can run.</summary>
-    public const int Latest = Portable;
+    public const int Latest = Atomic;
 
     public bool IsKnown => Number is >= Legacy and <= Latest;
 
@@ -37,7 +40,9 @@ internal readonly record struct ServiceFormat(int Number)
 
     public bool IsPortable => Number >= Portable;
 
-    /// <summary>The earliest format that encodes values as this one does.</summary>
+    public bool IsAtomic => Number >= Atomic;
+
+    /// <summary>The format as the state machine sees it, which knows nothing of sessions.</summary>
     public int Encoding => Number == Sessions ? Exact : Number;
 
     public static ServiceFormat Of(int number) => new(number);

@@ -11,6 +11,9 @@ internal sealed class StateCodec<T>(object machine)
     /// <summary>Whether some states of this type are refused, or have to be verified.</summary>
     public static bool NeedsCheck => IsVerifying ? !VerifyingJson<T>.Shape.IsTotal : JsonCodec<T>.MayRefuse;
 
+    /// <summary>Whether no command can change a state in place.</summary>
+    public static bool IsImmutable => VerifyingJson<T>.Shape.IsImmutable;
+
     private static bool IsVerifying => CodecContext.CurrentOrLatest.IsVerifying;
 
     private HeldObjects Held => HeldIn(VerifyingJson<T>.Shapes).Objects;

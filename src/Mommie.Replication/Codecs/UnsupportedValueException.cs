@@ -10,6 +10,9 @@ internal sealed class UnsupportedValueException(string message, Exception? cause
     /// <summary>The parts of the message after the member, if a value was refused for what it is.</summary>
     public (string Reason, string Fix)? Fault { get; init; }
 
+    /// <summary>Whether the value needs a later application version than the service has.</summary>
+    public bool IsEarly { get; init; }
+
     /// <inheritdoc cref="Shapes.Cautions.Corrected"/>
     public UnsupportedValueException Corrected() =>
         Shapes.Cautions.Corrected(Message) is var text && text != Message ? new(text, InnerException) : this;

@@ -1,5 +1,4 @@
 using System.Buffers.Binary;
-using System.Text.Json;
 using Mommie.Replication.Codecs.Shapes;
 
 namespace Mommie.Replication.Codecs;
@@ -10,8 +9,8 @@ namespace Mommie.Replication.Codecs;
 /// </summary>
 internal static class VerifyingJson<T>
 {
-    // Begins a command or result that needs the converters of a later version than 1, which follows. No JSON text begins with it, so
-    // a build without those converters rejects the command.
+    // Begins a command or result that needs the converters or members of a later version than 1, which follows. No JSON text begins
+    // with it, so every build rejects the command until the service has that version.
     private const byte ConvertersMark = (byte)'~';
     private const int MarkBytes = 1 + sizeof(int);
 
@@ -24,13 +23,25 @@ internal static class VerifyingJson<T>
     {
         var context = CodecContext.CurrentOrLatest;
         var root = RootIn(context);
+        if (context.Encoded is { } encoded && value is not null)
+        {
+            var objects = ValueWriter.Survey(root.Shapes, root.Shape, value).Objects;
+            encoded.UnionWith(objects.Where(one => root.Shapes.OfInstance(one.GetType()).IsMutable));
+        }
+
         try
         {
-            return Encode(root.Shape, value, CodingOf(root, context, usage, held) with { Unnamed = unnamed });
+            var written = Encode(root.Shape, value, CodingOf(root, context, usage, held) with { Unnamed = unnamed });
+            return written.NeededVersion == 0
+                ? written.Bytes
+                : EncodeConverted(value, usage, context, written.NeededVersion)
+                    ?? throw new UnsupportedValueException(
+                        $"the value needs application version {written.NeededVersion}, whose converters refuse it"
+                    );
         }
         catch (UnsupportedValueException) when (context.IsForCall)
         {
-            if (EncodeConverted(value, usage, context) is { } bytes)
+            if (EncodeConverted(value, usage, context, 0) is { } bytes)
             {
                 return bytes;
             }
@@ -48,7 +59,12 @@ internal static class VerifyingJson<T>
             var version = BinaryPrimitives.ReadInt32LittleEndian(bytes[1..]);
             root = LaterVersions(context).Contains(version)
                 ? RootIn(context, version)
-                : throw new JsonException($"the value needs the converters of application version {version}");
+                : throw new UnsupportedValueException(
+                    $"it needs application version {version}: install that on all replicas, and run `mommie upgrade --to {version}`"
+                )
+                {
+                    IsEarly = true,
+                };
             bytes = bytes[MarkBytes..];
         }
 
@@ -101,7 +117,7 @@ internal static class VerifyingJson<T>
     private static IEnumerable<int> LaterVersions(CodecContext context) =>
         RootIn(context).Shapes.Versions.Where(version => version > 1 && version <= context.Version);
 
-    private static byte[] Encode(Shape<T> shape, T value, Coding coding)
+    private static Written Encode(Shape<T> shape, T value, Coding coding)
     {
         var written = ValueWriter.Write(shape, value, coding);
         if (written.Audited is not null)
@@ -114,25 +130,23 @@ internal static class VerifyingJson<T>
             ValueReader.Read(shape, written.Bytes, coding);
         }
 
-        return written.Bytes;
+        return written;
     }
 
-    private static byte[]? EncodeConverted(T value, Usage usage, CodecContext context)
+    private static byte[]? EncodeConverted(T value, Usage usage, CodecContext context, int earliest)
     {
-        foreach (var version in LaterVersions(context))
+        foreach (var version in LaterVersions(context).Where(version => version >= earliest))
         {
             try
             {
                 var root = RootIn(context, version);
-                byte[] bytes =
-                [
-                    ConvertersMark,
-                    0,
-                    0,
-                    0,
-                    0,
-                    .. Encode(root.Shape, value, CodingOf(root, context, usage, null)),
-                ];
+                var written = Encode(root.Shape, value, CodingOf(root, context, usage, null));
+                if (written.NeededVersion > version)
+                {
+                    continue;
+                }
+
+                byte[] bytes = [ConvertersMark, 0, 0, 0, 0, .. written.Bytes];
                 BinaryPrimitives.WriteInt32LittleEndian(bytes.AsSpan(1), version);
                 return bytes;
             }

@@ -38,4 +38,7 @@ public sealed record ReplicationOptions
 
     /// <summary>Quotas and connection timeouts.</summary>
     public HostLimits Limits { get; init; } = new();
+
+    /// <summary>False in a simulation, which takes a new service through all its application versions.</summary>
+    internal bool StartsInLatestVersion { get; init; } = true;
 }

@@ -53,6 +53,9 @@ internal enum Request : byte
 
     /// <summary>A <see cref="Epochs.Hello"/> of a caller, a member or a proposed member. Answer: a <see cref="Codecs.TypeDescription"/>.</summary>
     Types,
+
+    /// <summary>A session and a sequence number, from an admitted caller. Answer: this replica's <see cref="Messages.Prose"/>.</summary>
+    Explain,
 }
 
 /// <summary>What a host offers a caller. Those of format 3 take any other value than none for <see cref="Lanes"/>.</summary>
@@ -90,11 +93,13 @@ internal sealed record Hello(string Name, bool IsMember, IReadOnlyList<byte[]> S
 /// <param name="Epochs">The ids of the epochs in which it runs a replica.</param>
 /// <param name="Facts">Each with its own vote.</param>
 /// <param name="Hitches">What keeps it from being ready in proposed epochs; null from a host of format 3.</param>
+/// <param name="Build">Its report for the latest epoch in which it has a replica.</param>
 internal sealed record HostStatus(
     int Number,
     IReadOnlyList<string> Epochs,
     IReadOnlyList<Certificate> Facts,
-    IReadOnlyList<Hitch>? Hitches = null
+    IReadOnlyList<Hitch>? Hitches = null,
+    BuildReport? Build = null
 );
 
 /// <summary>Why a member is not ready for a proposed epoch. Anybody can read it, so it holds no path or exception message.</summary>
@@ -115,6 +120,7 @@ internal sealed record Hitch(string Epoch, string Reason, bool IsFinal);
 /// <param name="Handover">Null if no successor is proposed.</param>
 /// <param name="LatestFormat">The highest service format that it can run. Release 0.5.0 omits this and the next.</param>
 /// <param name="LatestVersion">The highest application version that it can run.</param>
+/// <param name="Disputed">The position of a digest that it waits to have confirmed, and until then it answers no caller.</param>
 internal sealed record HostReport(
     string? Leader,
     long Position,
@@ -126,7 +132,8 @@ internal sealed record HostReport(
     IReadOnlyList<string> Callers,
     HandoverReport? Handover,
     int LatestFormat = Codecs.ServiceFormat.Verified,
-    long? LatestVersion = null
+    long? LatestVersion = null,
+    long? Disputed = null
 );
 
 /// <summary>The application version or the service format that an upgrade switches to.</summary>

@@ -15,6 +15,7 @@ namespace Mommie.Replication.Epochs;
     UseStringEnumConverter = true
 )]
 [JsonSerializable(typeof(Blueprint))]
+[JsonSerializable(typeof(IReadOnlyList<BuildReport>))]
 [JsonSerializable(typeof(CallerChange))]
 [JsonSerializable(typeof(CardRequest))]
 [JsonSerializable(typeof(CardSecrets))]

@@ -15,6 +15,7 @@ internal enum Purpose
 
     /// <summary>A call that names its epoch, and so its service.</summary>
     EpochCall,
+    Build,
 }
 
 /// <summary>An Ed25519 key of a replica, a caller or the operator. Thread-safe.</summary>

@@ -24,6 +24,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     private readonly ICodec<TCommand> commands = JsonCodec<TCommand>.For(Usage.Command, commandCodec);
     private readonly ICodec<TResult> results = JsonCodec<TResult>.For(Usage.General, resultCodec);
     private readonly LogLimiter limiter = new();
+    private Func<object>? snapshot;
+    private readonly CopyWatch copies = new();
     private OutOfMemoryException? outOfMemory;
 
     public int LatestVersion => machine.LatestVersion;
@@ -31,6 +33,10 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     public ICheckedState? Checked => machine is ICheckedState { NeedsCheck: true } state ? state : null;
 
     public object Instance => machine;
+
+    private static bool IsAtomic => CodecContext.Current is { Settled.Rules.IsAtomic: true };
+
+    private static string Outcome => IsAtomic ? "the command has no effect, because " : "the command was executed, but ";
 
     public OutOfMemoryException? TakeOutOfMemory() => Interlocked.Exchange(ref outOfMemory, null);
 
@@ -53,8 +59,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             Constants.BeginCommand();
             var command = Decode(call);
             (status, step) = (AnswerStatus.Failed, null);
-            var result = isQuery ? machine.Query(command) : machine.Apply(command);
-            step = "the command was executed, but its result cannot be serialised";
+            var result = isQuery ? machine.Query(command) : Execute(command);
+            step = $"{Outcome}its result cannot be serialised";
             return Encode(call, result);
         }
         catch (CommandRejectedException e) when (step is null)
@@ -71,11 +77,36 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             }
 
             outOfMemory ??= isQuery ? null : MachineFaults.OutOfMemoryIn(e);
-            return Error(status, step ?? $"{Answer.Threw} {e.GetType().Name}", e);
+            var isRefusal = IsAtomic && e is UnsupportedValueException;
+            return Error(status, step ?? (isRefusal ? Answer.Undone : $"{Answer.Threw} {e.GetType().Name}"), e);
         }
         finally
         {
             Constants.EndCommand();
+        }
+    }
+
+    // From format 6 on, a command fails rather than lose a value. A simulation runs one executor inside another.
+    private TResult Execute(TCommand command)
+    {
+        if (CodecContext.Current is not { Rules.IsAtomic: true } context)
+        {
+            return machine.Apply(command);
+        }
+
+        var outer = (context.Copies, context.Lost);
+        try
+        {
+            (context.Copies, context.Lost) = (copies, static refusal => throw refusal);
+            var result = machine.Apply(command);
+            (context.Copies, context.Lost) = (null, null);
+            copies.RequireStored(snapshot ??= machine.Snapshot);
+            return result;
+        }
+        finally
+        {
+            (context.Copies, context.Lost) = outer;
+            copies.Clear();
         }
     }
 
@@ -99,7 +130,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             ? Answer.Ok(bytes)
             : Answer.Error(
                 AnswerStatus.Failed,
-                $"the command was executed, but its result takes {bytes.Length} bytes and the limit is {MaxResultBytes}"
+                $"{Outcome}its result takes {bytes.Length} bytes and the limit is {MaxResultBytes}"
             );
     }
 
@@ -112,10 +143,11 @@ internal sealed class CommandExecutor<TCommand, TResult>(
             ReplicationLog.CommandFailed(logger, node, reason, shown);
         }
 
-        // Two builds may fail to decode a command for different reasons, and must give the same answer.
+        // Two builds may fail to decode a command for different reasons, and before format 6 they must give the same answer.
         var hasFixedText =
             CodecContext.Current is { } context
-            && (context.IsLegacy || (context.IsPortable && status == AnswerStatus.Rejected));
+            && (context.IsLegacy || (context.IsPortable && status == AnswerStatus.Rejected))
+            && !(IsAtomic && cause is UnsupportedValueException { IsEarly: true });
         return Answer.Error(
             status,
             cause is UnsupportedValueException && !hasFixedText

@@ -1,16 +1,22 @@
 using System.Buffers;
 using System.Buffers.Binary;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Codecs.Shapes;
 using Mommie.Replication.Messages;
 using Mommie.Replication.State;
+using Mommie.Runtime.Modules.Platform;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Execution;
 
 /// <summary>
-/// A recent snapshot of the state machine, and the commands since. Replaying them undoes a command that made the state unstorable, and
-/// together they stand in for a snapshot that fails.
+/// A recent snapshot of the state machine, and the commands since. Replaying them undoes a command that made the state unstorable or,
+/// from format 6 on, that failed. Together they stand in for a snapshot that fails.
 /// </summary>
+/// <remarks>
+/// A failed command returns to a checkpoint, which is a later snapshot whose pages may be deferred. Replicas take theirs at different
+/// commands. That is safe for the same reason as their restarts are: a restored state behaves like the original.
+/// </remarks>
 /// <param name="machine">The state machine.</param>
 /// <param name="state">Null if the state is never checked.</param>
 internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? state)
@@ -19,6 +25,10 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private const long MaxSpareBytes = 64 << 20;
     private const int BytesPerStateByte = 8;
     private const int PageBytes = 1 << 20;
+
+    // Checkpoints encode this much for each command. A state that needs no more has one before every command, and so replays none.
+    private const int CheckpointBytesPerCommand = 64;
+    private const int SlowUndoMilliseconds = 50;
 
     // Ends the commands that were checked together. A check also normalises the state, so a replay repeats it there.
     private static readonly Call Checked = new(CallKind.Ping, default);
@@ -29,11 +39,18 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private int version = 1;
     private int committed;
     private long room;
+    private (IReadOnlyList<Page> Pages, int Entries)? checkpoint;
+    private long debt;
+    private int slowUndos;
+    private bool? lacksMembers;
 
     /// <summary>Whether no state since the journal's start has had a snapshot.</summary>
     public bool IsStandingIn { get; private set; }
 
     private bool IsCommitted => entries.Count == committed;
+
+    // Whether the build has members that this version does not store. That ends with the operator's next `upgrade --to`.
+    private bool LacksMembers => lacksMembers ??= ApplicationVersions.Differ(version, VersionView.Any - 1);
 
     /// <summary>Begins again from a snapshot of the present state, if there is one.</summary>
     public void Rebase(IReadOnlyList<Page>? snapshot)
@@ -41,7 +58,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         if (snapshot is not null)
         {
             entries.Clear();
-            (start, startVersion, committed, IsStandingIn) = (snapshot, version, 0, false);
+            (start, startVersion, committed, IsStandingIn, checkpoint) = (snapshot, version, 0, false, null);
             var size = snapshot.Sum(page => (long)page.Bytes.Length);
             room = Math.Max(MinBytes, Math.Min(BytesPerStateByte * size, size + MaxSpareBytes));
         }
@@ -51,7 +68,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     {
         machine.UseVersion(version = target);
         entries.Add(Call.Of(CallKind.Upgrade, target));
-        committed = entries.Count;
+        (committed, checkpoint, debt, lacksMembers) = (entries.Count, null, 0, null);
         Recover();
     }
 
@@ -62,9 +79,47 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
             TryRebase();
         }
 
-        entries.Add(call);
-        room -= call.Size;
-        return machine.Apply(call);
+        var isAtomic = CodecContext.Current!.Rules.IsAtomic;
+        if (isAtomic && (debt -= CheckpointBytesPerCommand) <= 0)
+        {
+            TryCheckpoint();
+        }
+
+        var answer = machine.Apply(call);
+        if (isAtomic && answer.Status != AnswerStatus.Ok)
+        {
+            Undo();
+        }
+        else
+        {
+            entries.Add(call);
+            room -= call.Size;
+        }
+
+        return answer;
+    }
+
+    /// <summary>Takes a snapshot, and returns the refusal of the first member in it that this application version does not store.</summary>
+    public UnsupportedValueException? FindLostMember()
+    {
+        if (CodecContext.Current is not { Rules.IsAtomic: true } context || !LacksMembers)
+        {
+            return null;
+        }
+
+        UnsupportedValueException? first = null;
+        (context.IsCheckpoint, context.Lost) = (true, refusal => first ??= refusal);
+        try
+        {
+            TrySnapshot();
+            checkpoint = null;
+            debt = 0;
+            return first;
+        }
+        finally
+        {
+            (context.IsCheckpoint, context.Lost) = (false, null);
+        }
     }
 
     /// <summary>Checks the state, and undoes all commands since the last check if it fails.</summary>
@@ -75,7 +130,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         {
             if (!IsCommitted)
             {
-                var verified = state?.Check();
+                var verified = FindLostMember() is { } lost ? throw lost : state?.Check();
                 entries.Add(Checked);
                 committed = entries.Count;
                 Rebase(verified);
@@ -181,12 +236,101 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
     }
 
+    // If there is no snapshot, the last checkpoint stays, and the next attempt comes when the commands since have doubled.
+    private void TryCheckpoint()
+    {
+        if (checkpoint?.Entries == entries.Count)
+        {
+            return;
+        }
+
+        var pages = Deferring(CodecContext.Current!, static journal => journal.TrySnapshot());
+        checkpoint = pages is null ? checkpoint : (pages, entries.Count);
+        debt = pages is null
+            ? (long)CheckpointBytesPerCommand * (entries.Count - (checkpoint?.Entries ?? 0))
+            : DeferredPages.EagerBytes(pages);
+    }
+
+    // The next command gets a new checkpoint, so none is replayed twice, however many fail.
+    private void Undo()
+    {
+        var began = Clock.Timestamp;
+        if (checkpoint is var (_, first))
+        {
+            var restoring = CodecContext.Current!.Restoring();
+            using (restoring.Enter())
+            {
+                Deferring(restoring, static journal => journal.Return());
+            }
+
+            RequireReturned();
+            ApplyFrom(first);
+        }
+        else
+        {
+            Replay();
+        }
+
+        debt = 0;
+        if (Clock.Since(began).TotalMilliseconds > SlowUndoMilliseconds && ++slowUndos == 3)
+        {
+            CodecContext.Caution(
+                "undoing a failed command is slow, because it restores a snapshot: keep large state and its indexes in a PagedDictionary, "
+                    + "or return a result instead of throwing"
+            );
+        }
+    }
+
+    private IReadOnlyList<Page>? Return()
+    {
+        machine.Restore(checkpoint!.Value.Pages);
+        return null;
+    }
+
+    // A Restore that only works on a new instance would corrupt all replicas alike, so no digest would show it. The log is intact.
+    private void RequireReturned()
+    {
+        if (
+            machine.Instance is not ICheckedState
+            && !DeferredPages.AreEqual(
+                checkpoint!.Value.Pages,
+                Deferring(CodecContext.Current!, static journal => journal.TrySnapshot()) ?? []
+            )
+        )
+        {
+            throw new InvalidOperationException(
+                $"a failed command cannot be undone, because {machine.Instance.GetType().Name}.Restore has not returned to the state of its snapshot: "
+                    + "let it replace all that Snapshot stores, also on an instance that is not empty. No data is lost, and a build that does so can start"
+            );
+        }
+    }
+
+    private IReadOnlyList<Page>? Deferring(CodecContext context, Func<CommandJournal, IReadOnlyList<Page>?> work)
+    {
+        context.IsCheckpoint = true;
+        try
+        {
+            return work(this);
+        }
+        finally
+        {
+            context.IsCheckpoint = false;
+        }
+    }
+
     private void Replay(Action<IReadOnlyList<Page>>? restore = null, Action<int>? atCommit = null)
     {
+        (checkpoint, debt) = (null, 0);
         machine.UseVersion(version = startVersion);
         (restore ?? machine.Restore)(start!);
-        foreach (var (index, entry) in entries.Index())
+        ApplyFrom(0, atCommit);
+    }
+
+    private void ApplyFrom(int first, Action<int>? atCommit = null)
+    {
+        for (var index = first; index < entries.Count; index++)
         {
+            var entry = entries[index];
             switch (entry.Kind)
             {
                 case CallKind.Ping:
@@ -196,7 +340,13 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
                     machine.UseVersion(version = (int)BinaryPrimitives.ReadInt64LittleEndian(entry.Payload.Span));
                     break;
                 default:
-                    machine.Apply(entry);
+                    if (machine.Apply(entry).Status != AnswerStatus.Ok && CodecContext.Current!.Rules.IsAtomic)
+                    {
+                        throw new InvalidOperationException(
+                            "a command that had succeeded fails when it is applied again: Apply is not deterministic, or uses state that Snapshot lacks"
+                        );
+                    }
+
                     continue;
             }
 

@@ -35,10 +35,25 @@ internal sealed class MachineRunner
         );
         context = ContextOf(format, 1, ServiceFormat.Of(format).IsPortable ? StaticTable.Empty : null);
         using var scope = Enter();
+        UnsupportedValueException? lost = null;
+        context.Lost = Rules.IsAtomic ? refusal => lost ??= refusal : null;
         machine = create();
+        context.Lost = null;
         Roots = observer.EndDeclarations(WarnOfLateRoot);
         journal = NewJournal();
+
+        // A replica that replays an old log needs the initial state of the old build, and no command is to blame for the difference.
+        if (journal?.FindLostMember() is { } inState)
+        {
+            lost ??= inState;
+            Restore(machine.Snapshot(), context.Restoring());
+        }
+
+        InitialLoss = lost?.Message;
     }
+
+    /// <summary>Describes a member of the initial state that version 1 has not stored; null if there is none.</summary>
+    public string? InitialLoss { get; }
 
     /// <summary>The types of the codecs that the state machine had once it was constructed.</summary>
     public IReadOnlyList<StoredRoot> Roots { get; }
@@ -69,7 +84,7 @@ internal sealed class MachineRunner
             .OfType<Assembly>()
             .Distinct();
 
-    public int Format => context.Format;
+    public int Format => Rules.Number;
 
     public ServiceFormat Rules => context.Rules;
 
@@ -179,7 +194,13 @@ internal sealed class MachineRunner
     /// <param name="target">The format.</param>
     /// <param name="table">For format 5, the static objects on which the members agree.</param>
     public void RaiseFormat(int target, StaticTable? table = null) =>
-        Migrate(ContextOf(target, Version, ServiceFormat.Of(target).IsPortable ? table ?? StaticTable.Empty : null));
+        Migrate(
+            ContextOf(
+                target,
+                Version,
+                ServiceFormat.Of(target).IsPortable ? context.Table ?? table ?? StaticTable.Empty : null
+            )
+        );
 
     /// <summary>Predicts what a step to a service format or application version would break or change.</summary>
     public Inspection Inspect(int format, int version)
@@ -296,8 +317,8 @@ internal sealed class MachineRunner
 
         Restore(snapshot.Pages, context.Restoring());
 
-        // The outcome of a switch is in the log, and 0.7.0 checks it only under the attribute. So must every replica of format 5.
-        if (!isSwitch || Assemblies.Any(assembly => assembly.IsDefined(typeof(PlainDataAttribute))))
+        // The outcome of a switch is in the log, and format 5 checks it only under the attribute.
+        if (!isSwitch || Rules.IsAtomic || Assemblies.Any(assembly => assembly.IsDefined(typeof(PlainDataAttribute))))
         {
             RequireRestored(snapshot.Pages);
         }
@@ -335,6 +356,12 @@ internal sealed class MachineRunner
         var (pages, old) = (OwnSnapshot(), context);
         try
         {
+            if ((target.Format, target.Version) == (old.Format, old.Version))
+            {
+                Load(new(pages, IsJournal: false), target, isSwitch: true);
+                return;
+            }
+
             Restore(pages, target.MigratingFrom(old));
             Begin(target);
             var raised = OwnSnapshot();

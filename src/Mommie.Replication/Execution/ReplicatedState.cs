@@ -31,6 +31,11 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         "a final backup has closed this service; use the one restored from it"
     );
 
+    private static readonly Answer OldEncodingAnswer = Answer.Error(
+        AnswerStatus.Outdated,
+        "the command was not executed, because its encoding is older than service format 5: upgrade this caller, or restart it"
+    );
+
     private readonly DivergenceDetector reports = new(node, logger);
     private readonly SessionRules rulesOfKeys = machine.Rules.SessionRules;
     private bool isClosed;
@@ -68,6 +73,12 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
     /// <summary>Is given the digest and the final answer of each envelope.</summary>
     public Action<byte[], Answer>? Observer { private get; set; }
+
+    /// <summary>Is given each envelope that has withheld messages, with its answers.</summary>
+    public Action<Envelope, List<Answer>>? Explained { private get; set; }
+
+    /// <summary>Whether hosts may still choose its application version: it began in format 6, and has executed no envelope.</summary>
+    public bool IsNew => Sessions.Executed == 0 && !IsStaging && Epoch is not null && machine.Rules.IsAtomic;
 
     // While an epoch is staging, the machine holds another epoch's state or a rehearsal, in which replicas differ.
     public int Format =>
@@ -140,7 +151,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         {
             LoadOrigin();
             using var scope = machine.Enter();
-            return RunCalls(queries, query => isClosed ? ClosedAnswer : machine.Query(query));
+            return RunCalls(queries, query => Refusal(query) ?? machine.Query(query));
         });
 
     /// <summary>Runs something on the machine between two batches. It must leave the state as it was.</summary>
@@ -180,8 +191,37 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         Sessions.Clock.HandOver(configuration);
     }
 
-    List<Answer> ISessionApplication.Run(bool isOperator, List<Call> calls, Func<Call, Answer?> intercept) =>
-        RunChecked(isOperator, calls, call => intercept(call) ?? Execute(isOperator, knowsFormat2: true, call));
+    List<Answer> ISessionApplication.Run(bool isOperator, Envelope envelope, Func<Call, Answer?> intercept)
+    {
+        var answers = RunChecked(isOperator, envelope.Calls, call =>
+            intercept(call) ?? Execute(isOperator, knowsFormat2: true, call)
+        );
+        if (answers.Exists(answer => answer.IsWithheld))
+        {
+            Explained?.Invoke(envelope, answers);
+        }
+
+        return answers;
+    }
+
+    bool ISessionApplication.Switch(int format, int firstVersion)
+    {
+        if (machine.Format == ServiceFormat.Portable && format >= ServiceFormat.Atomic)
+        {
+            return RaiseToAtomic().Status == AnswerStatus.Ok;
+        }
+
+        if (!IsNew || firstVersion == 0)
+        {
+            return false;
+        }
+
+        // Step by step, as an operator would. The choice is final even if a step is refused, since hosts hold their callers until then.
+        Sessions.SkipNumber();
+        while (machine.Version < firstVersion && Upgrade(machine.Version + 1L).Status == AnswerStatus.Ok) { }
+
+        return true;
+    }
 
     public void LoadOrigin()
     {
@@ -343,7 +383,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
 
         Answer Checked(Call call) =>
             execute(call) is var answer && machine.Commit() is { } reason
-                ? Answer.Error(AnswerStatus.Failed, $"the command was undone: {reason}")
+                ? Worded(Answer.Error(AnswerStatus.Failed, $"{Answer.Undone}: {reason}"))
                 : answer;
     }
 
@@ -359,15 +399,22 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         return answers;
     }
 
+    private Answer Worded(Answer answer) => machine.Rules.IsAtomic && Epoch is not null ? answer.Withheld() : answer;
+
+    private Answer? Refusal(Call command) =>
+        isClosed ? ClosedAnswer
+        : machine.Rules.IsAtomic && command.Kind != CallKind.PortableCommand ? OldEncodingAnswer
+        : null;
+
     // In format 1, a kind that the first release lacks gets that release's answer.
     private Answer Execute(bool isOperator, bool knowsFormat2, Call call) =>
         (call.Kind, machine.IsLegacy) switch
         {
             (CallKind.VerifiedCommand or CallKind.PortableCommand, _) when call.CommandFormat <= machine.Format =>
-                isClosed ? ClosedAnswer : machine.Apply(call),
+                Refusal(call) ?? Worded(machine.Apply(call)),
             (CallKind.Command or CallKind.Upgrade, _) or (CallKind.ExactCommand, false) when isClosed => ClosedAnswer,
             (CallKind.Command, false) when knowsFormat2 => new(AnswerStatus.Outdated, default),
-            (CallKind.Command, _) or (CallKind.ExactCommand, false) => machine.Apply(call),
+            (CallKind.Command, _) or (CallKind.ExactCommand, false) => Refusal(call) ?? machine.Apply(call),
             (CallKind.AskFormat, false) => Answer.Ok(machine.Rules.IsVerifying ? new[] { (byte)Format } : default),
             _ when !isOperator => Answer.Reject(
                 $"{Answer.OperatorOnly}, {Epoch?.Record.Own.Configuration.Operator.Name ?? operatorName}, may upgrade or back up the service"
@@ -393,6 +440,7 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
             _ when call.RaisesToPortable && Epoch is not null => Attempt($"the format stays {Format}", () =>
                 RaiseFormat(ServiceFormat.Portable, StaticTable.Decode(call.Payload[sizeof(long)..]))
             ),
+            (CallKind.RaiseFormat, [ServiceFormat.Atomic]) when machine.Rules.IsPortable => RaiseToAtomic(),
             (CallKind.Adopt, _) when Epoch is null => Attempt($"the format stays {Format}", () => Adopt(call)),
             (CallKind.BeginBackup, [var isFinal]) => Attempt("there is no snapshot", () => BeginBackup(isFinal != 0)),
             (CallKind.ReadBackup or CallKind.EndBackup, [var at, ..]) when at != pinned?.Position => Answer.Reject(
@@ -412,8 +460,10 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         catch (Exception e) when (!MachineFaults.Includes(e))
         {
             ReplicationLog.CommandFailed(logger, node, failure, e);
-            return Answer.Reject(
-                $"{failure}: {(e is UnsupportedValueException ? e.Message : "the replicas' logs have the details")}"
+            return Worded(
+                Answer.Reject(
+                    $"{failure}: {(e is UnsupportedValueException ? e.Message : "the replicas' logs have the details")}"
+                )
             );
         }
     }
@@ -443,6 +493,8 @@ internal sealed class ReplicatedState(MachineRunner machine, string node, string
         ReplicationLog.Upgraded(logger, node, machine.Version, Position);
         return Answer.Ok();
     }
+
+    private Answer RaiseToAtomic() => Attempt("the format stays 5", () => RaiseFormat(ServiceFormat.Atomic));
 
     private Answer RaiseFormat(int target, StaticTable? table = null)
     {

@@ -19,7 +19,10 @@ internal interface ISessionApplication : IPortableState
     long Position { get; }
 
     /// <summary>Executes calls until their answers fill a message. <paramref name="intercept"/> may answer a call instead.</summary>
-    List<Answer> Run(bool isOperator, List<Call> calls, Func<Call, Answer?> intercept);
+    List<Answer> Run(bool isOperator, Envelope envelope, Func<Call, Answer?> intercept);
+
+    /// <summary>Takes the step that the result of <see cref="BuildReport.Agreed"/> allows. Returns false if it has changed nothing.</summary>
+    bool Switch(int format, int firstVersion);
 }
 
 /// <summary>
@@ -68,6 +71,9 @@ internal sealed class SessionExecutor(
                 attached
             ),
             (CallKind.Enrol or CallKind.Adopt, _) when Configuration.HasClientLanes => Enrol(call),
+
+            // One that has no effect is answered like an unknown kind, so that no forged report parts this release from 0.7.0.
+            (CallKind.Switch, _) when With<IReadOnlyList<BuildReport?>>(call, Switch) is { Status: AnswerStatus.Ok } done => done,
             _ => new(AnswerStatus.Outdated, default),
         };
 
@@ -109,7 +115,7 @@ internal sealed class SessionExecutor(
 
         Tick(encoded.Span);
         var answer = Sessions.Execute(envelope, () =>
-            application.Run(isOperator, envelope.Calls, inner => Intercept(isOperator, envelope, inner))
+            application.Run(isOperator, envelope, inner => Intercept(isOperator, envelope, inner))
         );
         if (digest is not null)
         {
@@ -162,6 +168,15 @@ internal sealed class SessionExecutor(
 
         return Answer.Ok();
     }
+
+    // The members of a proposed successor have not reported, so a handover defers it.
+    private Answer Switch(IReadOnlyList<BuildReport?> reports) =>
+        !isSkipped
+        && epoch.Record is { Phase: Phase.Serving, Departure: null, Own: var own }
+        && BuildReport.Agreed(reports, own) is var (format, firstVersion)
+        && application.Switch(format, firstVersion)
+            ? Answer.Ok()
+            : new(AnswerStatus.Outdated, default);
 
     private Answer Admit(CallerChange change)
     {

@@ -30,6 +30,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     private readonly CancellationTokenSource stopping = new();
     private readonly SlowOrders slowOrders = new(OrderTime);
     private readonly string name;
+    private readonly int firstVersion;
     private readonly ServiceProtocol protocol;
     private readonly ReplicaSupervisor supervisor;
     private (EpochRecord? Record, bool IsStalled, IReadOnlyList<Certificate> Facts) signed = (null, false, []);
@@ -41,7 +42,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     public EpochReplica(ReplicaHost host, EpochSlot slot, FrontDoor door, MachineOwnership.Lease lease)
     {
         Lease = lease;
-        (Slot, name, View) = (slot, host.Name, new(host.Wake.Pulse));
+        (Slot, name, View) = (slot, host.Name, new(host.Wake.Pulse) { Prose = host.Prose });
         Pinned = new(View);
         var (application, directory) = (host.Application, ServiceDirectory.Read(slot.Location));
         var initial = HostDirectory.InitialRecord(directory, host.Chain);
@@ -72,6 +73,8 @@ internal sealed class EpochReplica : IAsyncDisposable
             Lease = lease,
         };
         state.Begin(initial);
+        firstVersion =
+            directory.Plan.Backup is null && application.Options.StartsInLatestVersion ? state.Machine.LatestVersion : 1;
         var setup = ReplicaSetup.Open(
             directory,
             name,
@@ -126,6 +129,16 @@ internal sealed class EpochReplica : IAsyncDisposable
     public LaneSet? Lanes { get; }
 
     public MemberKeys? Keys => keys ??= MemberKeys.Load(Slot.Location);
+
+    /// <summary>Null if it has no epoch yet. One thread at a time may ask.</summary>
+    public BuildReport? Build =>
+        field ??=
+            Epoch is { } epoch && Keys is { } own
+                ? BuildReport.Sign(name, own.Signing, epoch, ServiceFormat.Latest, firstVersion)
+                : null;
+
+    /// <summary>Whether the service is new, and may yet start in a later application version, for which callers should wait.</summary>
+    public bool AwaitsFirstVersion => firstVersion > 1 && View.Current is { IsNew: true };
 
     public int MaxEnvelopeBytes { get; }
 

@@ -124,6 +124,9 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 
     public HostedMachine Machine { get; }
 
+    /// <inheritdoc cref="Replicas.ReplicaView.Prose"/>
+    public Replicas.AnswerBoard Prose { get; } = new();
+
     /// <summary>Null before format 3.</summary>
     public Chain? Chain => chain;
 
@@ -279,7 +282,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
             Number,
             [.. slots.Select(slot => slot.Proposal?.Epoch.Id).OfType<string>()],
             facts,
-            staging.Hitches(replicas.Where(replica => !IsChosen(replica.Slot)))
+            staging.Hitches(replicas.Where(replica => !IsChosen(replica.Slot))),
+            Current?.Build
         );
         status = ServiceJson.Write(own);
         Changed.Pulse();

@@ -34,7 +34,7 @@ internal enum AnswerStatus : byte
     Late,
 }
 
-/// <summary>The answer to one call. Replicas must agree on it byte for byte, so its messages are part of the format.</summary>
+/// <summary>The answer to one call. Replicas must agree on its status and payload, so a message there is part of the format.</summary>
 internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte> Payload)
 {
     /// <summary>How replicas begin to reject a call that is no command, and so also a kind of command that their format lacks.</summary>
@@ -46,7 +46,18 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
     /// <summary>Precedes the name of the exception that has failed a command.</summary>
     public const string Threw = "the state machine threw";
 
+    /// <summary>Precedes the reason why the library has refused the effect of a command.</summary>
+    public const string Undone = "the command was undone";
+
     private const int MaxMessageLength = 4096;
+
+    private static readonly byte[] Placeholder = "the replicas have not given a reason"u8.ToArray();
+
+    /// <summary>At a replica, the message that <see cref="Withheld"/> has taken out of the payload.</summary>
+    public ReadOnlyMemory<byte> Prose { get; private init; }
+
+    /// <summary>Whether it is an error whose message the caller has to ask for.</summary>
+    public bool IsWithheld => Status is AnswerStatus.Rejected or AnswerStatus.Failed && Payload.Span.SequenceEqual(Placeholder);
 
     public int Size => 1 + sizeof(int) + Payload.Length;
 
@@ -105,6 +116,12 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
 
     public static Answer Error(AnswerStatus status, string message) =>
         new(status, Encoding.UTF8.GetBytes(message[..Math.Min(message.Length, MaxMessageLength)]));
+
+    /// <summary>The same answer with a fixed text for its message. A lack of memory stays, since it makes the outcome unknown.</summary>
+    public Answer Withheld() =>
+        Status is AnswerStatus.Rejected or AnswerStatus.Failed && !IsOutOfMemory
+            ? new(Status, Placeholder) { Prose = Payload }
+            : this;
 
     /// <summary>What a replica's host sends to vouch for this answer.</summary>
     public byte[] Digest() => [(byte)Status, .. SHA256.HashData(Payload.Span)];

@@ -79,6 +79,9 @@ internal enum CallKind : byte
 
     /// <summary>A command whose payload and result have format 5. Unknown before, and so rejected there.</summary>
     PortableCommand,
+
+    /// <summary>Payload: members' <c>BuildReport</c>s. It raises format 5 to 6, or a new service to its first application version.</summary>
+    Switch,
 }
 
 /// <summary>One call of a batch.</summary>

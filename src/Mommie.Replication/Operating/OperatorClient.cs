@@ -60,10 +60,17 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
                 cancellation
             ),
             (_, null) => Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation),
-            (_, var current) when current < format => ReviewAndRaiseAsync(format, isForced, cancellation),
+            (_, var current) when Math.Min(format, ServiceFormat.Portable) is var encoding && current < encoding =>
+                ReviewAndRaiseAsync(encoding, isForced, cancellation),
             _ => Task.CompletedTask,
         };
         await step.NoContext();
+
+        // This step changes no encoding, so there is nothing to inspect.
+        if (ServiceFormat.Of(format).IsAtomic)
+        {
+            await Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation).NoContext();
+        }
     }
 
     /// <summary>The service's format; null if it is below 3.</summary>

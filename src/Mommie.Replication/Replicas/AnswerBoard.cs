@@ -2,21 +2,25 @@ using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Replicas;
 
-/// <summary>The digests of a replica's recent answers, for callers that do not trust the host through which they call.</summary>
+/// <summary>What callers may ask a host about recent envelopes: the digests of their answers, or their <see cref="Messages.Prose"/>.</summary>
 internal sealed class AnswerBoard
 {
     private const int Capacity = 4096;
+    private const long MaxBytes = 32 << 20;
 
     private readonly Lock gate = new();
     private readonly Dictionary<(Guid, Guid), TaskCompletionSource<byte[]>> answers = [];
     private readonly Queue<(Guid, Guid)> byAge = new();
+    private long bytes;
 
     /// <summary>Called after an envelope's answer is durable.</summary>
     public void Add(byte[] envelope, byte[] answer)
     {
         lock (gate)
         {
-            if (!EntryOf(envelope).TrySetResult(answer))
+            var entry = EntryOf(envelope);
+            bytes += answer.Length - SizeOf(entry);
+            if (!entry.TrySetResult(answer))
             {
                 (answers[KeyOf(envelope)] = new()).SetResult(answer);
             }
@@ -39,6 +43,9 @@ internal sealed class AnswerBoard
 
     private static (Guid, Guid) KeyOf(ReadOnlySpan<byte> digest) => (new(digest[..16]), new(digest[16..]));
 
+    private static int SizeOf(TaskCompletionSource<byte[]> entry) =>
+        entry.Task.IsCompletedSuccessfully ? entry.Task.Result.Length : 0;
+
     private TaskCompletionSource<byte[]> EntryOf(ReadOnlySpan<byte> envelope)
     {
         var key = KeyOf(envelope);
@@ -48,8 +55,13 @@ internal sealed class AnswerBoard
             byAge.Enqueue(key);
         }
 
-        if (byAge.Count > Capacity && answers.Remove(byAge.Dequeue(), out var oldest))
+        while (
+            (byAge.Count > Capacity || bytes > MaxBytes)
+            && byAge.Peek() != key
+            && answers.Remove(byAge.Dequeue(), out var oldest)
+        )
         {
+            bytes -= SizeOf(oldest);
             oldest.TrySetCanceled();
         }
 

@@ -36,7 +36,7 @@ internal static class ReplicaSetup
                 state.Machine,
                 hasData: state.Lease.IsOwner && (setup.Directory!.IsUsed || setup.Plan.Backup is not null)
             );
-            Prepare(state, new(keys.DirectoryOf(name)), setup);
+            Prepare(state, new(keys.DirectoryOf(name)), setup, options);
             return setup with { Extension = supervisor, CaptureReset = supervisor.CaptureReset };
         }
         catch (Exception e)
@@ -56,7 +56,7 @@ internal static class ReplicaSetup
         $"If only its answers were wrong, install the others' build and delete {files.DivergedPath}. "
         + "Otherwise, delete its directory and run `mommie reconfigure --replace`";
 
-    private static void Prepare(ReplicatedState state, ReplicaFiles files, NodeSetup setup)
+    private static void Prepare(ReplicatedState state, ReplicaFiles files, NodeSetup setup, ReplicationOptions options)
     {
         if (files.Diverged is { } reason)
         {
@@ -78,6 +78,11 @@ internal static class ReplicaSetup
         // A first start must fail here rather than at its first command. Later starts usually have a snapshot instead.
         if (!setup.Directory!.IsUsed)
         {
+            if (setup.Plan.Backup is null && options.StartsInLatestVersion && state.Machine.InitialLoss is { } loss)
+            {
+                throw new UnsupportedValueException($"the initial state is stored in version 1, and {loss}. Give the member that value in its initialiser, or in a command");
+            }
+
             state.LoadOrigin();
             if (!state.Machine.IsLegacy)
             {

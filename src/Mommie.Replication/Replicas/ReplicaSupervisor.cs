@@ -44,10 +44,11 @@ internal sealed class ReplicaSupervisor(
     private static readonly TimeSpan SilenceTime = TimeSpan.FromMilliseconds(1500);
 
     private readonly ReplicaFiles files = new(keys.DirectoryOf(name));
-    private readonly DigestQuorum digests = new(name, keys.Replicas, keys.Protocol.Witnesses(keys.Replicas.Count));
+    private readonly DigestQuorum digests = new(name, keys.Replicas, keys.Protocol.Witnesses(keys.Replicas.Count), keys.Protocol.MaxByzantine(keys.Replicas.Count));
     private readonly HashSet<Principal> peers = [.. keys.Replicas.Where(r => r != name).Select(r => new Principal(r))];
     private readonly IReadOnlyList<string> replicas = keys.Replicas;
     private readonly LogLimiter limiter = new();
+    private readonly LogLimiter disputeLimiter = new();
     private readonly HeapLimits heaps = new(name, logger);
     private ExtensionHost? host;
     private ExecutionWatch? watch;
@@ -76,6 +77,11 @@ internal sealed class ReplicaSupervisor(
         (this.host, watch, reads) = (host, timing, new(host, keys.Protocol, state, WatchedQuery));
         busy = keys.Protocol.Family == ReplicationProtocol.Raft ? new(host, peers) : null;
         state.Observer = Vouch;
+        state.Explained = (envelope, answers) =>
+            view.Prose.Add(
+                Prose.KeyOf(envelope.Caller, Prose.RequestFor(envelope.Session, envelope.Sequence)),
+                Prose.Encode(answers)
+            );
         state.Lease.Stop = () =>
         {
             busy?.End();
@@ -132,6 +138,7 @@ internal sealed class ReplicaSupervisor(
         {
             Host.Witness(outcome.Answers ^ outcome.State);
             Note(name, outcome);
+            view.ShowDisputed(digests.Disputed);
         }
 
         executedBytes += op.Length;
@@ -240,6 +247,7 @@ internal sealed class ReplicaSupervisor(
             }
 
             view.HostClock.Note(clock);
+            view.ShowDisputed(digests.Disputed);
             WithdrawIfOutvoted();
         }
     }
@@ -262,6 +270,12 @@ internal sealed class ReplicaSupervisor(
         {
             view.Digested = digested;
             DigestIfDue(now, isIdle: reported == state.Position);
+            view.ShowDisputed(digests.Disputed);
+            if (digests.Disputed is > 0 and var disputed && disputeLimiter.Allows(now))
+            {
+                ReplicationLog.Disputed(logger, name, disputed);
+            }
+
             Host.Send(peers.Contains, Report(Math.Min(state.Position, (reported ?? state.Position) + 1)));
             WithdrawIfOutvoted();
         }
@@ -413,7 +427,7 @@ internal sealed class ReplicaSupervisor(
         if (
             state.Position == digested
             || state.Epoch?.Record.Phase is not (null or Phase.Serving)
-            || now - digestedAt < pause
+            || (now - digestedAt < pause && !(isIdle && digests.Disputed > 0))
         )
         {
             return;

@@ -16,19 +16,21 @@ internal sealed record EpochView(
     StagedState? Staged,
     CallerRegistry Callers,
     SessionRules Rules,
-    int Format
+    int Format,
+    bool IsNew
 )
 {
     public static EpochView? Of(ReplicatedState state) =>
         state.Epoch is { } epoch
-            ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers, state.Sessions.Rules, state.Format)
+            ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers, state.Sessions.Rules, state.Format, state.IsNew)
             : null;
 
     public bool IsSameAs(EpochView? other) =>
         ReferenceEquals(Record, other?.Record)
         && ReferenceEquals(Callers, other.Callers)
         && Rules == other.Rules
-        && Format == other.Format;
+        && Format == other.Format
+        && IsNew == other.IsNew;
 
     /// <inheritdoc cref="CallerRegistry.KeyOf"/>
     public byte[]? KeyOf(string caller) => Callers.KeyOf(caller, Record.Own.Configuration);
@@ -46,6 +48,7 @@ internal sealed class ReplicaView(Action changed)
     private long time;
     private long stateBytes;
     private long digested;
+    private long disputed;
 
     /// <summary>Null before format 3.</summary>
     public EpochView? Current => current;
@@ -57,6 +60,12 @@ internal sealed class ReplicaView(Action changed)
     public IReadOnlyList<string> Peers => peers;
 
     public AnswerBoard Answers { get; } = new();
+
+    /// <summary>The withheld messages of recent envelopes. All epochs of a host share them, since a retry may reach a later one.</summary>
+    public AnswerBoard Prose { get; init; } = new();
+
+    /// <inheritdoc cref="DigestQuorum.Disputed"/>
+    public long Disputed => Volatile.Read(ref disputed);
 
     public ConfirmedClock HostClock { get; } = new();
 
@@ -103,6 +112,14 @@ internal sealed class ReplicaView(Action changed)
         Volatile.Write(ref position, state.Position);
         Volatile.Write(ref time, state.Sessions.Clock.Now);
         Volatile.Write(ref stateBytes, state.Bytes);
+    }
+
+    public void ShowDisputed(long position)
+    {
+        if (Interlocked.Exchange(ref disputed, position) > 0 != position > 0)
+        {
+            changed();
+        }
     }
 
     public void ShowLeader(string? name)

@@ -81,6 +81,9 @@ internal sealed class SessionTable
     /// </summary>
     public void ExpireDeadlines() => horizons[RewindKey] = ++Executed;
 
+    /// <summary>Counts an execution that has no envelope, after which the service is no longer new.</summary>
+    public void SkipNumber() => Executed++;
+
     /// <summary>Whether a call of an envelope has missed its deadline. A caller that still waits sends it again.</summary>
     public bool IsLate(Call call, Envelope envelope) =>
         call.Deadline < Clock.Now

@@ -10,12 +10,13 @@ namespace Mommie.Replication;
 /// <typeparam name="TResult">What they get back.</typeparam>
 public interface IStateMachine<in TCommand, out TResult>
 {
-    /// <summary>The newest version that this code implements. A service starts at version 1.</summary>
+    /// <summary>The newest version that this code implements. A new service starts in it.</summary>
     int LatestVersion => 1;
 
     /// <summary>Executes a command.</summary>
     /// <remarks>
-    /// An exception fails the command at every replica, and changes made before it stay. An exception that reports a fault of
+    /// An exception fails the command at every replica, and undoes it: <see cref="Restore"/> returns to a recent
+    /// <see cref="Snapshot"/>, and any commands since are applied again. An exception that reports a fault of
     /// this machine, such as <see cref="IOException"/>, or <see cref="OutOfMemoryException"/> on a full heap, stops this replica instead.
     /// </remarks>
     /// <param name="command">The command.</param>
@@ -37,13 +38,13 @@ public interface IStateMachine<in TCommand, out TResult>
     /// <returns>The pages. One that is returned again is not hashed, stored or sent again.</returns>
     IReadOnlyList<Page> Snapshot();
 
-    /// <summary>Replaces the state.</summary>
+    /// <summary>Replaces the whole state. It is also called on a running instance, to undo a command.</summary>
     /// <param name="pages">What <see cref="Snapshot"/> returned, perhaps at another replica.</param>
     void Restore(IReadOnlyList<Page> pages);
 
     /// <summary>
-    /// Selects the behaviour of a version. It is called when <c>mommie upgrade</c> is executed, and before each
-    /// <see cref="Restore"/> with the version of that snapshot.
+    /// Selects the behaviour of a version. It is called when <c>mommie upgrade</c> is executed, and before a
+    /// <see cref="Restore"/> of another replica's or an earlier version's snapshot, with the version of that snapshot.
     /// </summary>
     /// <param name="version">From 1 to <see cref="LatestVersion"/>.</param>
     void UseVersion(int version) { }

@@ -12,59 +12,57 @@ namespace Mommie.Replication;
 /// the same order of enumeration. A write changes one page, and a snapshot copies none.
 /// </summary>
 /// <remarks>
-/// Keys are equal if their encodings are. Values are held encoded, so to change one, assign it again. Other threads may read it
-/// while one writes, but then see the effects of a command one by one.
+/// Keys are equal if their encodings are. Values are held encoded, so to change one, assign it again: a command that does not, fails.
+/// Other threads may read it while one writes, but then see the effects of a command one by one, even if they are undone.
 /// </remarks>
 /// <typeparam name="TKey">The keys.</typeparam>
 /// <typeparam name="TValue">The values.</typeparam>
 /// <param name="keyCodec">Encodes keys; JSON by default.</param>
 /// <param name="valueCodec">Encodes values; JSON by default.</param>
 public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null, ICodec<TValue>? valueCodec = null)
-    : IReadOnlyDictionary<TKey, TValue>
+    : IReadOnlyDictionary<TKey, TValue>,
+        ICopySource
     where TKey : notnull
 {
     private readonly ICodec<TKey> keys = JsonCodec<TKey>.For(Usage.Key, keyCodec);
     private readonly ICodec<TValue> values = JsonCodec<TValue>.For(Usage.Value, valueCodec);
 
-    // One trie per size class, so that a small write never rewrites a large value. These sizes are part of the page format.
-    private readonly PageTrie[] tries =
-    [
-        new(maxEntryBytes: 256, maxPageBytes: 8 << 10),
-        new(maxEntryBytes: 4 << 10, maxPageBytes: 16 << 10),
-        new(maxEntryBytes: Page.MaxLength, maxPageBytes: 32 << 10),
-    ];
-
-    private readonly HashHints hints = new();
-
-    // Reads change the tries too: they index pages and freeze them. Without this, a reader outside the event loop could corrupt them.
-    private readonly Lock gate = new();
+    private readonly EntryTable table = new();
 
     // That of its pages. It is remembered for readers outside the replica's event loop.
     private CodecContext context = CodecContext.Current?.Settled ?? CodecContext.Latest;
 
     // False after a restore that failed, which may have left keys of an old type.
     private bool hasCurrentKeys = true;
+    private bool? hasMutableValues;
 
     /// <inheritdoc/>
     public int Count
     {
         get
         {
-            lock (gate)
+            lock (table.Gate)
             {
-                return tries[0].Count + tries[1].Count + tries[2].Count;
+                return table.Count;
             }
         }
     }
 
     /// <summary>The size of all pages.</summary>
-    public long ByteCount => tries[0].ByteCount + tries[1].ByteCount + tries[2].ByteCount;
+    public long ByteCount => table.ByteCount;
 
     /// <inheritdoc/>
     public IEnumerable<TKey> Keys => Entries().Select(entry => Decode(keys, entry.Key));
 
     /// <inheritdoc/>
-    public IEnumerable<TValue> Values => Entries().Select(entry => Decode(values, entry.Value));
+    public IEnumerable<TValue> Values => Entries().Select(entry => Read(entry, entry.Key));
+
+    // Null outside a command, and if no value can change.
+    private CopyWatch? Watch =>
+        CodecContext.Current?.Copies is { } watch
+        && (hasMutableValues ??= HeldObjects.ValueOf(() => VerifyingJson<TValue>.Shape.IsImmutable) is not true)
+            ? watch
+            : null;
 
     /// <summary>Gets or sets the value of a key.</summary>
     /// <param name="key">The key.</param>
@@ -77,19 +75,21 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         set
         {
             var entry = new PageEntry(Encode(keys, key), Encode(values, value));
-            lock (gate)
+            lock (table.Gate)
             {
-                Set(entry);
+                table.Set(entry);
             }
+
+            Watch?.Wrote(this, entry.Key, value);
         }
     }
 
     /// <inheritdoc/>
     public bool ContainsKey(TKey key)
     {
-        lock (gate)
+        lock (table.Gate)
         {
-            return Find(key) is not null;
+            return table.Find(Encode(keys, key)) is not null;
         }
     }
 
@@ -97,10 +97,11 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public bool TryGetValue(TKey key, [MaybeNullWhen(false)] out TValue value)
     {
         // The next write may overwrite the entry's bytes.
-        lock (gate)
+        lock (table.Gate)
         {
-            var found = Find(key);
-            value = found is { } entry ? Decode(values, entry.Value) : default;
+            var encoded = Encode(keys, key);
+            var found = table.Find(encoded);
+            value = found is { } entry ? Read(entry, encoded) : default;
             return found is not null;
         }
     }
@@ -111,10 +112,10 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public bool Remove(TKey key)
     {
         var encoded = Encode(keys, key);
-        var hash = PageTrie.Hash(encoded);
-        lock (gate)
+        Watch?.Wrote(this, encoded, null);
+        lock (table.Gate)
         {
-            return tries.Any(trie => trie.Remove(hash, encoded));
+            return table.Remove(encoded);
         }
     }
 
@@ -124,10 +125,15 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     {
         DictionaryClaim.Note(this);
         CodecContext.Current?.Observer?.NoteSnapshot(this);
-        lock (gate)
+        lock (table.Gate)
         {
             Adopt();
-            var pages = OwnPages();
+            if (CodecContext.Current is { IsCheckpoint: true })
+            {
+                return table.Defer();
+            }
+
+            var pages = table.Snapshot();
             if (CodecContext.Current?.Unreadable is { } failures && values is JsonCodec<TValue>)
             {
                 ReadAll(pages, failures);
@@ -143,19 +149,45 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <exception cref="NotSupportedException">The stored keys do not fit <typeparamref name="TKey"/>.</exception>
     public void Restore(IReadOnlyList<Page> pages)
     {
-        lock (gate)
+        CodecContext.Current?.Copies?.Forget(this);
+        lock (table.Gate)
         {
-            Replace(pages);
+            if (CodecContext.Current is not { IsCheckpoint: true } || !table.TryReturnTo(pages))
+            {
+                Replace(pages);
+            }
         }
     }
 
     /// <inheritdoc/>
     public IEnumerator<KeyValuePair<TKey, TValue>> GetEnumerator() =>
         Entries()
-            .Select(entry => KeyValuePair.Create(Decode(keys, entry.Key), Decode(values, entry.Value)))
+            .Select(entry => KeyValuePair.Create(Decode(keys, entry.Key), Read(entry, entry.Key)))
             .GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    bool ICopySource.HasChanged(ReadOnlyMemory<byte> key, object value)
+    {
+        lock (table.Gate)
+        {
+            try
+            {
+                // Stored bytes may be those of an earlier encoding, and so differ from those of an unchanged copy.
+                return table.Find(key.Span) is { Value: var stored }
+                    && Encode(values, (TValue)value) is var present
+                    && !stored.Span.SequenceEqual(present)
+                    && !Encode(values, Decode(values, stored)).AsSpan().SequenceEqual(present);
+            }
+            catch (Exception e) when (!LocalFaults.Includes(e))
+            {
+                // Unless the stored value cannot be written either, the command has made the copy so.
+                return HeldObjects.ValueOf(() => Encode(values, Decode(values, table.Find(key.Span)!.Value.Value))) is not null;
+            }
+        }
+    }
+
+    void ICopySource.Visit(object value) => Encode(values, (TValue)value);
 
     // A codec of the application's own keeps its bytes, unless it is built on the JSON codec.
     private static ReadOnlyMemory<byte> Reencode<T>(ICodec<T> codec, ReadOnlyMemory<byte> bytes, CodecContext migration)
@@ -198,15 +230,10 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     {
         var next = CodecContext.Current?.Settled ?? context;
         var adaptsKeys = keys is JsonCodec<TKey> && !next.IsLegacy;
-        HashSet<Page> adapted = adaptsKeys && hasCurrentKeys && next.StoresLike(context) ? [.. OwnPages()] : [];
+        HashSet<Page> adapted = adaptsKeys && hasCurrentKeys && next.StoresLike(context) ? [.. table.Snapshot()] : [];
         hasCurrentKeys = false;
         Use(next);
-        var byClass = pages.ToLookup(page => TrieOf(PageEntry.First(page)));
-        foreach (var trie in tries)
-        {
-            trie.Restore(byClass[trie]);
-        }
-
+        table.Restore(pages);
         if (CodecContext.Current is { IsMigrating: true } migration)
         {
             Migrate(pages, migration);
@@ -283,8 +310,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
             }
         }
 
-        changed.ForEach(one => TrieOf(one.Old).Remove(PageTrie.Hash(one.Old.Key.Span), one.Old.Key.Span));
-        changed.ForEach(one => Set(one.New));
+        changed.ForEach(one => table.Remove(one.Old.Key));
+        changed.ForEach(one => table.Set(one.New));
         if (Count != count)
         {
             throw new UnsupportedValueException(
@@ -310,20 +337,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         }
     }
 
-    private List<Page> OwnPages()
-    {
-        var pages = new List<Page>();
-        foreach (var trie in tries)
-        {
-            trie.AddPagesTo(pages);
-        }
-
-        return pages;
-    }
-
     private void Use(CodecContext next)
     {
-        context = next;
+        (context, hasMutableValues) = (next, null);
         (keys as JsonCodec<TKey>)?.Observe(next);
         (values as JsonCodec<TValue>)?.Observe(next);
     }
@@ -333,11 +349,11 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     {
         if (CodecContext.Current is { } current && current != context && current == current.Settled)
         {
-            lock (gate)
+            lock (table.Gate)
             {
                 if (ByteCount > 0 && !current.StoresLike(context))
                 {
-                    Migrate(OwnPages(), current.MigratingFrom(context));
+                    Migrate(table.Snapshot(), current.MigratingFrom(context));
                 }
 
                 Use(current);
@@ -367,74 +383,16 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         return codec.Decode(bytes.Span);
     }
 
-    private void Set(PageEntry entry)
+    private TValue Read(PageEntry entry, ReadOnlyMemory<byte> key)
     {
-        // A key is in one trie at most, so if its home has it, the others need no change.
-        var home = TrieOf(entry);
-        if (hints.Guess(entry.Key.Span) is { } guess && home.TryReplace(guess, entry))
+        var value = Decode(values, entry.Value);
+        if (value is not null)
         {
-            return;
+            Watch?.Read(this, key, value);
         }
 
-        var hash = PageTrie.Hash(entry.Key.Span);
-        foreach (var trie in tries)
-        {
-            if (trie == home)
-            {
-                trie.Set(hash, entry);
-            }
-            else if (trie.Count > 0)
-            {
-                trie.Remove(hash, entry.Key.Span);
-            }
-        }
-
-        hints.Note(entry.Key.Span, hash, Count);
-    }
-
-    private PageTrie TrieOf(PageEntry entry)
-    {
-        foreach (var trie in tries)
-        {
-            if (entry.Size <= trie.MaxEntryBytes)
-            {
-                return trie;
-            }
-        }
-
-        throw new ArgumentException($"a key and its value take {entry.Size} bytes, and the limit is {Page.MaxLength}");
+        return value;
     }
 
     private IEnumerable<PageEntry> Entries() => Snapshot().SelectMany(page => PageEntry.All(page.Bytes));
-
-    private PageEntry? Find(TKey key)
-    {
-        var encoded = Encode(keys, key);
-        if (hints.Guess(encoded) is { } guess && Find(guess, encoded) is { } known)
-        {
-            return known;
-        }
-
-        var hash = PageTrie.Hash(encoded);
-        var found = Find(hash, encoded);
-        if (found is not null)
-        {
-            hints.Note(encoded, hash, Count);
-        }
-
-        return found;
-    }
-
-    private PageEntry? Find(ulong path, ReadOnlySpan<byte> key)
-    {
-        foreach (var trie in tries)
-        {
-            if (trie.Find(path, key) is { } entry)
-            {
-                return entry;
-            }
-        }
-
-        return null;
-    }
 }

@@ -1,5 +1,6 @@
 using System.Buffers;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.State;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication;
@@ -10,7 +11,12 @@ public static class Pages
     /// <summary>Combines snapshots without copying their pages.</summary>
     /// <param name="parts">The snapshots.</param>
     /// <returns>A table of contents, then the pages of each part.</returns>
-    public static IReadOnlyList<Page> Combine(params IReadOnlyList<Page>[] parts)
+    public static IReadOnlyList<Page> Combine(params IReadOnlyList<Page>[] parts) =>
+        Array.Exists(parts, part => part is DeferredPages)
+            ? new CombinedPages(Array.ConvertAll(parts, part => part is DeferredPages ? part : [.. part]))
+            : Flatten(parts);
+
+    internal static List<Page> Flatten(IReadOnlyList<Page>[] parts)
     {
         var contents = new ArrayBufferWriter<byte>();
         var pages = new List<Page>(1 + parts.Sum(part => part.Count));
@@ -30,6 +36,11 @@ public static class Pages
     /// <exception cref="InvalidDataException"><see cref="Combine"/> did not make these pages.</exception>
     public static IReadOnlyList<IReadOnlyList<Page>> Split(IReadOnlyList<Page> pages)
     {
+        if (pages is CombinedPages deferred)
+        {
+            return deferred.Parts.AsReadOnly();
+        }
+
         var parts = new List<IReadOnlyList<Page>>();
         var contents = new ByteCursor(pages.Count > 0 ? pages[0].Bytes : throw NotCombined());
         var next = 1;

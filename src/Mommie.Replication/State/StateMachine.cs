@@ -45,15 +45,24 @@ public abstract class StateMachine<TState, TCommand, TResult> : IStateMachine<TC
     public virtual TResult Query(TCommand query) => throw CommandRejectedException.NoQuery(this);
 
     /// <inheritdoc/>
-    public IReadOnlyList<Page> Snapshot() => PagesOf(codec.Encode(State));
+    public IReadOnlyList<Page> Snapshot() =>
+        CodecContext.Current is { IsCheckpoint: true, Lost: null } && StateCodec<TState>.IsImmutable
+            ? new ImmutablePages<TState>(State, Encode)
+            : Encode(State);
 
     /// <inheritdoc/>
-    public void Restore(IReadOnlyList<Page> pages) => State = codec.Decode(Pages.Concatenate(pages).Span, State);
+    public void Restore(IReadOnlyList<Page> pages) =>
+        State =
+            pages is ImmutablePages<TState> kept && CodecContext.Current is { IsCheckpoint: true }
+                ? kept.State
+                : codec.Decode(Pages.Concatenate(pages).Span, State);
 
     /// <inheritdoc/>
     public void UseVersion(int version) => Version = version;
 
     IReadOnlyList<Page>? ICheckedState.Check() => codec.Check(ref state) is { } bytes ? PagesOf(bytes) : null;
+
+    private Page[] Encode(TState value) => PagesOf(codec.Encode(value));
 
     private static Page[] PagesOf(byte[] bytes) => [.. bytes.Chunk(PageBytes).Select(part => new Page(part))];
 }

@@ -1,4 +1,5 @@
 using Mommie.Api;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
@@ -26,6 +27,8 @@ internal sealed record ServiceStatus(Survey Survey)
             .. Survey
                 .Members.Where(found => found.Skew.Duration().TotalMilliseconds > ServiceClock.MaxSkew)
                 .Select(Skewed),
+            .. Survey.Members.Where(found => found.Report?.Disputed is not null).Select(Silent),
+            .. PendingRaise(),
             .. Survey.Leader is null && Spare >= 0 && !MayBeLedByAnOlderRelease
                 ? [Diagnose(Severity.Error, "the service has no leader", null)]
                 : Array.Empty<Diagnostic>(),
@@ -109,6 +112,31 @@ internal sealed record ServiceStatus(Survey Survey)
 
     private static Diagnostic Isolated(MemberFinding found) =>
         Diagnose(Severity.Error, $"{found.Member.Name} is not connected to a quorum of replicas", null);
+
+    private static Diagnostic Silent(MemberFinding found) =>
+        Diagnose(
+            Severity.Error,
+            $"{found.Member.Name} answers no caller, because no quorum confirms its digest of position {found.Report!.Disputed}",
+            "Start any replica that is down. If all run, the state machine is not deterministic: see \"Divergence\" in the manual."
+        );
+
+    private IEnumerable<Diagnostic> PendingRaise()
+    {
+        if (Survey.Reports.Select(report => report.Format).DefaultIfEmpty().Max() != ServiceFormat.Portable)
+            yield break;
+        var lagging = Survey
+            .Members.Where(found => found.Member.SigningKey is not null && !(found.Report?.LatestFormat >= ServiceFormat.Atomic))
+            .Select(found => found.Member.Name)
+            .ToList();
+        yield return Diagnose(
+            Severity.Warning,
+            "the service has format 5, in which a command that fails keeps its effects"
+                + (lagging.Count > 0 ? $". Its hosts raise it to 6 once this release runs on {string.Join(", ", lagging)}" : ""),
+            lagging.Count > 0
+                ? "Upgrade or start those replicas. If one is gone for good, run `mommie upgrade --service-format 6 --force`."
+                : "Its hosts raise it to 6 unless a handover is under way. If they do not, `mommie upgrade --service-format 6` does, or says why not."
+        );
+    }
 
     private static Diagnostic Skewed(MemberFinding found) =>
         Diagnose(

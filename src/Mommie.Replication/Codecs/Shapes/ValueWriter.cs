@@ -73,6 +73,9 @@ internal sealed class ValueWriter
     /// <inheritdoc cref="Written.AuditedHint"/>
     public string? AuditedHint { get; set; }
 
+    /// <inheritdoc cref="Written.NeededVersion"/>
+    public int NeededVersion { get; set; }
+
     /// <summary>The innermost member that is being written, for messages.</summary>
     public string? Member { get; set; }
 
@@ -309,7 +312,7 @@ internal sealed class ValueWriter
             maxDepth,
             false
         );
-        (writer.IsHinted, writer.AuditedHint) = (coding.IsHinted, null);
+        (writer.IsHinted, writer.AuditedHint, writer.NeededVersion) = (coding.IsHinted, null, 0);
         try
         {
             shape.Write(writer, value);
@@ -343,6 +346,7 @@ internal sealed class ValueWriter
         )
         {
             AuditedHint = writer.AuditedHint,
+            NeededVersion = writer.NeededVersion,
         };
         if (writer.audited is null && writer.buffer.Capacity <= KeptBytes && writer.offsets.Count <= KeptObjects)
         {

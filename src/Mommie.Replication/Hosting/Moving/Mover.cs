@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Logging;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
@@ -10,7 +11,7 @@ using Mommie.Runtime.Modules.Platform;
 namespace Mommie.Replication.Hosting;
 
 /// <summary>
-/// Drives handovers at one host. It combines hosts' facts into certificates, and has its own epochs order them. Every host runs
+/// Drives handovers and switches at one host. It combines hosts' facts into certificates, and has its own epochs order them. Every host runs
 /// one, none needs trust, and it keeps nothing that a restart could lose.
 /// </summary>
 internal sealed class Mover : IDisposable
@@ -20,6 +21,7 @@ internal sealed class Mover : IDisposable
     private static readonly TimeSpan RepeatPause = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan SlowFreeze = TimeSpan.FromMilliseconds(200);
 
+    private static readonly TimeSpan RefusalPause = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan ObjectionPeriod = TimeSpan.FromSeconds(10);
 
     // A host waits this long for each host before it that makes no headway.
@@ -65,6 +67,7 @@ internal sealed class Mover : IDisposable
             }
 
             var isBusy = host.Replicas.Any(r =>
+                r.AwaitsFirstVersion ||
                 r.View.Current?.Record is { Arrival: not null } or { Departure: not null }
             );
             await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop);
@@ -187,6 +190,36 @@ internal sealed class Mover : IDisposable
         {
             CheckOwnClock(replica);
             CheckClock(replica);
+            Switch(replica, record);
+        }
+    }
+
+    // A report counts only if it comes from its signer's host, so that a Byzantine one cannot crowd out the others'.
+    private void Switch(EpochReplica replica, EpochRecord record)
+    {
+        var isOld = replica.View.Current!.Format == ServiceFormat.Portable;
+        if (replica.Lanes is null || record.Departure is not null || !(isOld || replica.AwaitsFirstVersion))
+        {
+            return;
+        }
+
+        IReadOnlyList<BuildReport> reports =
+        [
+            .. from member in record.Own.Members
+            let build = (member.Name == host.Name ? status : peers.StatusOf(host.AddressOf(record.Own, member)))?.Build
+            where build?.Member == member.Name
+            select build,
+        ];
+        var (format, firstVersion) = BuildReport.Agreed(reports, record.Own);
+        if (isOld ? format >= ServiceFormat.Atomic : firstVersion > 0)
+        {
+            Once(CallKind.Switch, async () =>
+            {
+                var answer = await replica.OrderAsync(new(CallKind.Switch, ServiceJson.Write(reports)), stop).NoContext();
+
+                // A refused attempt has cost every replica a snapshot.
+                await Signal.PauseAsync(isOld && answer.Status == AnswerStatus.Outdated ? RefusalPause : default, stop).NoContext();
+            });
         }
     }
 

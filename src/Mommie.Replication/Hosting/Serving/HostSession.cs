@@ -25,6 +25,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
 {
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CatchUpTime = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan ProseTime = TimeSpan.FromMilliseconds(100);
     private static readonly Answer Retry = new(AnswerStatus.Retry, default);
     private static readonly Answer Moved = new(AnswerStatus.Moved, default);
     private static readonly Answer Denied = new(AnswerStatus.Denied, default);
@@ -48,6 +49,14 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         successor is null
         && greeted.Task is { IsCompleted: true, Result: var (name, key) }
         && !key.AsSpan().SequenceEqual(replica!.View.Current!.KeyOf(name));
+
+    // An operator is still answered, and so can take a backup or replace a member.
+    private bool IsSilent =>
+        replica?.View.Disputed > 0
+        && greeted.Task is { IsCompleted: true, Result.Name: var name }
+        && Record!.Own.Configuration.FindOperator(name) is null;
+
+    private bool IsServing => Record?.Phase == Phase.Serving && !replica!.AwaitsFirstVersion && !IsSilent;
 
     private bool HasMoved => replica?.Epoch is not { } epoch || host.Number > epoch.Number;
 
@@ -102,6 +111,12 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
                         ended
                     )
                     .NoContext(),
+                Request.Explain when isCaller && payload.Length == Prose.RequestBytes => await LookUpAsync(
+                    host.Prose,
+                    Prose.KeyOf((await greeted.Task.NoContext()).Name, payload),
+                    ProseTime,
+                    ended
+                ).NoContext(),
                 Request.Chunks when successor is not null && successor == Record?.Departure?.Proposal.Epoch.Id =>
                     Chunks(payload),
                 Request.Watch => await WatchAsync(payload, ended).NoContext(),
@@ -127,11 +142,15 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
     // A caller is held rather than refused during the pause, so that it goes on the moment that the pause ends.
     private async Task<Answer?> DeferAsync(CancellationToken ended)
     {
-        await host.Changed.UntilAsync(() => HasMoved || Record?.Phase == Phase.Serving, HoldTime, ended).NoContext();
+        await host.Changed.UntilAsync(() => HasMoved || IsServing, HoldTime, ended).NoContext();
         return HasMoved ? Moved
-            : Record?.Phase == Phase.Serving ? null
+            : IsServing ? null
             : Retry;
     }
+
+    // A dispute may have begun while the request was being served.
+    private async Task<Answer> HoldAsync(Answer answer, CancellationToken ended) =>
+        await host.Changed.UntilAsync(() => !IsSilent, HoldTime, ended).NoContext() ? answer : Retry;
 
     private async Task<Answer> GreetAsync(Hello hello, CancellationToken ended)
     {
@@ -232,7 +251,8 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
             [.. view.Callers.Keys.Keys],
             handover,
             ServiceFormat.Latest,
-            new ReplicaFiles(replica.Slot.Location).LatestVersion
+            new ReplicaFiles(replica.Slot.Location).LatestVersion,
+            figures.Disputed is > 0 and var disputed ? disputed : null
         );
     }
 
@@ -253,7 +273,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         var answer = await replica!.SubmitAsync(caller, kind, envelope, ended).NoContext();
         if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
         {
-            return answer;
+            return IsSilent ? await HoldAsync(answer, ended).NoContext() : answer;
         }
 
         // A lane can learn of a freeze before its host's replica does.
@@ -278,7 +298,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         try
         {
             var answer = await DeferAsync(ended).NoContext() ?? await replica!.QueryAsync(read, ended).NoContext();
-            return IsRevoked ? Denied : answer;
+            return IsRevoked ? Denied : IsSilent ? await HoldAsync(answer, ended).NoContext() : answer;
         }
         finally
         {
@@ -297,10 +317,16 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         }
     }
 
-    private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended)
+    private async Task<Answer> VouchAsync(byte[] digest, CancellationToken ended) =>
+        await LookUpAsync(replica!.View.Answers, digest, HostConnection.AnswerTime, ended).NoContext() is var vote
+        && IsSilent
+            ? Retry
+            : vote;
+
+    private static async Task<Answer> LookUpAsync(AnswerBoard board, byte[] key, TimeSpan patience, CancellationToken ended)
     {
-        var answer = replica!.View.Answers.WaitAsync(digest);
-        await Signal.WaitAsync(answer, HostConnection.AnswerTime, ended);
+        var answer = board.WaitAsync(key);
+        await Signal.WaitAsync(answer, patience, ended);
         return answer.IsCompletedSuccessfully ? Answer.Ok(await answer.NoContext()) : Retry;
     }
 

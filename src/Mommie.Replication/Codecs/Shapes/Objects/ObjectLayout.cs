@@ -39,6 +39,7 @@ internal sealed class ObjectLayout<T>
         versioned = new(typeof(T), Constructor ?? typeof(T).GetConstructor(Any, []));
         versioned.RequireDistinctFields(fields, computed);
         conversions = new(fields, shapes, Fresh);
+        Later = new(shapes, Fresh);
         var bound = Constructor?.GetParameters() ?? [];
         fields.RemoveAll(Absent.Contains);
         computed.RemoveAll(Absent.Contains);
@@ -98,6 +99,8 @@ internal sealed class ObjectLayout<T>
 
     /// <summary>The members that only other application versions have.</summary>
     public List<StoredMember> Absent { get; }
+
+    public LaterMembers<T> Later { get; }
 
     /// <summary>Those of earlier versions, by name.</summary>
     public Dictionary<string, MemberAccess<T>> Removed { get; }

@@ -147,6 +147,11 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
             WarnOfAbsentMembers();
         }
 
+        if (!Layout.Later.IsEmpty && !writer.Coding.IgnoresStatics && !writer.IsHinted && !writer.IsSortKey)
+        {
+            NoteLaterMembers(writer, value!);
+        }
+
         var outer = writer.Member;
         writer.Enter();
         if (Layout.BaseCollection is { } collection)
@@ -181,7 +186,27 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         }
     }
 
-    // A new service starts in version 1 too, however many its build has.
+    private void NoteLaterMembers(ValueWriter writer, object value)
+    {
+        if (writer.IsForAnyVersion && shapes.IsPortable)
+        {
+            writer.NeededVersion = Math.Max(writer.NeededVersion, Layout.Later.FindLost(value)?.Versions!.AddedIn ?? 0);
+        }
+        else if (CodecContext.Current is { Lost: { } lost } context && Layout.Later.FindLost(value) is { } member)
+        {
+            var version = member.Versions!.AddedIn;
+            lost(
+                new(
+                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} has a value, which application version {context.Version} cannot store: "
+                        + $"set it only from version {version} on, to which `mommie upgrade --to {version}` switches"
+                )
+                {
+                    IsEarly = true,
+                }
+            );
+        }
+    }
+
     private void WarnOfAbsentMembers()
     {
         if (

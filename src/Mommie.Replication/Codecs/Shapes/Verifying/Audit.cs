@@ -36,4 +36,7 @@ internal readonly record struct Written(
 {
     /// <summary>The first hint whose object has audited parts; null if there is none.</summary>
     public string? AuditedHint { get; init; }
+
+    /// <summary>In a caller's command, the earliest application version that keeps all its members; 0 for any.</summary>
+    public int NeededVersion { get; init; }
 }

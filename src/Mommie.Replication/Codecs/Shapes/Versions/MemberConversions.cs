@@ -101,8 +101,8 @@ internal sealed class MemberConversions
         }
     }
 
-    // Classes and collections are equal only by reference, so their bytes are compared. Those do not name the value's own class.
-    private static bool AreAlike(ShapeSet shapes, object? one, object? other)
+    /// <summary>Classes and collections are equal only by reference, so their bytes are compared. Those do not name the value's own class.</summary>
+    public static bool AreAlike(ShapeSet shapes, object? one, object? other)
     {
         byte[] BytesOf(object? value) =>
             value is null ? [] : ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value).Bytes;
