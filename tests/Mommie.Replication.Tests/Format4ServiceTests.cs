@@ -71,7 +71,7 @@ public sealed class Format4ServiceTests
         var total = 0;
         foreach (var command in (int[])[1, 2, 3, 4, 5, 6, 1000, 6, 7, 8, 9, -1000, 10])
         {
-            Call call = new(CallKind.VerifiedCommand, Codec.Json<int>().Encode(command));
+            Call call = new(CallKind.PortableCommand, Codec.Json<int>().Encode(command));
             var expected = $"{total += command}";
             Assert.All([steady, restarted], replica =>
                 Assert.Equal(expected, Text(DirectReplica.Execute(replica, "c1", call)[0]))

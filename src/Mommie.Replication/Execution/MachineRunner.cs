@@ -84,6 +84,9 @@ internal sealed class MachineRunner
             .OfType<Assembly>()
             .Distinct();
 
+    /// <inheritdoc cref="ICommandExecutor.Instance"/>
+    public object Instance => machine.Instance;
+
     public int Format => Rules.Number;
 
     public ServiceFormat Rules => context.Rules;

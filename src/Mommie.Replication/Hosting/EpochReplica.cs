@@ -32,7 +32,6 @@ internal sealed class EpochReplica : IAsyncDisposable
     private readonly string name;
     private readonly int firstVersion;
     private readonly ServiceProtocol protocol;
-    private readonly ReplicaSupervisor supervisor;
     private (EpochRecord? Record, bool IsStalled, IReadOnlyList<Certificate> Facts) signed = (null, false, []);
     private MemberKeys? keys;
     private long ticked;
@@ -84,7 +83,7 @@ internal sealed class EpochReplica : IAsyncDisposable
             application.Options,
             application.Logger
         );
-        (protocol, supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
+        (protocol, Supervisor) = (directory.Protocol, (ReplicaSupervisor)setup.Extension!);
         setup = Joined(application.Complete(Placed(setup))) with { Acceptor = door.EntranceOf(tag ?? "") };
         setup.Content?.SharePages(id => host.FindPinned(id, except: this)?.Page);
         MaxEnvelopeBytes = CallLimits.EnvelopeBytes(setup.Limits);
@@ -124,6 +123,8 @@ internal sealed class EpochReplica : IAsyncDisposable
     public PinnedIndex Pinned { get; }
 
     public NodeHost Node { get; }
+
+    public ReplicaSupervisor Supervisor { get; }
 
     /// <summary>The protocol clients through which this host submits calls, or null if it has none.</summary>
     public LaneSet? Lanes { get; }
@@ -257,7 +258,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         }
 
         read.Barrier = protocol.Read is null ? new ByteCursor(first.Payload).ReadInt64() : null;
-        Node.Post(() => supervisor.Read(read));
+        Node.Post(() => Supervisor.Read(read));
         var answer = read.Answer.Task;
         do
         {
@@ -276,7 +277,7 @@ internal sealed class EpochReplica : IAsyncDisposable
         {
             try
             {
-                result.SetResult(supervisor.Inspect(work));
+                result.SetResult(Supervisor.Inspect(work));
             }
             catch (Exception e) when (e is not MachineTakenException)
             {
@@ -293,12 +294,12 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <returns>False if it does not lead, has no successor, or its program cannot.</returns>
     public bool BeginTransfer()
     {
-        if (!CanTransfer || View.Leader != name || Node.Completion.IsCompleted || !supervisor.HasSuccessor())
+        if (!CanTransfer || View.Leader != name || Node.Completion.IsCompleted || !Supervisor.HasSuccessor())
         {
             return false;
         }
 
-        Node.Post(supervisor.Transfer);
+        Node.Post(Supervisor.Transfer);
         return true;
     }
 

@@ -1,9 +1,10 @@
 using System.Text.RegularExpressions;
+using Mommie.Replication.Codecs;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>A command of a <see cref="Recipe"/>'s service: its number, its caller's build, and the version that executed it.</summary>
-internal readonly record struct SentItem(int N, int Build, int Version)
+/// <summary>A command of a <see cref="Recipe"/>'s service: its number, its caller's build, and the version and format that executed it.</summary>
+internal readonly record struct SentItem(int N, int Build, int Version, int Format)
 {
     /// <summary>Whether it uses a subclass, enum value or constant that only the second build has.</summary>
     public bool IsNovel => Build == 2 && N % 2 == 1;
@@ -240,7 +241,8 @@ internal sealed partial record Recipe(RecipeBuild First, RecipeBuild Next, Func<
 
     // Version 1 drops what a new caller sends, as the old replicas must.
     private static Recipe AddedMember(string types, string make, string member) =>
-        new(Bare, new(types, make, $"version < 2 ? \"\" : \"\" + {member}"), (sent, version) => version == 1 ? ""
+        new(Bare, new(types, make, $"version < 2 ? \"\" : \"\" + {member}"), (sent, version) => sent is { Build: 2, Version: 1, Format: >= ServiceFormat.Portable } ? null
+ : version == 1 ? ""
             : sent is { Build: 2, Version: 2 } ? "7"
             : "100");
 

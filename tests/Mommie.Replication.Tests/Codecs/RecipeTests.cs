@@ -16,7 +16,7 @@ public sealed class RecipeTests(RecipeTests.TwoBuilds processes) : IClassFixture
     private int version = 1;
 
     public static MatrixTheoryData<string, string, int> Cases =>
-        new(Recipe.All.Keys, Recipe.Stores, [ServiceFormat.Verified, ServiceFormat.Portable]);
+        new(Recipe.All.Keys, Recipe.Stores, [ServiceFormat.Verified, ServiceFormat.Portable, ServiceFormat.Atomic]);
 
     public static TheoryData<string> Names => [.. Recipe.All.Keys];
 
@@ -60,11 +60,10 @@ public sealed class RecipeTests(RecipeTests.TwoBuilds processes) : IClassFixture
         );
     }
 
-    [Theory]
-    [ClassData<VerifyingFormats>]
-    public void A_member_that_the_service_does_not_know_is_logged_once(int format)
+    [Fact]
+    public void A_member_that_a_service_of_format_4_does_not_know_is_logged_once()
     {
-        Begin("AddMember", "Small", format);
+        Begin("AddMember", "Small", ServiceFormat.Verified);
         Assert.Equal("", Old.Log);
         SendBatches(Old);
         Assert.Single(Old.Log.Split('\n'), line => line.Contains("Limit", StringComparison.Ordinal));
@@ -139,7 +138,7 @@ public sealed class RecipeTests(RecipeTests.TwoBuilds processes) : IClassFixture
         );
         foreach (var (n, answer) in numbers.Zip(answers[0]))
         {
-            var sent = new SentItem(n, caller == Old ? 1 : 2, version);
+            var sent = new SentItem(n, caller == Old ? 1 : 2, version, serviceFormat);
             if (recipe.Expected(sent, version) is null)
             {
                 Assert.Equal(AnswerStatus.Rejected, answer.Status);

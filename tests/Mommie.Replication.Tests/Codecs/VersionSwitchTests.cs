@@ -27,7 +27,15 @@ public sealed class VersionSwitchTests
     public void A_member_may_share_an_object_with_one_that_the_version_lacks(int version)
     {
         List<int> shared = [1];
-        Assert.Equal(shared, Send(new Shipment(shared, null, shared), version).Kept);
+        if (version == Next)
+        {
+            Assert.Equal(shared, Send(new Shipment(shared, null, shared), version).Kept);
+        }
+        else
+        {
+            Assert.True(Assert.Throws<UnsupportedValueException>(() => Send(new Shipment(shared, null, shared), version)).IsEarly);
+        }
+
         Assert.Equal(shared, Send(new Shipment(null, shared, shared), version).Kept);
     }
 

@@ -72,11 +72,13 @@ internal sealed class DirectEpoch
     public ReplicatedState State => state;
 
     public static Call Command(string verb, string key = "", string value = "") =>
-        new(CallKind.ExactCommand, Codec.Json<TestCommand>().Encode(new(verb, key, value)));
+        new(CallKind.PortableCommand, Codec.Json<TestCommand>().Encode(new(verb, key, value)));
 
     public Call Enveloped(Envelope envelope, SigningKey? key = null, bool namesEpoch = true)
     {
-        var bytes = envelope.Encode();
+        var kind = DirectReplica.KindOfCommands(state);
+        var calls = envelope.Calls.ConvertAll(call => call.Kind == CallKind.PortableCommand ? call with { Kind = kind } : call);
+        var bytes = (envelope with { Calls = calls }).Encode();
         Envelope.Sign(
             bytes,
             Envelope.DigestOf(bytes),
@@ -124,6 +126,13 @@ internal sealed class DirectEpoch
 
     public Certificate Sign(Fact fact, params int[] signers) =>
         new(fact, [.. signers.Select(i => new Vote($"r{i}", keys[i].Sign(Purpose.Fact, fact.Encode())))]);
+
+    /// <summary>A report in one member's name, with the signature of any.</summary>
+    public BuildReport Report(int member, int format, int firstVersion, int? signer = null) =>
+        BuildReport.Sign($"r{member}", keys[signer ?? member], Epoch, format, firstVersion);
+
+    public CallAnswer Switch(params BuildReport[] reports) =>
+        Order(new(CallKind.Switch, ServiceJson.Write<IReadOnlyList<BuildReport>>(reports)));
 
     /// <summary>What two honest members vouch for now; for a load from format 4 on, all four.</summary>
     public Certificate Certify(params FactKind[] kinds) =>

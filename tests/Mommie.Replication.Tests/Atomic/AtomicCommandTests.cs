@@ -1,0 +1,318 @@
+using System.Text;
+using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
+using Mommie.Replication.Messages;
+using Mommie.Runtime.Wire;
+using Xunit;
+
+namespace Mommie.Replication.Tests.Atomic;
+
+/// <summary>In format 6, a command stores all that it has changed, or fails and changes nothing.</summary>
+public sealed class AtomicCommandTests
+{
+    private const int Next = 71;
+
+    private static readonly Dictionary<string, Action<Bank>> Commands = new()
+    {
+        ["change in place"] = bank => bank.Accounts["ann"].Balance += 100,
+        ["change a part"] = bank => bank.Accounts["ann"].Notes.Add("late"),
+        ["change while enumerating"] = bank => bank.Accounts.Values.ToList().ForEach(account => account.Balance++),
+        ["change a pair's value"] = bank => bank.Accounts.First().Value.Balance++,
+        ["change after assigning"] = bank => (bank.Accounts["eve"] = new()).Balance = 5,
+        ["assign one of two that end alike"] = bank =>
+        {
+            var (from, to) = (bank.Accounts["ann"], bank.Accounts["bob"]);
+            (from.Balance, to.Balance) = (50, 50);
+            bank.Accounts["ann"] = from;
+        },
+        ["assign, then change again"] = bank =>
+        {
+            var account = bank.Accounts["ann"];
+            bank.Accounts["ann"] = account;
+            account.Balance = 1;
+        },
+        ["read"] = bank => _ = bank.Accounts["ann"].Balance,
+        ["change and change back"] = bank => bank.Accounts["ann"].Balance += 0,
+        ["assign under another key"] = bank => bank.Accounts["bob"] = Changed(bank.Accounts["ann"]),
+        ["assign a clone"] = bank => bank.Accounts["ann"] = new() { Balance = Changed(bank.Accounts["ann"]).Balance },
+        ["assign inside another value"] = bank => bank.History[0] = [Changed(bank.Accounts["ann"])],
+        ["change and remove"] = bank =>
+        {
+            Changed(bank.Accounts["ann"]);
+            bank.Accounts.Remove("ann");
+        },
+        ["archive, then change and assign"] = bank =>
+        {
+            var account = bank.Accounts["ann"];
+            bank.History[0] = [account];
+            bank.Accounts["ann"] = Changed(account);
+        },
+        ["keep in a field"] = bank => bank.Recent.Add(Changed(bank.Accounts["ann"])),
+        ["flush a buffer"] = bank =>
+        {
+            bank.Recent.Add(new());
+            bank.History[0] = bank.Recent;
+            bank.Recent.Clear();
+        },
+    };
+
+    private readonly TestLog log = new();
+
+    [Theory]
+    [InlineData("change in place")]
+    [InlineData("change a part")]
+    [InlineData("change while enumerating")]
+    [InlineData("change a pair's value")]
+    [InlineData("change after assigning")]
+    [InlineData("assign one of two that end alike")]
+    [InlineData("assign, then change again")]
+    public void A_change_to_a_copy_that_is_stored_nowhere_fails_its_command(string command)
+    {
+        var (replica, older) = (Of(() => new Bank()), Of(() => new Bank(), ServiceFormat.Portable));
+        var before = replica.Machine.Snapshot();
+        Assert.StartsWith("Failed: the command was undone: it changed a Account", Send(replica, command));
+        Assert.Equal(new PagedValue(before), new(replica.Machine.Snapshot()));
+        Assert.StartsWith("Ok", Send(older, command));
+    }
+
+    [Theory]
+    [InlineData("read", "100:", "0:")]
+    [InlineData("change and change back", "100:", "0:")]
+    [InlineData("assign under another key", "100:", "107:")]
+    [InlineData("assign a clone", "107:", "0:")]
+    [InlineData("assign inside another value", "100:", "0:")]
+    [InlineData("change and remove", "", "0:")]
+    [InlineData("archive, then change and assign", "107:", "0:")]
+    [InlineData("keep in a field", "100:", "0:")]
+    [InlineData("flush a buffer", "100:", "0:")]
+    public void A_copy_may_change_if_the_change_is_stored(string command, string ann, string bob) =>
+        Assert.Equal($"Ok: \"{ann} {bob}\"", Send(Of(() => new Bank()), command));
+
+    [Fact]
+    public void A_result_that_cannot_be_sent_undoes_its_command()
+    {
+        var replica = Of(() => new Scripted(values => (values["a"] = "1").PadRight(3 << 20)));
+        Assert.StartsWith("Failed: the command has no effect, because its result takes", Send(replica, ""));
+        Assert.Empty(((Scripted)replica.Machine.Instance).Values);
+    }
+
+    [Theory]
+    [InlineData((int)Habits.None, 0)]
+    [InlineData((int)Habits.Fields, 0)]
+    [InlineData((int)(Habits.Fields | Habits.Spreads), 1000)]
+    public void A_failure_applies_no_command_again_if_snapshots_are_cheap_and_none_a_third_time(int habits, int mostReplays)
+    {
+        var machine = new PagedMachine((Habits)habits | Habits.CachesTotal, isNextBuild: false);
+        var replica = Of(() => machine);
+        var commands = Enumerable.Range(0, 1100).Select(i => (Step[])[new(Verb.Open, i % 50, 1), new(i % 11 == 10 ? Verb.Reject : Verb.Count, 0, 1)]);
+        var answers = DirectReplica.Execute(replica, "c1", [.. commands.Select(CallOf)]);
+        Assert.Equal((1100, 1000), (answers.Count, machine.Counter));
+        Assert.InRange(machine.Applied, 1100, 1100 + mostReplays);
+    }
+
+    [Fact]
+    public void A_command_that_rewrites_more_than_the_dictionary_holds_is_undone_too()
+    {
+        var replica = Of(() =>
+            new Scripted(values =>
+            {
+                var isFirst = values.Count == 0;
+                Enumerable.Range(0, 100).ToList().ForEach(i => values["a"] = $"{i}".PadRight(isFirst ? 100_000 : 100_001));
+                return isFirst ? "" : throw new CommandRejectedException("no");
+            })
+        );
+        Assert.Equal(["Ok: \"\"", "Rejected: no"], [Send(replica, ""), Send(replica, "")]);
+        Assert.Equal("99".PadRight(100_000), ((Scripted)replica.Machine.Instance).Values["a"]);
+    }
+
+    [Fact]
+    public void A_Restore_that_does_not_replace_the_state_stops_the_replica()
+    {
+        var replica = Of(() => new Appending());
+        Assert.StartsWith("Ok", Send(replica, "a"));
+        Assert.Contains("Appending.Restore has not returned", Assert.Throws<InvalidOperationException>(() => Send(replica, "")).Message);
+    }
+
+    [Theory]
+    [InlineData(nameof(PagedProfiles))]
+    [InlineData(nameof(SmallProfiles))]
+    [InlineData(nameof(OwnProfiles))]
+    public void A_member_that_the_version_lacks_fails_only_the_command_that_gives_it_a_value(string store)
+    {
+        var replica = Of(() =>
+            store switch
+            {
+                nameof(PagedProfiles) => new PagedProfiles(),
+                nameof(SmallProfiles) => new SmallProfiles(),
+                _ => (IStateMachine<string, string>)new OwnProfiles(),
+            }
+        );
+        var answers = DirectReplica.Execute(replica, "c1", CallOf("ann"), CallOf("bob 555"), CallOf("eve"));
+        Assert.Equal(["Ok: \"1\"", "Ok: \"2\""], [TextOf(answers[0]), TextOf(answers[2])]);
+        Assert.Contains("Profile.Phone has a value, which application version 1 cannot store", TextOf(answers[1]));
+        Enumerable.Range(2, Next - 1).ToList().ForEach(replica.Machine.RaiseVersion);
+        Assert.Equal("Ok: \"3\"", Send(replica, "bob 555"));
+    }
+
+    [Fact]
+    public void A_callers_value_for_such_a_member_is_rejected_unless_the_switch_would_give_it_anyway()
+    {
+        var replica = Of(() => new Echo());
+        Assert.StartsWith($"Rejected: the replicas cannot decode the command: it needs application version {Next}", Send(replica, new Profile("ann") { Phone = "555" }));
+        Assert.StartsWith("Rejected", Send(replica, new Profile("ann") { Initial = 'x' }));
+        Assert.Equal("Ok: \"ann\"", Send(replica, new Profile("ann")));
+        Enumerable.Range(2, Next - 1).ToList().ForEach(replica.Machine.RaiseVersion);
+        Assert.Equal("Ok: \"ann555\"", Send(replica, new Profile("ann") { Phone = "555" }));
+    }
+
+    [Fact]
+    public void An_initial_state_with_such_a_member_is_noted_and_fails_no_command()
+    {
+        var replica = Of(() => new SmallProfiles(new("root") { Phone = "1" }));
+        Assert.Contains("Profile.Phone", replica.Machine.InitialLoss);
+        Assert.Equal("Ok: \"2\"", Send(replica, "ann"));
+        Assert.Null(Of(() => new SmallProfiles(new("root"))).Machine.InitialLoss);
+    }
+
+    [Theory]
+    [InlineData((byte)CallKind.Command)]
+    [InlineData((byte)CallKind.ExactCommand)]
+    [InlineData((byte)CallKind.VerifiedCommand)]
+    public void A_command_in_an_older_encoding_is_not_executed(byte kind)
+    {
+        var call = CallOf("ann") with { Kind = (CallKind)kind };
+        Assert.Equal(AnswerStatus.Outdated, DirectReplica.Execute(Of(() => new SmallProfiles()), "c1", call)[0].Status);
+        Assert.Equal(AnswerStatus.Ok, DirectReplica.Execute(Of(() => new SmallProfiles(), ServiceFormat.Portable), "c1", call)[0].Status);
+    }
+
+    private static Account Changed(Account account)
+    {
+        account.Balance += 7;
+        return account;
+    }
+
+    private static Call CallOf<T>(T command)
+    {
+        using var caller = CodecContext.Latest.ForCall(ServiceFormat.Portable, isInput: false).Enter();
+        return new(CallKind.PortableCommand, new JsonCodec<T>(Usage.Command).Encode(command));
+    }
+
+    private static string TextOf(Messages.Answer answer) => $"{answer.Status}: {Encoding.UTF8.GetString(answer.Payload.Span)}";
+
+    private static string Send<T>(ReplicatedState replica, T command) => TextOf(DirectReplica.Execute(replica, "c1", CallOf(command))[0]);
+
+    private static Profile ProfileOf(string command) => new(command[..3]) { Phone = command.Length > 3 ? command[4..] : null };
+
+    private ReplicatedState Of<T>(Func<IStateMachine<T, string>> create, int format = ServiceFormat.Atomic) => DirectReplica.Of(create, log, format);
+
+    private sealed class Bank : IStateMachine<string, string>
+    {
+        private static readonly ICodec<List<Account>> Lists = Codec.Json<List<Account>>();
+
+        public PagedDictionary<string, Account> Accounts { get; } = new() { ["ann"] = new() { Balance = 100 }, ["bob"] = new() };
+
+        public PagedDictionary<int, List<Account>> History { get; } = new();
+
+        public List<Account> Recent { get; private set; } = [];
+
+        public string Apply(string command)
+        {
+            Commands[command](this);
+            return $"{Accounts.GetValueOrDefault("ann")} {Accounts["bob"]}";
+        }
+
+        public IReadOnlyList<Page> Snapshot() => Pages.Combine(Accounts.Snapshot(), History.Snapshot(), [new(Lists.Encode(Recent))]);
+
+        public void Restore(IReadOnlyList<Page> pages)
+        {
+            var parts = Pages.Split(pages);
+            Accounts.Restore(parts[0]);
+            History.Restore(parts[1]);
+            Recent = Lists.Decode(parts[2][0].Bytes.Span);
+        }
+    }
+
+    private sealed class Scripted(Func<PagedDictionary<string, string>, string> apply) : IStateMachine<string, string>
+    {
+        public PagedDictionary<string, string> Values { get; } = new();
+
+        public string Apply(string command) => apply(Values);
+
+        public IReadOnlyList<Page> Snapshot() => Values.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => Values.Restore(pages);
+    }
+
+    private sealed class Appending : IStateMachine<string, string>
+    {
+        private string text = "";
+
+        public string Apply(string command) => text += command.Length > 0 ? command : throw new CommandRejectedException("empty");
+
+        public IReadOnlyList<Page> Snapshot() => [new(Encoding.UTF8.GetBytes($"[{text}]"))];
+
+        public void Restore(IReadOnlyList<Page> pages) => text += Encoding.UTF8.GetString(pages[0].Bytes.Span[1..^1]);
+    }
+
+    private sealed record Profile(string Name)
+    {
+        [Versioned(AddedIn = Next)]
+        public string? Phone { get; init; }
+
+        [Versioned(AddedIn = Next)]
+        public char Initial { get; init; } = Name is [var first, ..] ? first : ' ';
+    }
+
+    private sealed class Echo() : StateMachine<int, Profile, string>(0)
+    {
+        public override int LatestVersion => Next;
+
+        public override string Apply(Profile command) => command.Name + command.Phone;
+    }
+
+    private sealed class SmallProfiles(Profile? first = null) : StateMachine<List<Profile>, string, string>(first is null ? [] : [first])
+    {
+        public override int LatestVersion => Next;
+
+        public override string Apply(string command)
+        {
+            State.Add(ProfileOf(command));
+            return $"{State.Count}";
+        }
+    }
+
+    private sealed class PagedProfiles : IStateMachine<string, string>
+    {
+        private readonly PagedDictionary<int, Profile> profiles = new();
+
+        public int LatestVersion => Next;
+
+        public string Apply(string command)
+        {
+            profiles[profiles.Count] = ProfileOf(command);
+            return $"{profiles.Count}";
+        }
+
+        public IReadOnlyList<Page> Snapshot() => profiles.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => profiles.Restore(pages);
+    }
+
+    private sealed class OwnProfiles : IStateMachine<string, string>
+    {
+        private readonly ICodec<List<Profile>> codec = Codec.Json<List<Profile>>();
+        private List<Profile> profiles = [];
+
+        public int LatestVersion => Next;
+
+        public string Apply(string command)
+        {
+            profiles.Add(ProfileOf(command));
+            return $"{profiles.Count}";
+        }
+
+        public IReadOnlyList<Page> Snapshot() => [new(codec.Encode(profiles))];
+
+        public void Restore(IReadOnlyList<Page> pages) => profiles = codec.Decode(pages[0].Bytes.Span);
+    }
+}
