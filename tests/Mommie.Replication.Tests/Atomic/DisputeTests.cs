@@ -70,7 +70,8 @@ public sealed class DisputeTests : IDisposable
         Script.Run(ReplicationProtocol.Pbft, async cluster =>
         {
             var byzantine = cluster.Members[^1];
-            byzantine.IsByzantine = true;
+            var mismatches = new List<string>();
+            (byzantine.IsByzantine, cluster.World.Diverged) = (true, mismatches.Add);
             await byzantine.ShutDownAsync();
             byzantine.Start();
             await Script.SecondsAsync(3);
@@ -85,7 +86,7 @@ public sealed class DisputeTests : IDisposable
 
             Assert.Equal(["no verb fly"], reasons.Distinct());
             Assert.Equal("2", await caller.SendAsync("version"));
-            Assert.True(cluster.HasLogged("answers differ"));
+            Assert.NotEmpty(mismatches);
         });
 
     [Theory]
