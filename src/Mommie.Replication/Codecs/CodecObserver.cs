@@ -24,6 +24,9 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
     /// <summary>How many dictionaries the snapshot of the new state machine had.</summary>
     public int InitialDictionaries => initialDictionaries.Count;
 
+    /// <summary>While a state machine is constructed, the dictionaries that it fills, and how to get their pages.</summary>
+    public Dictionary<object, Func<IReadOnlyList<Runtime.Wire.Page>>>? Seeded { get; set; }
+
     /// <summary>The types of the commands, results, states, keys and values seen so far.</summary>
     public IEnumerable<(Type Type, Usage Usage)> Roots => roots.Keys;
 

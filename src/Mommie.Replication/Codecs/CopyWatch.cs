@@ -1,3 +1,4 @@
+using System.Collections;
 using Mommie.Replication.Codecs.Shapes;
 
 namespace Mommie.Replication.Codecs;
@@ -5,11 +6,9 @@ namespace Mommie.Replication.Codecs;
 /// <summary>A store that holds its values encoded, so that the application only ever has copies.</summary>
 internal interface ICopySource
 {
-    /// <summary>Whether an object no longer has the contents that are stored under a key.</summary>
-    bool HasChanged(ReadOnlyMemory<byte> key, object value);
+    byte[] Encode(object value);
 
-    /// <summary>Encodes a value, and discards the bytes.</summary>
-    void Visit(object value);
+    object Decode(ReadOnlyMemory<byte> bytes);
 }
 
 /// <summary>Finds a change that a command has made to the copy of a stored value, and that would therefore be lost (ADR 0115).</summary>
@@ -19,36 +18,46 @@ internal sealed class CopyWatch
     private const int KeptAccesses = 256;
 
     private List<Access> accesses = [];
-    private HashSet<Access> overwritten = [];
 
-    /// <summary>Notes a mutable value that was decoded.</summary>
-    public void Read(ICopySource source, ReadOnlyMemory<byte> key, object value) =>
-        accesses.Add(new(source, key, value, IsWrite: false));
+    // By key, the index of the next write. By object, the index of the read that made it.
+    private Dictionary<Access, int> nextWrites = [];
+    private Dictionary<object, int> origins = new(ReferenceEqualityComparer.Instance);
+
+    /// <summary>Notes a mutable value that was decoded from these bytes.</summary>
+    public void Read(ICopySource source, ReadOnlyMemory<byte> key, object value, byte[] bytes)
+    {
+        origins[value] = accesses.Count;
+        accesses.Add(new(source, key, value, bytes, IsWrite: false));
+    }
 
     /// <summary>Notes an assignment, or with null a removal.</summary>
-    public void Wrote(ICopySource source, ReadOnlyMemory<byte> key, object? value) =>
-        accesses.Add(new(source, key, value, IsWrite: true));
+    public void Wrote(ICopySource source, ReadOnlyMemory<byte> key, object? value, ReadOnlyMemory<byte> bytes) =>
+        accesses.Add(new(source, key, value, bytes, IsWrite: true));
 
     /// <summary>Notes that all of a store's contents were replaced.</summary>
-    public void Forget(ICopySource source) => accesses.RemoveAll(access => access.Source == source);
+    public void Replaced(ICopySource source) =>
+        accesses.AddRange([.. accesses.Where(one => one.Source == source).Distinct().Select(one => one with { Value = null, IsWrite = true })]);
 
     public void Clear()
     {
         if (accesses.Count > KeptAccesses)
         {
-            (accesses, overwritten) = ([], []);
+            (accesses, nextWrites, origins) = ([], [], new(ReferenceEqualityComparer.Instance));
         }
-
-        accesses.Clear();
-        overwritten.Clear();
+        else if (accesses.Count > 0)
+        {
+            accesses.Clear();
+            nextWrites.Clear();
+            origins.Clear();
+        }
     }
 
     /// <summary>
-    /// A copy is harmless if its key is written later, if it is unchanged, or if one of its mutable objects is part of something that
-    /// is stored: a value that is assigned later, or the rest of the state.
+    /// A change to a copy is harmless if the changed objects are stored afterwards, in any value or in the rest of the state. So it is
+    /// if its key gets a new value, which is probably made from it. Another copy of the same entry is not, and overwrites the change.
     /// </summary>
     /// <param name="snapshot">Takes a snapshot of the state machine.</param>
-    /// <exception cref="UnsupportedValueException">Some copy is not harmless.</exception>
+    /// <exception cref="UnsupportedValueException">Some change is not harmless.</exception>
     public void RequireStored(Func<object> snapshot)
     {
         HashSet<object>? stored = null;
@@ -56,8 +65,25 @@ internal sealed class CopyWatch
         for (var i = accesses.Count - 1; i >= 0; i--)
         {
             var access = accesses[i];
-            var isLast = access.IsWrite ? overwritten.Add(access) : !overwritten.Contains(access);
-            if (!isLast || access.Value is not { } value || !access.Source.HasChanged(access.Key, value))
+            Access? next = nextWrites.TryGetValue(access, out var at) ? accesses[at] : null;
+            if (access.IsWrite)
+            {
+                nextWrites[access] = i;
+            }
+
+            var rival = next?.Value is { } other && other != access.Value && origins.TryGetValue(other, out var read) && accesses[read].Equals(access) ? read : -1;
+            if (access.Value is null || (next is not null && rival < 0))
+            {
+                continue;
+            }
+
+            // Two copies were changed side by side, as in a transfer from an account to itself.
+            if (access.IsWrite && rival >= 0 && rival < i && Differ(access, accesses[rival]) && Differ(next!.Value, accesses[rival]))
+            {
+                throw Loss(access, "changed two copies of one", "so the second overwrites the first: read the entry once, or handle equal keys apart");
+            }
+
+            if (OriginalIfChanged(access) is not { } original)
             {
                 continue;
             }
@@ -65,58 +91,94 @@ internal sealed class CopyWatch
             stored ??= new(ReferenceEqualityComparer.Instance);
             for (; surveyed > i + 1; surveyed--)
             {
-                stored.UnionWith(accesses[surveyed - 1] is { IsWrite: true } later ? PartsOf(later) : []);
+                stored.UnionWith(accesses[surveyed - 1] is { IsWrite: true, Value: { } later } write ? [later, .. PartsIn(() => write.Source.Encode(later))] : []);
             }
 
-            var parts = PartsOf(access);
-            if (!stored.Overlaps(parts) && !hasState)
+            if (!hasState && IsLost(access.Value, original, stored))
             {
-                stored.UnionWith(PartsIn(() => snapshot()));
+                stored.UnionWith(PartsIn(snapshot));
                 hasState = true;
             }
 
-            if (!stored.Overlaps(parts))
+            if (IsLost(access.Value, original, stored))
             {
-                throw new UnsupportedValueException(
-                    $"it changed a {TypeNames.Short(value.GetType())} of a PagedDictionary, which holds its own copy, so the change would be lost: "
-                        + "assign the value after the change, as in `values[key] = value`"
-                );
+                throw Loss(access, "changed a copy of a", "so the change would be lost: assign the value after the change, as in `values[key] = value`");
             }
         }
     }
 
-    private static HashSet<object> PartsOf(Access access)
+    private static bool Differ(Access one, Access other) => !one.Bytes.Span.SequenceEqual(other.Bytes.Span);
+
+    private static UnsupportedValueException Loss(Access access, string what, string consequence) =>
+        new($"it {what} {TypeNames.Short(access.Value!.GetType())} from a PagedDictionary, {consequence}");
+
+    // Stored bytes may be those of an earlier encoding, and so differ from those of an unchanged copy.
+    private static object? OriginalIfChanged(Access access)
     {
-        var parts = PartsIn(() => access.Source.Visit(access.Value!), isAbsent: access.Value is null);
-        parts.UnionWith(access.Value is null ? [] : [access.Value]);
-        return parts;
+        var present = (byte[]?)HeldObjects.ValueOf(() => access.Source.Encode(access.Value!));
+        return (present is null || !access.Bytes.Span.SequenceEqual(present))
+            && HeldObjects.ValueOf(() => access.Source.Decode(access.Bytes)) is { } original
+            && HeldObjects.ValueOf(() => access.Source.Encode(original)) is byte[] unchanged
+            && (present is null || !unchanged.AsSpan().SequenceEqual(present))
+            ? original
+            : null;
     }
 
-    private static HashSet<object> PartsIn(Action encode, bool isAbsent = false)
+    // The copy is known to have changed. Only stored objects in it can explain that.
+    private static bool IsLost(object copy, object original, HashSet<object> stored) =>
+        !stored.Contains(copy)
+        && HeldObjects.ValueOf(() => SurveyOf(copy).Objects.Exists(stored.Contains) && !DiffersOutside(copy, original, new(stored, stored.Comparer))) is not true;
+
+    private static bool DiffersOutside(object? copy, object? original, HashSet<object> excused)
+    {
+        if (copy is null || original is null || excused.Contains(copy))
+        {
+            return copy is null ? original is not null : !excused.Contains(copy);
+        }
+
+        if (SurveyOf(copy) is var (bytes, objects) && (copy.GetType() != original.GetType() || !objects.Exists(excused.Contains)))
+        {
+            return copy.GetType() != original.GetType() || !bytes.AsSpan().SequenceEqual(SurveyOf(original).Bytes);
+        }
+
+        // This also ends a cycle.
+        excused.Add(copy);
+        var (parts, others) = (copy, original) switch
+        {
+            (IDictionary map, IDictionary other) => ([map.Count, .. map.Values.Cast<object?>()], [other.Count, .. map.Keys.Cast<object>().Select(key => other.Contains(key) ? other[key] : null)]),
+            (IEnumerable items, IEnumerable other) => (items.Cast<object?>().ToList(), other.Cast<object?>().ToList()),
+            _ => (FieldsOf(copy), FieldsOf(original)),
+        };
+        return parts.Count != others.Count || parts.Zip(others).Any(pair => DiffersOutside(pair.First, pair.Second, excused));
+    }
+
+    private static List<object?> FieldsOf(object value) =>
+        [.. StoredMember.Of(value.GetType()).Where(member => !member.IsIgnored).Select(member => member.Field!.GetValue(value))];
+
+    private static (byte[] Bytes, List<object> Objects) SurveyOf(object value)
+    {
+        var shapes = ShapeSet.For(value.GetType(), ServiceFormat.Portable, CodecContext.Current!.Version);
+        return ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value);
+    }
+
+    // What cannot be encoded stores nothing.
+    private static HashSet<object> PartsIn(Func<object> encode)
     {
         var context = CodecContext.Current!;
         var parts = context.Encoded = new(ReferenceEqualityComparer.Instance);
         try
         {
-            if (!isAbsent)
-            {
-                encode();
-            }
-        }
-        catch (Exception e) when (!LocalFaults.Includes(e))
-        {
-            // What cannot be encoded stores nothing.
+            HeldObjects.ValueOf(encode);
+            return parts;
         }
         finally
         {
             context.Encoded = null;
         }
-
-        return parts;
     }
 
     /// <summary>Two accesses are equal if they have the same key in the same store.</summary>
-    private readonly record struct Access(ICopySource Source, ReadOnlyMemory<byte> Key, object? Value, bool IsWrite)
+    private readonly record struct Access(ICopySource Source, ReadOnlyMemory<byte> Key, object? Value, ReadOnlyMemory<byte> Bytes, bool IsWrite)
     {
         public bool Equals(Access other) => Source == other.Source && Key.Span.SequenceEqual(other.Key.Span);
 

@@ -10,8 +10,11 @@ internal sealed class UnsupportedValueException(string message, Exception? cause
     /// <summary>The parts of the message after the member, if a value was refused for what it is.</summary>
     public (string Reason, string Fix)? Fault { get; init; }
 
-    /// <summary>Whether the value needs a later application version than the service has.</summary>
+    /// <summary>Whether it refuses a command that needs a later application version than the service has.</summary>
     public bool IsEarly { get; init; }
+
+    /// <summary>The member that the service's application version cannot store yet, if that is the reason.</summary>
+    public string? LaterMember { get; init; }
 
     /// <inheritdoc cref="Shapes.Cautions.Corrected"/>
     public UnsupportedValueException Corrected() =>

@@ -14,7 +14,7 @@ internal sealed record BuildReport(string Member, int Format, int FirstVersion, 
 
     /// <summary>
     /// The format that all members have, and the first version that a quorum has; 0 if too few have reported. A Byzantine member can
-    /// withhold a switch, but it cannot cause one: it signs only for itself, and every quorum has an honest member.
+    /// withhold a switch, but it cannot cause one that the others have not signed for in this epoch.
     /// </summary>
     public static (int Format, int FirstVersion) Agreed(IReadOnlyList<BuildReport?> reports, Epoch epoch)
     {

@@ -43,6 +43,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private long debt;
     private int slowUndos;
     private bool? lacksMembers;
+    private UnsupportedValueException? lost;
 
     /// <summary>Whether no state since the journal's start has had a snapshot.</summary>
     public bool IsStandingIn { get; private set; }
@@ -99,28 +100,11 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         return answer;
     }
 
-    /// <summary>Takes a snapshot, and returns the refusal of the first member in it that this application version does not store.</summary>
-    public UnsupportedValueException? FindLostMember()
-    {
-        if (CodecContext.Current is not { Rules.IsAtomic: true } context || !LacksMembers)
-        {
-            return null;
-        }
+    /// <summary>The refusal of the first member in the state that this application version does not store; null if there is none.</summary>
+    public UnsupportedValueException? FindLostMember() =>
+        CodecContext.Current!.Rules.IsAtomic && LacksMembers ? TryCheckpoint() : null;
 
-        UnsupportedValueException? first = null;
-        (context.IsCheckpoint, context.Lost) = (true, refusal => first ??= refusal);
-        try
-        {
-            TrySnapshot();
-            checkpoint = null;
-            debt = 0;
-            return first;
-        }
-        finally
-        {
-            (context.IsCheckpoint, context.Lost) = (false, null);
-        }
-    }
+    public void DropCheckpoint() => (checkpoint, debt) = (null, 0);
 
     /// <summary>Checks the state, and undoes all commands since the last check if it fails.</summary>
     /// <returns>Null, or why they were undone.</returns>
@@ -130,7 +114,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         {
             if (!IsCommitted)
             {
-                var verified = FindLostMember() is { } lost ? throw lost : state?.Check();
+                var verified = FindLostMember() is { } refusal ? throw refusal : state?.Check();
                 entries.Add(Checked);
                 committed = entries.Count;
                 Rebase(verified);
@@ -236,19 +220,24 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
     }
 
-    // If there is no snapshot, the last checkpoint stays, and the next attempt comes when the commands since have doubled.
-    private void TryCheckpoint()
+    // If there is no snapshot, the last checkpoint stays, and the next attempt comes when the commands since have doubled. One that
+    // lacks a member is no better: returning to it would hide the loss from Commit, which must fail the command that set the member.
+    private UnsupportedValueException? TryCheckpoint()
     {
         if (checkpoint?.Entries == entries.Count)
         {
-            return;
+            return null;
         }
 
-        var pages = Deferring(CodecContext.Current!, static journal => journal.TrySnapshot());
-        checkpoint = pages is null ? checkpoint : (pages, entries.Count);
-        debt = pages is null
-            ? (long)CheckpointBytesPerCommand * (entries.Count - (checkpoint?.Entries ?? 0))
-            : DeferredPages.EagerBytes(pages);
+        var context = CodecContext.Current!;
+        (lost, context.Lost) = (null, LacksMembers ? refusal => lost ??= refusal : null);
+        var pages = Deferring(context, static journal => journal.TrySnapshot());
+        context.Lost = null;
+        (checkpoint, debt) =
+            pages is null || lost is not null
+                ? (checkpoint, (long)CheckpointBytesPerCommand * (entries.Count - (checkpoint?.Entries ?? 0)))
+                : ((pages, entries.Count), DeferredPages.EagerBytes(pages));
+        return lost;
     }
 
     // The next command gets a new checkpoint, so none is replayed twice, however many fail.
@@ -320,7 +309,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
 
     private void Replay(Action<IReadOnlyList<Page>>? restore = null, Action<int>? atCommit = null)
     {
-        (checkpoint, debt) = (null, 0);
+        DropCheckpoint();
         machine.UseVersion(version = startVersion);
         (restore ?? machine.Restore)(start!);
         ApplyFrom(0, atCommit);

@@ -37,22 +37,18 @@ internal sealed class MachineRunner
         using var scope = Enter();
         UnsupportedValueException? lost = null;
         context.Lost = Rules.IsAtomic ? refusal => lost ??= refusal : null;
+        var seeded = observer.Seeded = [];
         machine = create();
-        context.Lost = null;
+        (context.Lost, observer.Seeded) = (null, null);
         Roots = observer.EndDeclarations(WarnOfLateRoot);
         journal = NewJournal();
-
-        // A replica that replays an old log needs the initial state of the old build, and no command is to blame for the difference.
-        if (journal?.FindLostMember() is { } inState)
-        {
-            lost ??= inState;
-            Restore(machine.Snapshot(), context.Restoring());
-        }
-
-        InitialLoss = lost?.Message;
+        lost = DropLaterMembers() ?? lost;
+        InitialLoss = lost is not null ? $"a value for {lost.LaterMember}"
+            : Rules.IsAtomic && LatestVersion > 1 && DropsEntries([.. seeded.Values]) ? "the entries of a PagedDictionary"
+            : null;
     }
 
-    /// <summary>Describes a member of the initial state that version 1 has not stored; null if there is none.</summary>
+    /// <summary>Describes a part of the initial state that version 1 has not stored; null if there is none.</summary>
     public string? InitialLoss { get; }
 
     /// <summary>The types of the codecs that the state machine had once it was constructed.</summary>
@@ -270,6 +266,38 @@ internal sealed class MachineRunner
         return failures;
     }
 
+    // A value that no snapshot has must not fail the next command. A replica that has restarted lacks it anyway.
+    private UnsupportedValueException? DropLaterMembers()
+    {
+        using var scope = Enter();
+        var lost = journal?.FindLostMember();
+        if (lost is not null)
+        {
+            Restore(machine.Snapshot(), context.Restoring());
+        }
+
+        // The state may yet change without a command, by UseVersion or Restore.
+        journal?.DropCheckpoint();
+        return lost;
+    }
+
+    // Whether a dictionary is outside the snapshot, and Restore empties it, as it does one that a later version adds.
+    private bool DropsEntries(List<Func<IReadOnlyList<Page>>> dictionaries)
+    {
+        if (dictionaries.Count == 0 || HeldObjects.ValueOf(machine.Snapshot) is not IReadOnlyList<Page> pages)
+        {
+            return false;
+        }
+
+        var outside = dictionaries.FindAll(snapshot => snapshot().Except(pages).Any());
+        if (outside.Count > 0)
+        {
+            Restore(pages, context.Restoring());
+        }
+
+        return outside.Exists(snapshot => snapshot().Count == 0);
+    }
+
     private List<PlainData.Objection> ObjectionsBeyond(Exemptions exempt)
     {
         try
@@ -357,14 +385,17 @@ internal sealed class MachineRunner
     private void Migrate(CodecContext target)
     {
         var (pages, old) = (OwnSnapshot(), context);
+
+        // Nobody has asked for the step to format 6, so it trusts Restore no more than it must. The journal now holds no failed command.
+        if ((target.Format, target.Version) == (old.Format, old.Version))
+        {
+            context = target;
+            DropLaterMembers();
+            return;
+        }
+
         try
         {
-            if ((target.Format, target.Version) == (old.Format, old.Version))
-            {
-                Load(new(pages, IsJournal: false), target, isSwitch: true);
-                return;
-            }
-
             Restore(pages, target.MigratingFrom(old));
             Begin(target);
             var raised = OwnSnapshot();

@@ -80,7 +80,7 @@ internal static class ReplicaSetup
         {
             if (setup.Plan.Backup is null && options.StartsInLatestVersion && state.Machine.InitialLoss is { } loss)
             {
-                throw new UnsupportedValueException($"the initial state is stored in version 1, and {loss}. Give the member that value in its initialiser, or in a command");
+                throw new UnsupportedValueException($"a new service passes through application version 1, which would lose {loss} in its initial state: set that by a command, or in the member's initialiser");
             }
 
             state.LoadOrigin();

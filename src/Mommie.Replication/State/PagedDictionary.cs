@@ -80,7 +80,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
                 table.Set(entry);
             }
 
-            Watch?.Wrote(this, entry.Key, value);
+            Watch?.Wrote(this, entry.Key, value, entry.Value);
+            CodecContext.Current?.Observer?.Seeded?.TryAdd(this, table.Snapshot);
         }
     }
 
@@ -112,7 +113,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     public bool Remove(TKey key)
     {
         var encoded = Encode(keys, key);
-        Watch?.Wrote(this, encoded, null);
+        Watch?.Wrote(this, encoded, null, default);
         lock (table.Gate)
         {
             return table.Remove(encoded);
@@ -149,7 +150,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <exception cref="NotSupportedException">The stored keys do not fit <typeparamref name="TKey"/>.</exception>
     public void Restore(IReadOnlyList<Page> pages)
     {
-        CodecContext.Current?.Copies?.Forget(this);
+        CodecContext.Current?.Copies?.Replaced(this);
         lock (table.Gate)
         {
             if (CodecContext.Current is not { IsCheckpoint: true } || !table.TryReturnTo(pages))
@@ -167,27 +168,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    bool ICopySource.HasChanged(ReadOnlyMemory<byte> key, object value)
-    {
-        lock (table.Gate)
-        {
-            try
-            {
-                // Stored bytes may be those of an earlier encoding, and so differ from those of an unchanged copy.
-                return table.Find(key.Span) is { Value: var stored }
-                    && Encode(values, (TValue)value) is var present
-                    && !stored.Span.SequenceEqual(present)
-                    && !Encode(values, Decode(values, stored)).AsSpan().SequenceEqual(present);
-            }
-            catch (Exception e) when (!LocalFaults.Includes(e))
-            {
-                // Unless the stored value cannot be written either, the command has made the copy so.
-                return HeldObjects.ValueOf(() => Encode(values, Decode(values, table.Find(key.Span)!.Value.Value))) is not null;
-            }
-        }
-    }
+    byte[] ICopySource.Encode(object value) => Encode(values, (TValue)value);
 
-    void ICopySource.Visit(object value) => Encode(values, (TValue)value);
+    object ICopySource.Decode(ReadOnlyMemory<byte> bytes) => Decode(values, bytes)!;
 
     // A codec of the application's own keeps its bytes, unless it is built on the JSON codec.
     private static ReadOnlyMemory<byte> Reencode<T>(ICodec<T> codec, ReadOnlyMemory<byte> bytes, CodecContext migration)
@@ -388,7 +371,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         var value = Decode(values, entry.Value);
         if (value is not null)
         {
-            Watch?.Read(this, key, value);
+            Watch?.Read(this, key, value, entry.Value.ToArray());
         }
 
         return value;

@@ -31,6 +31,35 @@ public sealed class AtomicCommandTests
             bank.Accounts["ann"] = account;
             account.Balance = 1;
         },
+        ["change, and store only a part"] = bank => bank.History[0] = [new() { Notes = Changed(bank.Accounts["ann"]).Notes }],
+        ["change one copy, and assign another"] = bank =>
+        {
+            Changed(bank.Accounts["ann"]);
+            bank.Accounts["ann"] = Changed(bank.Accounts["ann"]);
+        },
+        ["transfer to the same account"] = bank =>
+        {
+            var (from, to) = (bank.Accounts["ann"], bank.Accounts["ann"]);
+            (from.Balance, to.Balance) = (from.Balance - 30, to.Balance + 30);
+            (bank.Accounts["ann"], bank.Accounts["ann"]) = (from, to);
+        },
+        ["change a part, and store that"] = bank =>
+        {
+            var notes = bank.Accounts["ann"].Notes;
+            notes.Add("x");
+            bank.Accounts["bob"] = new() { Notes = notes };
+        },
+        ["change twice in turn"] = bank =>
+        {
+            bank.Accounts["ann"] = Changed(bank.Accounts["ann"]);
+            bank.Accounts["ann"] = Changed(bank.Accounts["ann"]);
+        },
+        ["assign, and put the old copy back"] = bank =>
+        {
+            var old = bank.Accounts["ann"];
+            bank.Accounts["ann"] = Changed(bank.Accounts["ann"]);
+            bank.Accounts["ann"] = old;
+        },
         ["read"] = bank => _ = bank.Accounts["ann"].Balance,
         ["change and change back"] = bank => bank.Accounts["ann"].Balance += 0,
         ["assign under another key"] = bank => bank.Accounts["bob"] = Changed(bank.Accounts["ann"]),
@@ -66,16 +95,22 @@ public sealed class AtomicCommandTests
     [InlineData("change after assigning")]
     [InlineData("assign one of two that end alike")]
     [InlineData("assign, then change again")]
+    [InlineData("change, and store only a part")]
+    [InlineData("change one copy, and assign another")]
+    [InlineData("transfer to the same account")]
     public void A_change_to_a_copy_that_is_stored_nowhere_fails_its_command(string command)
     {
         var (replica, older) = (Of(() => new Bank()), Of(() => new Bank(), ServiceFormat.Portable));
         var before = replica.Machine.Snapshot();
-        Assert.StartsWith("Failed: the command was undone: it changed a Account", Send(replica, command));
+        Assert.StartsWith("Failed: the command was undone: it changed ", Send(replica, command));
         Assert.Equal(new PagedValue(before), new(replica.Machine.Snapshot()));
         Assert.StartsWith("Ok", Send(older, command));
     }
 
     [Theory]
+    [InlineData("change a part, and store that", "100:", "0:1")]
+    [InlineData("change twice in turn", "114:", "0:")]
+    [InlineData("assign, and put the old copy back", "100:", "0:")]
     [InlineData("read", "100:", "0:")]
     [InlineData("change and change back", "100:", "0:")]
     [InlineData("assign under another key", "100:", "107:")]
@@ -147,8 +182,8 @@ public sealed class AtomicCommandTests
                 _ => (IStateMachine<string, string>)new OwnProfiles(),
             }
         );
-        var answers = DirectReplica.Execute(replica, "c1", CallOf("ann"), CallOf("bob 555"), CallOf("eve"));
-        Assert.Equal(["Ok: \"1\"", "Ok: \"2\""], [TextOf(answers[0]), TextOf(answers[2])]);
+        var answers = DirectReplica.Execute(replica, "c1", CallOf("ann"), CallOf("bob 555"), CallOf("x"), CallOf("eve"));
+        Assert.Equal(["Ok: \"1\"", "Ok: \"2\""], [TextOf(answers[0]), TextOf(answers[3])]);
         Assert.Contains("Profile.Phone has a value, which application version 1 cannot store", TextOf(answers[1]));
         Enumerable.Range(2, Next - 1).ToList().ForEach(replica.Machine.RaiseVersion);
         Assert.Equal("Ok: \"3\"", Send(replica, "bob 555"));
@@ -160,10 +195,42 @@ public sealed class AtomicCommandTests
         var replica = Of(() => new Echo());
         Assert.StartsWith($"Rejected: the replicas cannot decode the command: it needs application version {Next}", Send(replica, new Profile("ann") { Phone = "555" }));
         Assert.StartsWith("Rejected", Send(replica, new Profile("ann") { Initial = 'x' }));
+        Assert.StartsWith("Rejected", Send(replica, new Profile("ann") { Initial = ' ' }));
         Assert.Equal("Ok: \"ann\"", Send(replica, new Profile("ann")));
         Enumerable.Range(2, Next - 1).ToList().ForEach(replica.Machine.RaiseVersion);
         Assert.Equal("Ok: \"ann555\"", Send(replica, new Profile("ann") { Phone = "555" }));
     }
+
+    [Fact]
+    public void Code_that_never_names_such_a_member_behaves_as_in_the_old_build()
+    {
+        PagedDictionary<int, (Profile, Limit, Rate)> values = null!;
+        var replica = Of(() =>
+            new Scripted(_ =>
+            {
+                values[0] = (new Profile("ann") with { Name = "bob" }, default(Limit) with { Amount = 1 }, Rate.Usual with { Percent = 2 });
+                return values[0].Item1.Name;
+            })
+        );
+        values = new();
+        Assert.Equal("Ok: \"bob\"", Send(replica, ""));
+    }
+
+    [Fact]
+    public void The_raise_to_format_6_does_not_depend_on_Restore()
+    {
+        var replica = Of(() => new Appending(), ServiceFormat.Portable);
+        Send(replica, "a");
+        replica.Machine.RaiseFormat(ServiceFormat.Atomic);
+        Assert.Equal("Ok: \"ab\"", Send(replica, "b"));
+    }
+
+    [Fact]
+    public void The_initial_entries_of_a_later_dictionary_are_noted() =>
+        Assert.Equal(
+            ("the entries of a PagedDictionary", null),
+            (Of(() => new Roles(isLater: true)).Machine.InitialLoss, Of(() => new Roles(isLater: false)).Machine.InitialLoss)
+        );
 
     [Fact]
     public void An_initial_state_with_such_a_member_is_noted_and_fails_no_command()
@@ -261,6 +328,30 @@ public sealed class AtomicCommandTests
 
         [Versioned(AddedIn = Next)]
         public char Initial { get; init; } = Name is [var first, ..] ? first : ' ';
+    }
+
+    private record struct Limit(int Amount)
+    {
+        [Versioned(AddedIn = Next)]
+        public int Days { get; init; } = 30;
+    }
+
+    private sealed record Rate(int Percent, [property: Versioned(AddedIn = Next)] int Years = 0)
+    {
+        public static readonly Rate Usual = new(1, 5);
+    }
+
+    private sealed class Roles(bool isLater) : IStateMachine<string, string>
+    {
+        private readonly PagedDictionary<string, int> roles = new() { ["admin"] = 1 };
+
+        public int LatestVersion => 2;
+
+        public string Apply(string command) => "";
+
+        public IReadOnlyList<Page> Snapshot() => isLater ? [] : roles.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => roles.Restore(pages);
     }
 
     private sealed class Echo() : StateMachine<int, Profile, string>(0)

@@ -35,24 +35,24 @@ internal static class MethodBodies
 
     /// <summary>Those that its own code uses, in order.</summary>
     public static IEnumerable<(MemberInfo Member, bool IsAssigned)> DirectlyUsedBy(MethodBase method) =>
-        from use in Tokens(method)
-        let member = Resolve(method, use.Token)
-        where member is not null
-        select (member, use.Code == OpCodes.Stfld || use.Code == OpCodes.Stsfld);
+        from use in Instructions(method)
+        where use.Member is not null
+        select (use.Member, use.Code == OpCodes.Stfld || use.Code == OpCodes.Stsfld);
 
-    // ECMA-335, III.1.2 and VI.C.2.
-    private static IEnumerable<(OpCode Code, int Token)> Tokens(MethodBase method)
+    /// <summary>Each instruction, with the argument that it loads or the member that it names (ECMA-335, III.1.2 and VI.C.2).</summary>
+    public static IEnumerable<(OpCode Code, int? Argument, MemberInfo? Member)> Instructions(MethodBase method)
     {
         var body = method.GetMethodBody()?.GetILAsByteArray() ?? [];
         for (var at = 0; at < body.Length; )
         {
             var code = Codes[(short)(body[at] == TwoBytePrefix ? (TwoBytePrefix << 8) | body[at + 1] : body[at])];
             at += code.Size;
-            if (code.OperandType is OperandType.InlineField or OperandType.InlineMethod)
-            {
-                yield return (code, BitConverter.ToInt32(body, at));
-            }
-
+            int? argument =
+                code.Value >= OpCodes.Ldarg_0.Value && code.Value <= OpCodes.Ldarg_3.Value ? code.Value - OpCodes.Ldarg_0.Value
+                : code == OpCodes.Ldarg_S || code == OpCodes.Ldarga_S ? body[at]
+                : null;
+            var isMember = code.OperandType is OperandType.InlineField or OperandType.InlineMethod;
+            yield return (code, argument, isMember ? Resolve(method, BitConverter.ToInt32(body, at)) : null);
             at += code.OperandType switch
             {
                 OperandType.InlineNone => 0,

@@ -192,16 +192,16 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
         {
             writer.NeededVersion = Math.Max(writer.NeededVersion, Layout.Later.FindLost(value)?.Versions!.AddedIn ?? 0);
         }
-        else if (CodecContext.Current is { Lost: { } lost } context && Layout.Later.FindLost(value) is { } member)
+        else if (CodecContext.Current is { Lost: { } lost } context && Layout.Later.FindAssigned(value) is { } member)
         {
-            var version = member.Versions!.AddedIn;
+            var (name, version) = ($"{TypeNames.Short(typeof(T))}.{member.SourceName}", member.Versions!.AddedIn);
             lost(
                 new(
-                    $"{TypeNames.Short(typeof(T))}.{member.SourceName} has a value, which application version {context.Version} cannot store: "
+                    $"{name} has a value, which application version {context.Version} cannot store: "
                         + $"set it only from version {version} on, to which `mommie upgrade --to {version}` switches"
                 )
                 {
-                    IsEarly = true,
+                    LaterMember = name,
                 }
             );
         }

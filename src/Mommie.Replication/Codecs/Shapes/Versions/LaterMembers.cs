@@ -1,4 +1,5 @@
-using System.Collections.Concurrent;
+using System.Reflection;
+using System.Reflection.Emit;
 
 namespace Mommie.Replication.Codecs.Shapes;
 
@@ -7,13 +8,13 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// <param name="construct">Makes an instance from default arguments. It may throw.</param>
 internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
 {
-    private readonly StoredMember[] members =
+    private readonly (StoredMember Member, bool IsComputed)[] members =
     [
-        .. StoredMember
-            .Of(typeof(T))
-            .Where(member => member is { Field: not null, IsIgnored: false, Versions.AddedIn: > 1 })
-            .Where(member => shapes.View.Version == VersionView.Any || shapes.View.IsBefore(member.Versions))
-            .OrderByDescending(member => member.Versions!.AddedIn),
+        .. from member in StoredMember.Of(typeof(T))
+        where member is { Field: not null, IsIgnored: false, Versions.AddedIn: > 1 }
+        where shapes.View.Version == VersionView.Any || shapes.View.IsBefore(member.Versions)
+        orderby member.Versions!.AddedIn descending
+        select (member, IsComputed(member)),
     ];
 
     private readonly Lazy<object?> fresh = new(
@@ -21,27 +22,75 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
         LazyThreadSafetyMode.PublicationOnly
     );
 
-    private readonly ConcurrentDictionary<int, ShapeSet> before = new();
-
     public bool IsEmpty => members.Length == 0;
 
-    /// <summary>The newest member whose value would not come back from the version before it; null if there is none.</summary>
-    public StoredMember? FindLost(object instance) => Array.Find(members, member => IsLost(instance, member));
+    private ShapeSet All => field ??= shapes.In(VersionView.Any);
 
-    // The switch gives a stored object its initialiser's value, or that of its conversion. Only another one is lost.
-    private bool IsLost(object instance, StoredMember member)
+    // What `with` and `default` start from, without running an initialiser.
+    private List<object> Templates =>
+        field ??= [.. typeof(T).IsValueType ? [default(T)!] : Array.Empty<object>(), .. All.Statics.ValuesOf(typeof(T)).Select(one => one.Value)];
+
+    /// <summary>In a caller's command, the newest member whose value would not come back from the version before it.</summary>
+    public StoredMember? FindLost(object instance) =>
+        Array.Find(members, one => (one.IsComputed || !Has(fresh.Value, instance, one.Member)) && IsLost(instance, one.Member)).Member;
+
+    /// <summary>At a replica, the newest member whose value would be lost, and which the application must have set.</summary>
+    /// <remarks>
+    /// Code that never names a member has to behave as in the old build, or its replica would diverge. Such code can carry a value
+    /// over with <c>with</c>, from a template or from an object whose initialiser had other inputs, so those values do not count.
+    /// </remarks>
+    public StoredMember? FindAssigned(object instance) =>
+        Array
+            .Find(members, one =>
+                !one.IsComputed
+                && !Has(fresh.Value, instance, one.Member)
+                && !Templates.Exists(template => Has(template, instance, one.Member))
+                && IsLost(instance, one.Member)
+            )
+            .Member;
+
+    // Whether some constructor gives it a value that depends on anything but constants and its own parameter.
+    private static bool IsComputed(StoredMember member) =>
+        member
+            .Field!.DeclaringType!.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            .Where(constructor => constructor.GetParameters() is not [var only] || only.ParameterType != constructor.DeclaringType)
+            .Any(constructor => IsComputed(member, constructor));
+
+    private static bool IsComputed(StoredMember member, ConstructorInfo constructor)
     {
-        var (field, all) = (member.Field!, shapes.In(VersionView.Any));
-        var value = field.GetValue(instance);
-        bool IsAsIn(object? other) => other is not null && MemberConversions.AreAlike(all, value, field.GetValue(other));
-        return !IsAsIn(fresh.Value)
-            && !(member.Versions!.From is not null && MemberConversions.IsConverted(all, instance, member))
-            && !IsAsIn(HeldObjects.ValueOf(() => Copy(instance, member.Versions.AddedIn - 1)));
+        var (parameters, selves, hasInputs) = (constructor.GetParameters(), 0, false);
+        foreach (var (code, argument, used) in MethodBodies.Instructions(constructor))
+        {
+            selves += argument == 0 ? 1 : 0;
+            hasInputs |=
+                selves > 1
+                || code.Name!.StartsWith("ldloc", StringComparison.Ordinal)
+                || (argument > 0 && !StoredMember.AreAlike(parameters[argument.Value - 1].Name ?? "", member.SourceName));
+            var isAssignment = code == OpCodes.Stfld || used?.Name.StartsWith("set_", StringComparison.Ordinal) == true;
+            if (isAssignment && hasInputs && (used?.Name == member.Field!.Name || used?.Name == member.Property?.SetMethod?.Name))
+            {
+                return true;
+            }
+
+            if ((isAssignment && used?.DeclaringType?.IsAssignableFrom(constructor.DeclaringType) == true) || (code == OpCodes.Call && used is ConstructorInfo))
+            {
+                (selves, hasInputs) = (0, false);
+            }
+        }
+
+        return false;
     }
 
-    private object? Copy(object instance, int version)
+    private bool Has(object? other, object instance, StoredMember member) =>
+        other is not null && MemberConversions.AreAlike(All, member.Field!.GetValue(instance), member.Field.GetValue(other));
+
+    // The switch gives a stored object its initialiser's value, or that of its conversion. Only another one is lost.
+    private bool IsLost(object instance, StoredMember member) =>
+        !(member.Versions!.From is not null && MemberConversions.IsConverted(All, instance, member))
+        && !Has(HeldObjects.ValueOf(() => Copy(instance, shapes.In(member.Versions.AddedIn - 1))), instance, member);
+
+    private static object? Copy(object instance, ShapeSet earlier)
     {
-        var earlier = before.GetOrAdd(version, shapes.In);
         var shape = (Shape<T>)earlier.OfInstance(typeof(T));
         return ValueReader.Read(shape, ValueWriter.Survey(earlier, shape, instance).Bytes, new(earlier, Usage.General));
     }
