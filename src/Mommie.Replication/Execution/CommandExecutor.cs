@@ -26,6 +26,7 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     private readonly LogLimiter limiter = new();
     private Func<object>? snapshot;
     private readonly CopyWatch copies = new();
+    private readonly InitialFields initial = new(machine);
     private OutOfMemoryException? outOfMemory;
 
     public int LatestVersion => machine.LatestVersion;
@@ -44,11 +45,20 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     public Answer Query(Call query) => Run(query, isQuery: true);
 
-    public IReadOnlyList<Page> Snapshot() => machine.Snapshot();
+    // The application may return a list that it goes on changing.
+    public IReadOnlyList<Page> Snapshot() => machine.Snapshot() is var pages && pages is DeferredPages ? pages : [.. pages];
 
-    public void Restore(IReadOnlyList<Page> pages) => machine.Restore(pages);
+    public void Restore(IReadOnlyList<Page> pages)
+    {
+        if (IsAtomic)
+        {
+            initial.Reset();
+        }
 
-    public void UseVersion(int version) => machine.UseVersion(version);
+        machine.Restore(pages);
+    }
+
+    public void UseVersion(int version) => initial.Exempt(() => machine.UseVersion(version));
 
     // Exceptions are classified after the stack has unwound, when what the command allocated can be collected.
     private Answer Run(Call call, bool isQuery)

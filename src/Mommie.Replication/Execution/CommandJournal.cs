@@ -272,8 +272,15 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
 
     private IReadOnlyList<Page>? Return()
     {
-        machine.Restore(checkpoint!.Value.Pages);
-        return null;
+        try
+        {
+            machine.Restore(checkpoint!.Value.Pages);
+            return null;
+        }
+        catch (Exception e) when (!MachineFaults.Includes(e))
+        {
+            throw BadRestore($"has thrown {e.GetType().Name}", e);
+        }
     }
 
     // A Restore that only works on a new instance would corrupt all replicas alike, so no digest would show it. The log is intact.
@@ -287,12 +294,16 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
             )
         )
         {
-            throw new InvalidOperationException(
-                $"a failed command cannot be undone, because {machine.Instance.GetType().Name}.Restore has not returned to the state of its snapshot: "
-                    + "let it replace all that Snapshot stores, also on an instance that is not empty. No data is lost, and a build that does so can start"
-            );
+            throw BadRestore("has not returned to the state of its snapshot");
         }
     }
+
+    private InvalidOperationException BadRestore(string fault, Exception? cause = null) =>
+        new(
+            $"a failed command cannot be undone, because {machine.Instance.GetType().Name}.Restore {fault}: let it replace the whole state, "
+                + "also in injected objects that are not empty. No data is lost, and a build that does so can start without skipping a batch",
+            cause
+        );
 
     private IReadOnlyList<Page>? Deferring(CodecContext context, Func<CommandJournal, IReadOnlyList<Page>?> work)
     {

@@ -21,7 +21,8 @@ namespace Mommie.Replication;
 /// <param name="valueCodec">Encodes values; JSON by default.</param>
 public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null, ICodec<TValue>? valueCodec = null)
     : IReadOnlyDictionary<TKey, TValue>,
-        ICopySource
+        ICopySource,
+        IResettable
     where TKey : notnull
 {
     private readonly ICodec<TKey> keys = JsonCodec<TKey>.For(Usage.Key, keyCodec);
@@ -35,6 +36,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     // False after a restore that failed, which may have left keys of an old type.
     private bool hasCurrentKeys = true;
     private bool? hasMutableValues;
+    private bool isInSnapshots;
 
     /// <inheritdoc/>
     public int Count
@@ -56,6 +58,8 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     /// <inheritdoc/>
     public IEnumerable<TValue> Values => Entries().Select(entry => Read(entry, entry.Key));
+
+    bool IResettable.IsEmpty => Count == 0;
 
     // Null outside a command, and if no value can change.
     private CopyWatch? Watch =>
@@ -124,6 +128,12 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <returns>The pages. Those that have not changed are the same objects as in the last snapshot.</returns>
     public IReadOnlyList<Page> Snapshot()
     {
+        isInSnapshots = true;
+        return Capture();
+    }
+
+    private IReadOnlyList<Page> Capture()
+    {
         DictionaryClaim.Note(this);
         CodecContext.Current?.Observer?.NoteSnapshot(this);
         lock (table.Gate)
@@ -167,6 +177,14 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
             .GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    void IResettable.ResetIfDerived()
+    {
+        if (!isInSnapshots && Count > 0)
+        {
+            Restore([]);
+        }
+    }
 
     byte[] ICopySource.Encode(object value) => Encode(values, (TValue)value);
 
@@ -377,5 +395,5 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         return value;
     }
 
-    private IEnumerable<PageEntry> Entries() => Snapshot().SelectMany(page => PageEntry.All(page.Bytes));
+    private IEnumerable<PageEntry> Entries() => Capture().SelectMany(page => PageEntry.All(page.Bytes));
 }

@@ -137,12 +137,13 @@ public sealed class AtomicCommandTests
     [InlineData((int)(Habits.Fields | Habits.Spreads), 1000)]
     public void A_failure_applies_no_command_again_if_snapshots_are_cheap_and_none_a_third_time(int habits, int mostReplays)
     {
-        var machine = new PagedMachine((Habits)habits | Habits.CachesTotal, isNextBuild: false);
+        var applied = 0;
+        var machine = new PagedMachine((Habits)habits | Habits.CachesTotal, isNextBuild: false, () => applied++);
         var replica = Of(() => machine);
         var commands = Enumerable.Range(0, 1100).Select(i => (Step[])[new(Verb.Open, i % 50, 1), new(i % 11 == 10 ? Verb.Reject : Verb.Count, 0, 1)]);
         var answers = DirectReplica.Execute(replica, "c1", [.. commands.Select(CallOf)]);
         Assert.Equal((1100, 1000), (answers.Count, machine.Counter));
-        Assert.InRange(machine.Applied, 1100, 1100 + mostReplays);
+        Assert.InRange(applied, 1100, 1100 + mostReplays);
     }
 
     [Fact]
@@ -161,9 +162,9 @@ public sealed class AtomicCommandTests
     }
 
     [Fact]
-    public void A_Restore_that_does_not_replace_the_state_stops_the_replica()
+    public void A_Restore_that_does_not_replace_an_injected_state_stops_the_replica()
     {
-        var replica = Of(() => new Appending());
+        var replica = Of(() => new Appending(new()));
         Assert.StartsWith("Ok", Send(replica, "a"));
         Assert.Contains("Appending.Restore has not returned", Assert.Throws<InvalidOperationException>(() => Send(replica, "")).Message);
     }
@@ -216,10 +217,40 @@ public sealed class AtomicCommandTests
         Assert.Equal("Ok: \"bob\"", Send(replica, ""));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_lazy_index_follows_the_state_that_an_undo_restores(bool usesLazy)
+    {
+        var replica = Of(() => new Logins(usesLazy));
+        string[] commands = ["ann", "ann", "", "ann", "ann"];
+        Assert.Equal("Ok: \"4 4\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+    }
+
+    [Fact]
+    public void What_Restore_rebuilds_starts_empty_as_at_a_restart()
+    {
+        List<string> heard = [];
+        var replica = Of(() => new Directory(heard));
+        replica.Machine.RaiseVersion(2);
+        string[] commands = ["ann", "bob!", "eve!", "bob"];
+        Assert.Equal("Ok: \"2 2 2 2 in 2\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+        Assert.Equal(commands, heard);
+    }
+
+    [Fact]
+    public void An_undo_keeps_a_list_that_is_its_own_snapshot_and_the_version_of_a_part()
+    {
+        var replica = Of(() => new Composite());
+        replica.Machine.RaiseVersion(2);
+        string[] commands = ["a", "b!", "c"];
+        Assert.Equal("Ok: \"2 in 2\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+    }
+
     [Fact]
     public void The_raise_to_format_6_does_not_depend_on_Restore()
     {
-        var replica = Of(() => new Appending(), ServiceFormat.Portable);
+        var replica = Of(() => new Appending(new()), ServiceFormat.Portable);
         Send(replica, "a");
         replica.Machine.RaiseFormat(ServiceFormat.Atomic);
         Assert.Equal("Ok: \"ab\"", Send(replica, "b"));
@@ -310,15 +341,13 @@ public sealed class AtomicCommandTests
         public void Restore(IReadOnlyList<Page> pages) => Values.Restore(pages);
     }
 
-    private sealed class Appending : IStateMachine<string, string>
+    private sealed class Appending(StringBuilder text) : IStateMachine<string, string>
     {
-        private string text = "";
-
-        public string Apply(string command) => text += command.Length > 0 ? command : throw new CommandRejectedException("empty");
+        public string Apply(string command) => $"{text.Append(command.Length > 0 ? command : throw new CommandRejectedException("empty"))}";
 
         public IReadOnlyList<Page> Snapshot() => [new(Encoding.UTF8.GetBytes($"[{text}]"))];
 
-        public void Restore(IReadOnlyList<Page> pages) => text += Encoding.UTF8.GetString(pages[0].Bytes.Span[1..^1]);
+        public void Restore(IReadOnlyList<Page> pages) => text.Append(Encoding.UTF8.GetString(pages[0].Bytes.Span[1..^1]));
     }
 
     private sealed record Profile(string Name)
@@ -352,6 +381,99 @@ public sealed class AtomicCommandTests
         public IReadOnlyList<Page> Snapshot() => isLater ? [] : roles.Snapshot();
 
         public void Restore(IReadOnlyList<Page> pages) => roles.Restore(pages);
+    }
+
+    private sealed class Logins : StateMachine<List<Account>, string, string>
+    {
+        private readonly bool usesLazy;
+        private readonly Lazy<Account> lazy;
+        private Dictionary<string, Account>? index;
+
+        public Logins(bool usesLazy)
+            : base([new()]) => (this.usesLazy, lazy) = (usesLazy, new(() => State[0]));
+
+        public override string Apply(string command) =>
+            command.Length == 0
+                ? throw new CommandRejectedException("no name")
+                : $"{++(usesLazy ? lazy.Value : (index ??= State.ToDictionary(_ => "ann"))[command]).Balance} {State[0].Balance}";
+    }
+
+    private sealed class Directory(List<string> heard) : IStateMachine<string, string>
+    {
+        private readonly PagedDictionary<int, string> names = new();
+        private readonly PagedDictionary<string, int> pagedIndex = new();
+        private readonly Dictionary<string, int> index = [];
+        private readonly Figures figures = new();
+        private int version = 1;
+
+        public int LatestVersion => 2;
+
+        public string Apply(string command)
+        {
+            heard.Add(command);
+            Index(names.Count, names[names.Count] = command.TrimEnd('!'));
+            return command.EndsWith('!')
+                ? throw new CommandRejectedException("late")
+                : $"{names.Count} {index.Count} {pagedIndex.Count} {figures.Total} in {version}";
+        }
+
+        public IReadOnlyList<Page> Snapshot() => names.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages)
+        {
+            names.Restore(pages);
+            names.ToList().ForEach(one => Index(one.Key, one.Value));
+        }
+
+        public void UseVersion(int version) => this.version = version;
+
+        private void Index(int id, string name)
+        {
+            index.Add(name, pagedIndex[name] = id);
+            figures.Total++;
+        }
+
+        private sealed class Figures
+        {
+            public int Total { get; set; }
+        }
+    }
+
+    private sealed class Composite : IStateMachine<string, string>
+    {
+        private readonly IStateMachine<string, string> part = new Part();
+
+        public int LatestVersion => 2;
+
+        public string Apply(string command) => part.Apply(command);
+
+        public IReadOnlyList<Page> Snapshot() => part.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => part.Restore(pages);
+
+        public void UseVersion(int version) => part.UseVersion(version);
+
+        private sealed class Part : IStateMachine<string, string>
+        {
+            private readonly List<Page> lines = [];
+            private int version = 1;
+
+            public string Apply(string command)
+            {
+                lines.Add(new(Encoding.UTF8.GetBytes(command)));
+                return command.EndsWith('!') ? throw new CommandRejectedException("late") : $"{lines.Count} in {version}";
+            }
+
+            public IReadOnlyList<Page> Snapshot() => lines;
+
+            public void Restore(IReadOnlyList<Page> pages)
+            {
+                lines.Clear();
+                lines.AddRange(pages);
+            }
+
+            void IStateMachine<string, string>.UseVersion(int version) => this.version = version;
+        }
     }
 
     private sealed class Echo() : StateMachine<int, Profile, string>(0)

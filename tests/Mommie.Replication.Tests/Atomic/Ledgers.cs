@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Mommie.Replication.Codecs;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Tests.Atomic;
@@ -186,10 +187,13 @@ internal enum Habits
     RestoresIntoNew = 8,
     CachesTotal = 16,
     ClearsByReplacing = 32,
-    All = 63,
+
+    /// <summary>Its <c>Restore</c> adds to the total, which is right only on a new instance. Format 5 would not survive that.</summary>
+    Accumulates = 64,
+    All = 127,
 }
 
-internal sealed class PagedMachine(Habits habits, bool isNextBuild) : IStateMachine<Step[], string>, ILedger
+internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? applied = null) : IStateMachine<Step[], string>, ILedger
 {
     private const int CounterKey = -1;
 
@@ -203,8 +207,6 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild) : IStateMach
     private int version = 1;
 
     public int LatestVersion => isNextBuild ? 2 : 1;
-
-    public int Applied { get; private set; }
 
     public int Counter
     {
@@ -221,7 +223,8 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild) : IStateMach
 
     public string Apply(Step[] command)
     {
-        (cached, Applied) = (null, Applied + 1);
+        cached = null;
+        applied?.Invoke();
         return Ledgers.Run(this, command, version, isNextBuild);
     }
 
@@ -269,7 +272,7 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild) : IStateMach
         var parts = Pages.Split(cached = pages);
         accounts = Has(Habits.RestoresIntoNew) ? new() : accounts;
         accounts.Restore(parts[0]);
-        total = Has(Habits.CachesTotal) ? accounts.Values.Sum(account => account.Balance) : 0;
+        total = (Has(Habits.Accumulates) && CodecContext.Current!.Settled.Rules.IsAtomic ? total : 0) + (Has(Habits.CachesTotal) ? accounts.Values.Sum(account => account.Balance) : 0);
         if (Has(Habits.Fields))
         {
             fields = Numbers.Decode(parts[1][0].Bytes.Span);

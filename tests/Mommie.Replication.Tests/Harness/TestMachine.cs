@@ -14,7 +14,10 @@ internal class TestMachine : IStateMachine<TestCommand, string>
 
     public virtual int LatestVersion => 1;
 
-    public int Restores { get; private set; }
+    // An array, since the library resets the other fields before a restore.
+    private readonly int[] restores = [0];
+
+    public int Restores => restores[0];
 
     public string Apply(TestCommand command) =>
         command.Verb switch
@@ -45,7 +48,7 @@ internal class TestMachine : IStateMachine<TestCommand, string>
 
     public void Restore(IReadOnlyList<Page> pages)
     {
-        Restores++;
+        restores[0]++;
         values.Restore(pages);
     }
 
