@@ -7,14 +7,10 @@ namespace Mommie.Cli.Tests.Verdicts;
 public sealed class ProgramVerdictTests
 {
     [Theory]
-    [InlineData("caf\u00E9", "cafe\u0301", true)]
-    [InlineData("\u1EC7", "e\u0302\u0323", true)]
-    [InlineData("\uD55C", "\u1112\u1161\u11AB", true)]
-    [InlineData("\u304C", "\u304B\u3099", true)]
-    [InlineData("K", "\u212A", true)]
-    [InlineData("caf\u00E9", "cafe\u0300", false)]
+    [InlineData("ok", "o\u200Bk", true)]
+    [InlineData("a b", "a\u00A0b", true)]
     [InlineData("caf\u00E9", "cafe", false)]
-    public void Canonically_equivalent_strings_get_a_warning(string plain, string other, bool alike)
+    public void Strings_that_differ_invisibly_get_a_warning(string plain, string other, bool alike)
     {
         var warnings = Verify($"PROGRAM P FUNCTION Bool same() = \"{other}\" == \"{plain}\";")
             .Diagnostics.Where(d => d.Code == "MOM1039");

@@ -139,8 +139,8 @@ let private operators =
             "[Authentication]\nC -> R : RSA;"
             "MOM1039",
             "confusable strings",
-            "Two strings look identical but compare unequal, because of an invisible character or a differently \
-             encoded accent. The message gives the code point.",
+            "Two strings look identical but compare unequal, because of an invisible character or another kind of \
+             space. The message gives the code point.",
             "(the difference is invisible)"
         ]
 

@@ -1,4 +1,4 @@
-/// Strings that look the same and are not: an invisible character or another composition of a letter makes two values of what
+/// Strings that look the same and are not: an invisible character or another kind of space makes two values of what
 /// everybody reads as one, and a property holds that nobody meant.
 module Mommie.Core.Syntax.Parsing.LookAlikes
 
@@ -35,7 +35,7 @@ let private seen (text: string) =
 
     out.ToString()
 
-/// Orders look-alikes, the plainest first: without hidden characters, then precomposed.
+/// Orders look-alikes, the plainest first: without hidden characters, then the shortest.
 let private oddness (text: string) : bool * int * bool =
     seen text <> text, text.Length, not (Ascii.IsValid text)
 
@@ -81,11 +81,7 @@ let check (strings: (string * Span) list) : Diagnostic list =
     [
         for text, span in strings do
             // What is plain is told apart by anybody.
-            let key =
-                if Ascii.IsValid text then
-                    text
-                else
-                    Normalization.decompose (seen text)
+            let key = if Ascii.IsValid text then text else seen text
 
             match known.TryGetValue key with
             | false, _ -> known[key] <- struct (text, span)
