@@ -52,22 +52,18 @@ let internal functions (ctx: Context) (p: S.Program) : M.Function list =
         | Some(ExternName _, _) -> true
         | _ -> false
 
-    let table = calls |> List.map (fun (n, c) -> n.Text, c) |> Map.ofList
+    // Every function that calls an EXTERN is listed under the empty name.
+    let callers =
+        System.Linq.Enumerable.ToLookup(
+            [
+                for n, callees in calls do
+                    for callee in callees -> (if isPure callee then "" else callee), n.Text
+            ],
+            fst,
+            snd
+        )
 
-    // Grows until nothing is added: the functions that call an EXTERN, directly or through others.
-    let rec close (known: Set<string>) =
-        let more =
-            table
-            |> Map.filter (fun _ called -> called |> Set.exists (fun f -> isPure f || known.Contains f))
-            |> Map.keys
-            |> Set.ofSeq
-
-        if more.IsSubsetOf known then
-            known
-        else
-            close (Set.union known more)
-
-    ctx.CallPure <- close Set.empty
+    ctx.CallPure <- Reach.from (fun callee -> callers[callee]) ""
 
     ctx.Conditions <-
         NamedConditions.among (List.map snd typed)

@@ -18,6 +18,19 @@ public sealed class ProgramVerdictTests
         Assert.Equal(expected, warnings.Select(d => d.Fixes[0].Text));
     }
 
+    // A search from each FUNCTION would take minutes.
+    [Fact]
+    public void Only_the_members_of_a_cycle_in_a_long_chain_of_calls_are_recursive()
+    {
+        var chain = Enumerable.Range(0, 20_000).Select(i => $"FUNCTION Int g{i + 1}() = g{i}();\n");
+        var watch = System.Diagnostics.Stopwatch.StartNew();
+        var report = Verify(
+            $"PROGRAM P FUNCTION Int g0() = g2() + h(); FUNCTION Int h() = k(); FUNCTION Int k() = k();\n{string.Concat(chain)}"
+        );
+        Assert.Equal(["g0", "k", "g1", "g2"], report.Diagnostics.Select(d => d.Message.Split('\'')[1]));
+        Assert.InRange(watch.Elapsed.TotalSeconds, 0, 60);
+    }
+
     [Theory]
     [InlineData("CRASH AT MOST -1", "")]
     [InlineData("BYZANTINE AT MOST f - 1", "")]

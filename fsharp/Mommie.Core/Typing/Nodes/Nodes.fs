@@ -20,18 +20,18 @@ let circles
     (mend: string)
     (calls: (S.Name * Set<string>) list)
     : Set<string> =
-    let table = calls |> List.map (fun (n, c) -> n.Text, c) |> Map.ofList
-
-    let next name =
-        Map.tryFind name table |> Option.defaultValue Set.empty |> Set.toSeq
-
     let recursive =
-        calls |> List.filter (fun (n, _) -> (Reach.from next n.Text).Contains n.Text)
+        Cycles.members
+            [
+                for n, callees in calls do
+                    for callee in callees -> n.Text, callee
+            ]
 
-    for n, _ in recursive do
-        error ctx code n.Span $"the {what} '{n.Text}' calls itself, directly or through others" mend
+    for n, _ in calls do
+        if recursive.Contains n.Text then
+            error ctx code n.Span $"the {what} '{n.Text}' calls itself, directly or through others" mend
 
-    recursive |> List.map (fun (n, _) -> n.Text) |> Set.ofList
+    recursive
 
 /// The names of FUNCTIONs and EXTERNs that an expression calls.
 let callsOf (e: M.Expr) : Set<string> =
