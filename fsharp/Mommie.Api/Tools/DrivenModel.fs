@@ -23,7 +23,7 @@ type DrivenModel private (program: Program, model: Model, outside: OutsideMoves.
         (source: SourceText, name: string | null, setting: string | null)
         : struct ((DrivenModel | null) * IReadOnlyList<Diagnostic>) =
         let added = defaultArg (Option.ofObj setting) ""
-        let loaded = Load.asReleased (ReplayReports.withSetting source added)
+        let loaded = Load.program (ReplayReports.withSetting source added)
 
         let refuse (message: string) : Result<Model, Mommie.Core.Text.Diagnostic list> =
             Error

@@ -79,7 +79,7 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
             let setting = header |> Option.bind (fst >> _.Setting)
 
             let loaded =
-                Load.asReleased (ReplayReports.withSetting program (defaultArg setting ""))
+                Load.program (ReplayReports.withSetting program (defaultArg setting ""))
 
             match loaded.Written, loaded.Program with
             | Some written, Some typed ->

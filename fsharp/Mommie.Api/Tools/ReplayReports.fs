@@ -194,8 +194,7 @@ module internal ReplayReports =
         (index: LogFiles.Index)
         (options: ReplayOptions)
         : ReplayReport =
-        let loaded =
-            Load.asReleased (withSetting program (defaultArg index.Header.Setting ""))
+        let loaded = Load.program (withSetting program (defaultArg index.Header.Setting ""))
 
         let placed: Problem -> Problem = placedInHeader program header
 

@@ -79,7 +79,7 @@ let private patterns =
             "ambiguous positions in a pattern over several types",
             "The types declare their shared fields in different orders, so a position means a different field in each. \
              Name the fields. Release 0.5.0 used the first type's order, and editing the program would invalidate the \
-             keys and traces of that release. For `generate`, `replay` and plans with companions, this is therefore \
+             keys and traces of that release. For `generate`, traces and plans with companions, this is therefore \
              only a warning.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int m; Int n; }\nRECORD Y { Int n; Int m; }\nNODE Node IN N {\n  TRANSITION T WHEN [N >= 1, ME, _] (X | Y)(1, 2) @@{ PUBLISH [ME, N, N] X(1, 2); @@}\n}"
         ]

@@ -95,6 +95,15 @@ public sealed class CompanionTests : IDisposable
         Assert.Equal(ExitCode.Ok, Keys(positional, Deployment, "--update", "--limit", "IssuerBytes=1G").Code);
     }
 
+    [Fact]
+    public void Ambiguous_positions_are_an_error_for_plain_logs()
+    {
+        var program = Repository.PathOf("tests", "cases", "typing", "error", "AmbiguousPositions.mommie");
+        const string Log = """{"format":"mommie-trace","version":1,"plain":true}""";
+        var outcome = Tool.RunWith(Log, "replay", program, "-");
+        Assert.Contains("error MOM2317", outcome.Output + outcome.Error);
+    }
+
     // Its last step uses a companion whose original has not arrived.
     [Fact]
     public void A_trace_with_companions_replays_with_them()
