@@ -376,7 +376,7 @@ let private replayWith
         try
             answer ()
         with
-        | TooLarge message -> Error [ Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}" ]
+        | TooLarge(message, _) -> Error [ Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}" ]
         | NoValue(span, message, _) -> Error [ Diagnostic.error "MOM4003" span message ]
         | Liveness.Formula.Unsupported(span, message) -> Error [ Diagnostic.error "MOM4005" span message ]
 

@@ -52,7 +52,7 @@ type Exploration
             work ()
         with
         | World.NoValue(span, message, _) -> Error [ Diagnostic.error "MOM4003" span message ]
-        | World.TooLarge message -> Error [ Diagnostic.error "MOM4011" Span.none message ]
+        | World.TooLarge(message, _) -> Error [ Diagnostic.error "MOM4011" Span.none message ]
 
     static let answer
         (work: unit -> Result<string list * StoryStep seq, Mommie.Core.Text.Diagnostic list>)

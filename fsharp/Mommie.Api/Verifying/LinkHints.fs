@@ -62,15 +62,14 @@ let extend (sentence: string option) (d: Diagnostic) : Diagnostic =
     }
 
 /// Adds the proposal to a warning that equal statements count as one. Other diagnostics stay as they are.
-let forRepeats (source: SourceText) (program: Program) (search: Search) (d: Diagnostic) : Diagnostic =
-    let isRepeat (other: Diagnostic) : bool =
-        other.Code = "MOM4028" || other.Code = "MOM4036"
+let forRepeats (source: SourceText) (search: Search) (d: Diagnostic) : Diagnostic =
+    let repeated (warning: Diagnostic) : string option =
+        warning.Subject
+        |> Option.filter (fun _ -> warning.Code = "MOM4028" || warning.Code = "MOM4036")
 
-    let isAbout (record: string) (other: Diagnostic) : bool =
-        isRepeat other && other.Message.Contains $" the same {record} "
-
-    match program.Records |> List.tryFind (fun r -> isAbout r.Name d) with
-    | Some r -> extend (counting source search r.Name (_.Diagnostics >> List.exists (isAbout r.Name))) d
+    match repeated d with
+    | Some record ->
+        extend (counting source search record (_.Diagnostics >> List.exists (repeated >> (=) (Some record)))) d
     | None -> d
 
 /// A statement that a step uses, although the node has yet to use one that the same issuer sent it earlier.

@@ -204,7 +204,7 @@ type Verification
                 [
                     for d in onceEach (checks |> List.collect _.Diagnostics) do
                         match checks |> List.tryFind (_.Diagnostics >> List.contains d) with
-                        | Some check -> LinkHints.forRepeats source program (request, check.Result) d
+                        | Some check -> LinkHints.forRepeats source (request, check.Result) d
                         | None -> d
                     for check in checks do
                         yield! LinkHints.forViolation source searched (request, check.Result)

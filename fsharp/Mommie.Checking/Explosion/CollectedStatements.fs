@@ -32,7 +32,7 @@ let private isBlamed (result: ModelResult) (role: string) (record: string) : boo
 
     result.Explosion |> Option.exists (_.Largest >> List.exists isLarge)
     || result.Diagnostics
-       |> List.exists (fun d -> d.Code = "MOM4011" && d.Message.Contains $"sets of {record} statements")
+       |> List.exists (fun d -> d.Code = "MOM4011" && d.Subject = Some record)
 
 /// The remarks for a search that stopped early.
 let advice (plan: Plan.Plan) (result: ModelResult) : Diagnostic list =

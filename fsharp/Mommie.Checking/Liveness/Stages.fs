@@ -24,7 +24,7 @@ let private on (plan: Plan) (search: Started -> Answer) : Answer =
         | Ok started -> search started
     with
     | Interrupted -> undecided plan "cancelled"
-    | TooLarge message
+    | TooLarge(message, _)
     | NoValue(_, message, _)
     | Unsupported(_, message) -> undecided plan message
 

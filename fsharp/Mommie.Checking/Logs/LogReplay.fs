@@ -308,7 +308,7 @@ let internal guarded (program: Program) (work: unit -> 'a) : Result<'a, Diagnost
         Ok(work ())
     with
     | UnusableException problem -> Error problem
-    | TooLarge message -> Error(Diagnostic.error "MOM4011" program.Heading message)
+    | TooLarge(message, _) -> Error(Diagnostic.error "MOM4011" program.Heading message)
     | NoValue(span, message, _) -> Error(Diagnostic.error "MOM4003" span message)
 
 /// Refuses a node's skipped line that has only variables, and lists a variable in any other as ignored.

@@ -224,6 +224,7 @@ let private warning (world: World) (repeat: Repeat) (isImmediate: bool) (receivi
             $"{name} can publish the same {record} twice, and the two count as one: {receiver.Name} fires only for the first"
         |> Diagnostic.withMend
             $"If both should count, add a field to {record} that tells them apart, such as a counter. To check a second copy, add DUPLICATES AT MOST 1; to a MODEL."
+    |> Diagnostic.about record
     |> Diagnostic.withRelated receiver.Span $"{receiver.Name} would change its node if it fired again"
 
 /// Random walks, and the warnings that they have found. `isWatchedLater` says whether a delayed copy matters too.

@@ -79,8 +79,9 @@ let guarded
     with
     | Interrupted -> refused "cancelled" []
     | Reconstruction.NoRun -> Error(unreplayable model "no run leads to its last state")
-    | TooLarge message ->
+    | TooLarge(message, record) ->
         Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}"
+        |> Option.foldBack Diagnostic.about record
         |> Diagnostic.withMend (shrinking resolved plan)
         |> List.singleton
         |> refused "a type has too many values to enumerate"

@@ -120,9 +120,16 @@ let headline (model: string) (v: Trace.Violated) (run: Trace.Trace) : string =
     else
         $"{what} in MODEL {model} after {count (relevant v run).Steps.Length}"
 
+/// The message of a violated INVARIANT about which nothing more is known.
+let falseClaim (name: string) : string = $"{name} is false"
+
 let private verdict (quote: string) (v: Trace.Violated) (run: Trace.Trace) : string =
+    // A trace file has only the message. The simulator's has the keyword too.
+    let saysNoMore =
+        List.contains v.Message [ ""; falseClaim v.Property; falseClaim $"INVARIANT {v.Property}" ]
+
     match v.Kind, run.Cycle with
-    | "invariant", _ when v.Conjunct = "" && (v.Message = "" || v.Message.EndsWith " is false") -> "it is false"
+    | "invariant", _ when v.Conjunct = "" && saysNoMore -> "it is false"
     | "invariant", _ when v.Conjunct = "" -> v.Message
     | "invariant", _ ->
         match claim v.Conjunct with

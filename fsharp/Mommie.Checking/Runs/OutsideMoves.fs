@@ -106,5 +106,5 @@ let start (program: Program) (model: Model) : Result<Outside, Diagnostic list> =
         RealRuns.start (fun _ -> None) program { model with Check = [] } true
         |> Result.map (fun started -> Outside(started, model))
     with
-    | TooLarge message -> Error [ Diagnostic.error "MOM4011" program.Heading message ]
+    | TooLarge(message, _) -> Error [ Diagnostic.error "MOM4011" program.Heading message ]
     | NoValue(span, message, _) -> Error [ Diagnostic.error "MOM4003" span message ]

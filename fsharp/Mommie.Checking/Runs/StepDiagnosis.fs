@@ -594,5 +594,5 @@ type Explainer(started: Started, machine: Step.Machine) =
                 ask ()
             with
             | NoValue(span, message, _) -> Some(at span message)
-            | TooLarge message -> Some(at t.Span message))
+            | TooLarge(message, _) -> Some(at t.Span message))
         |> Option.defaultWith (fun () -> at t.Span $"{t.Name} is not enabled at {node.Text}")

@@ -340,7 +340,7 @@ let private searchUnwatched
             Diagnostic.error "MOM4003" span $"in SCENARIO {scenario.Title}: {message}"
             |> Mending.withFix kind
         )
-    | TooLarge message -> failed (Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}")
+    | TooLarge(message, _) -> failed (Diagnostic.error "MOM4011" model.Span $"MODEL {model.Name}: {message}")
     | Interrupted ->
         failed (Diagnostic.warning "MOM4029" scenario.DeclaredAt $"SCENARIO {scenario.Title} is undecided: cancelled")
     | error when Search.MemoryLimit.isExhaustion error ->

@@ -33,6 +33,8 @@ type Diagnostic =
         Message: string
         /// the message without the consequence that `withConsequence` has added
         Brief: string option
+        /// the name of the declaration that it is about, for code that acts on the diagnostic
+        Subject: string option
         Mend: string option
         Related: Related list
         Fix: Fix option
@@ -50,6 +52,7 @@ module Diagnostic =
             Span = span
             Message = message
             Brief = None
+            Subject = None
             Mend = None
             Related = []
             Fix = None
@@ -67,6 +70,9 @@ module Diagnostic =
 
     /// The same diagnostic with a sentence that says how to mend it.
     let withMend mend (d: Diagnostic) = { d with Mend = Some mend }
+
+    /// The same diagnostic, about the declaration of this name.
+    let about (subject: string) (d: Diagnostic) : Diagnostic = { d with Subject = Some subject }
 
     /// The same diagnostic, whose message goes on after a colon to say what follows from it.
     let withConsequence (consequence: string) (d: Diagnostic) : Diagnostic =

@@ -220,7 +220,7 @@ let private concludeTemporal (emitted: Emit.ModelEmission) (live: Liveness) (rep
                 |> Result.map (Liveness.Temporal.confirm Result.defaults started)
         with
         | World.NoValue(_, message, _)
-        | World.TooLarge message -> Error message
+        | World.TooLarge(message, _) -> Error message
 
     let missing, all =
         if model.Opening.IsSome && exit = Some 0 then
@@ -308,7 +308,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
         with
         | World.NoValue(span, message, kind) ->
             Error [ Diagnostic.error "MOM4003" span message |> Mending.withFix kind ]
-        | World.TooLarge message -> Error [ noVerdict message ]
+        | World.TooLarge(message, _) -> Error [ noVerdict message ]
 
     let invariantOf (name: string) =
         plan.Invariants
@@ -324,7 +324,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
                 Runs.find s emitted (List.ofSeq report.Trace) |> Result.map (fun f -> s, f)
             with
             | World.NoValue(_, message, _)
-            | World.TooLarge message -> Error message
+            | World.TooLarge(message, _) -> Error message
 
     // TLC prints the state after a step that breaks a claim, unless it failed to evaluate that.
     let brokenStep (claims: Property list) : Violation option =
@@ -353,7 +353,7 @@ let private concludeInvariants (emitted: Emit.ModelEmission) (report: Report) (e
                 Property = name
                 Conjunct = ""
                 Span = p |> Option.map _.Span |> Option.defaultValue model.Span
-                Message = $"{name} is false"
+                Message = Mommie.Checking.Runs.Mending.falseClaim name
                 Cause = None
                 Values = []
                 Trace = Trace.empty

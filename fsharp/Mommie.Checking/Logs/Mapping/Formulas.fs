@@ -383,7 +383,7 @@ type Formula(language: Language, decode: Decode, wanted: Type option, source: S.
                 match indexOf span |> Option.filter (unread given >> Option.isSome) with
                 | Some i -> Error i
                 | None -> untranslatable (if span.File = source.Span.File then span else source.Span) message
-            | World.TooLarge message -> untranslatable source.Span message
+            | World.TooLarge(message, _) -> untranslatable source.Span message
 
         match compiledWith given, Array.tryFindIndex (snd >> Result.isError) given with
         | Ok(_, code), _ -> run code

@@ -36,7 +36,7 @@ let guard (e: Expr) : (Value -> unit) option =
             || value.Number < -maxInteger
             || value.Items.Length > maxRange
         then
-            raise (World.TooLarge "a value is too large for a test")
+            raise (World.TooLarge("a value is too large for a test", None))
 
     match e.Node with
     | Binary(op, _, _) when op.IsRange || e.Type.IsTInt -> Some check

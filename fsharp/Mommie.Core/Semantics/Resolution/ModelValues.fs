@@ -190,4 +190,4 @@ let internal settings (started: Started) : Result<Settings.Settings, Diagnostic 
         | errors -> Error errors
     with
     | NoValue(span, message, _) -> Error [ Diagnostic.error "MOM4003" span message ]
-    | TooLarge message -> Error [ Diagnostic.error "MOM4003" started.World.Model.Span message ]
+    | TooLarge(message, _) -> Error [ Diagnostic.error "MOM4003" started.World.Model.Span message ]

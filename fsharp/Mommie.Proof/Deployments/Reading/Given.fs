@@ -96,7 +96,7 @@ let start (program: Program) (given: Given) : Result<Start.Started, Diagnostic l
     try
         ResolvedModel.planOf ResolvedModel.Check.Runs Set.empty (declarations program) (model given)
         |> Start.start
-    with World.TooLarge message ->
+    with World.TooLarge(message, _) ->
         Error [ Diagnostic.error "MOM4003" Span.none message ]
 
 /// The value of a constant.
@@ -165,7 +165,7 @@ let worth (started: Start.Started) (me: string option) (e: Expr) : D.Worth =
             | _ -> D.Worth.Other
         with
         | World.NoValue(_, message, _) -> D.Worth.Undefined message
-        | World.TooLarge message -> D.Worth.Undefined message
+        | World.TooLarge(message, _) -> D.Worth.Undefined message
 
 /// The number that an expression of constants, role sets and FUNCTIONs is; None where it is another or has no value.
 let number (started: Start.Started) (e: Expr) : int64 option =

@@ -100,7 +100,8 @@ type Machine(started: Started) =
                                     "%s could receive any of 2^%d sets of %s statements in one firing, which is too many to enumerate"
                                     instance.Principal.Text
                                     more.Length
-                                    instance.Plan.Tracked[k]
+                                    instance.Plan.Tracked[k],
+                                Some instance.Plan.Tracked[k]
                             )
                         )
                     | _ -> Universe.subsets "the intake" more more.Length)

@@ -17,7 +17,7 @@ let limit = 4_000_000.0
 let check what size =
     if size > limit then
         let count = if size < 1e300 then sprintf "%.3g" size else "over 1e+300"
-        raise (TooLarge(sprintf "%s has %s values, but the checker enumerates at most %.0f" what count limit))
+        raise (TooLarge(sprintf "%s has %s values, but the checker enumerates at most %.0f" what count limit, None))
 
 /// Every way to choose one value of each, in order.
 let private products (world: World) (what: string) (choices: Value[][]) : Value[][] =

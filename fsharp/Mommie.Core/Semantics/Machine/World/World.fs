@@ -13,8 +13,9 @@ open Mommie.Core.Semantics.Plan
 /// semantics hands it out as a value.
 exception NoValue of span: Span * message: string * kind: ErrorKind
 
-/// A universe that is too large to list: which, and how large. Handed out as a value, like `NoValue`.
-exception TooLarge of message: string
+/// A universe that is too large to list: which, and how large. Handed out as a value, like `NoValue`. `record` is the type
+/// of the statements if the universe is the sets of them that a node could receive.
+exception TooLarge of message: string * record: string option
 
 /// What is listed is not wanted any more: somebody interrupted it. What was evaluated on the way is in no state to be gone on with.
 exception Interrupted
