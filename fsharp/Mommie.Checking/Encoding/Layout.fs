@@ -6,6 +6,7 @@
 module internal Mommie.Checking.Encoding.Layout
 
 open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Mixing
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 
@@ -24,13 +25,6 @@ type Group =
         /// what tells the hash of this group from that of another one with the same value
         Salt: uint64
     }
-
-/// The finaliser of MurmurHash3: every bit of the result depends on every bit of the argument.
-let scramble (x: uint64) =
-    let mutable k = x
-    k <- (k ^^^ (k >>> 33)) * 0xff51afd7ed558ccdUL
-    k <- (k ^^^ (k >>> 33)) * 0xc4ceb9fe1a85ec53UL
-    k ^^^ (k >>> 33)
 
 /// The fingerprint of a state, never 0, by the sum of its groups' shares: a step changes the sum by what it changes.
 let fingerprintOf (sum: uint64) : uint64 = if sum = 0UL then 1UL else sum

@@ -9,6 +9,7 @@ open System
 open System.Collections.Generic
 open System.Threading
 open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Mixing
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing

@@ -3,6 +3,7 @@ module internal Mommie.Checking.Reductions.Renaming
 
 open System.Collections.Generic
 open System.Threading
+open Mommie.Core.Semantics.Mixing
 open Mommie.Core.Semantics.Value
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Memoisation.TrackedView

@@ -5,6 +5,7 @@ open System
 open System.Collections.Generic
 open Mommie.Core.Model
 open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Mixing
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Step

@@ -4,16 +4,12 @@
 /// match that they missed could enable a step that the program cannot take.
 module Mommie.Core.Semantics.Thinning
 
+open Mommie.Core.Semantics.Mixing
+
 /// SplitMix64: the same numbers everywhere.
 [<Sealed; AllowNullLiteral>]
 type Dice(seed: int64, walk: int64) =
     let golden = 0x9e3779b97f4a7c15UL
-
-    // The finaliser of MurmurHash3.
-    let scramble (x: uint64) : uint64 =
-        let a = (x ^^^ (x >>> 33)) * 0xff51afd7ed558ccdUL
-        let b = (a ^^^ (a >>> 33)) * 0xc4ceb9fe1a85ec53UL
-        b ^^^ (b >>> 33)
 
     let mutable state = scramble (scramble (uint64 seed) + golden * uint64 (walk + 1L))
 
