@@ -7,7 +7,7 @@ open Mommie.Checking
 open Mommie.Checking.Runs
 open Mommie.Checking.Logs
 
-/// A file that may be a plain log. Its content is UTF-8, and seekable.
+/// A file that may be a plain log. Its content is seekable, and UTF-8 without a byte order mark.
 type LogStream =
     {
         LogPath: string

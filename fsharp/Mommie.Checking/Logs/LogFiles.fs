@@ -11,7 +11,7 @@ open Mommie.Core.Semantics
 open Mommie.Checking.Logs.PlainValues
 open Mommie.Checking.Logs.OtherLines
 
-/// A log in UTF-8. The stream must be seekable.
+/// A log in UTF-8, without a byte order mark. The stream must be seekable.
 type Source = { Path: string; Content: Stream }
 
 [<Struct; NoComparison>]
@@ -120,13 +120,7 @@ let internal lines (source: Source) : (Line * ReadOnlyMemory<byte> * bool) seq =
         source.Content.Position <- 0L
         let mutable buffer: byte[] = Array.zeroCreate 65_536
         let mutable filled = source.Content.ReadAtLeast(buffer, buffer.Length, false)
-
-        let mutable start =
-            if filled >= 3 && buffer[..2] = [| 0xEFuy; 0xBBuy; 0xBFuy |] then
-                3
-            else
-                0
-
+        let mutable start = 0
         let mutable offset = 0L
         let mutable number = 1
         let mutable isLast = false

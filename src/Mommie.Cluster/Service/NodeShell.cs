@@ -50,7 +50,8 @@ internal sealed class NodeShell : IAsyncDisposable
     internal async Task<bool> RunAsync(Stream input)
     {
         var met = true;
-        var lines = new LineReader(input, LongestLine);
+        using var text = new StreamReader(input, leaveOpen: true);
+        var lines = new LineReader(text, LongestLine);
         while (await lines.ReadAsync(over) is { } line && line.Trim() != "quit")
         {
             if (line.Length > LongestLine)

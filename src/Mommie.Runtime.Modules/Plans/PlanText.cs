@@ -48,7 +48,7 @@ public static class PlanText
                     ? "it contains an unexpected null"
                     : PlanCheck.Problem(plan);
         }
-        catch (Exception e) when (e is JsonException or DecoderFallbackException)
+        catch (JsonException e)
         {
             error = e.Message;
         }
@@ -91,10 +91,18 @@ public static class PlanText
             .SelectMany(line => line.Stages)
             .Any(s => s.Holders.Values.Any(h => h is null));
 
-    internal static ReadOnlySpan<byte> ToUtf8(ReadOnlySpan<byte> text) =>
-        ByteOrderMark.EncodingOf(text) is { } encoding
-            ? Encoding.UTF8.GetBytes(encoding.GetString(text[encoding.Preamble.Length..]))
-            : text;
+    internal static ReadOnlySpan<byte> ToUtf8(ReadOnlySpan<byte> text)
+    {
+        using var reader = new StreamReader(new MemoryStream(text.ToArray()), new UTF8Encoding(true, true));
+        try
+        {
+            return Encoding.UTF8.GetBytes(reader.ReadToEnd());
+        }
+        catch (DecoderFallbackException e)
+        {
+            throw new JsonException("The text is not UTF-8.", e);
+        }
+    }
 
     private static Plan Sorted(Plan plan) =>
         plan with

@@ -72,22 +72,26 @@ internal sealed class Files(Stream standardInput)
     }
 
     /// <summary>
-    /// A log as a seekable stream of UTF-8. A regular file in that encoding is not loaded, so it may have any size, and may be
-    /// compressed.
+    /// A log as a seekable stream of UTF-8 without a byte order mark. A regular file is not loaded, so it may have any size, and may
+    /// be compressed.
     /// </summary>
     internal Stream OpenUtf8(string path, CancellationToken cancel)
     {
-        if (OpenLog(path, cancel) is { } file)
+        if (OpenLog(path, cancel) is not { } file)
+            return new MemoryStream(Encoding.UTF8.GetBytes(Read(path).Text));
+        return Reading(path, () =>
         {
-            Span<byte> start = stackalloc byte[4];
-
-            // In UTF-16 and UTF-32, JSON has a zero byte among its first four, with or without a byte order mark.
-            if (!start[..file.ReadAtLeast(start, start.Length, throwOnEndOfStream: false)].Contains((byte)0))
+            // The bytes of UTF-8 stay as they are, since a killed process may have written half a character.
+            using var reader = new StreamReader(file, new UTF8Encoding(false), leaveOpen: true);
+            reader.Peek();
+            var encoding = reader.CurrentEncoding;
+            file.Position = encoding.Preamble.Length;
+            if (file.Position == 0)
                 return file;
-            file.Dispose();
-        }
-
-        return new MemoryStream(Encoding.UTF8.GetBytes(ReadLog(path).Text));
+            using var text =
+                encoding is UTF8Encoding ? file : Encoding.CreateTranscodingStream(file, encoding, Encoding.UTF8);
+            return TemporaryFile.CopyOf(text, cancel);
+        });
     }
 
     /// <summary>Reads a trace, which may be compressed.</summary>
@@ -107,11 +111,19 @@ internal sealed class Files(Stream standardInput)
     {
         if (path == "-" || !File.Exists(path) || WholeFile.IsStream(path))
             return null;
-        try
+        return Reading(path, () =>
         {
             FileStream Open() => new(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
             using var file = Open();
             return Compression.Expand(path, file, cancel) ?? Open();
+        });
+    }
+
+    private static Stream Reading(string path, Func<Stream> open)
+    {
+        try
+        {
+            return open();
         }
         catch (Exception e) when (IsSystem(e))
         {
@@ -405,18 +417,11 @@ internal sealed class Files(Stream standardInput)
     {
         try
         {
-            return LooksLikeUtf16(bytes)
-                ? throw new InputException(
-                    "MOM8003",
-                    path,
-                    "expected UTF-8 text, found what looks like UTF-16 without its byte order mark",
-                    "Save the file as UTF-8, or as UTF-16 with its mark."
-                )
-                : TextForm.Read(bytes);
+            return TextForm.Read(bytes);
         }
         catch (DecoderFallbackException)
         {
-            var offset = FirstInvalid(bytes);
+            var offset = System.Text.Unicode.Utf8.IndexOfInvalidSubsequence(bytes);
             var line = bytes.AsSpan(0, offset).Count((byte)'\n') + 1;
             throw new InputException(
                 "MOM8003",
@@ -425,31 +430,6 @@ internal sealed class Files(Stream standardInput)
                 "Save the file as UTF-8: it was saved in an older encoding, such as Windows-1252, or it is not a text file."
             );
         }
-    }
-
-    // Nearly every second byte of such a text is 0, and none of a text in UTF-8.
-    private static bool LooksLikeUtf16(byte[] bytes)
-    {
-        var some = bytes.AsSpan(0, Math.Min(bytes.Length, 1000) / 2 * 2);
-        if (some.Length < 4 || some is [0xFF, 0xFE, ..] or [0xFE, 0xFF, ..] or [0, 0, 0xFE, 0xFF, ..])
-            return false;
-        Span<int> zeros = [0, 0];
-        for (var i = 0; i < some.Length; i++)
-            if (some[i] == 0)
-                zeros[i % 2]++;
-        return Math.Max(zeros[0], zeros[1]) > some.Length / 2 * 8 / 10
-            && Math.Min(zeros[0], zeros[1]) < some.Length / 2 / 10;
-    }
-
-    private static int FirstInvalid(ReadOnlySpan<byte> bytes)
-    {
-        var at = 0;
-        while (
-            at < bytes.Length
-            && Rune.DecodeFromUtf8(bytes[at..], out _, out var used) == System.Buffers.OperationStatus.Done
-        )
-            at += used;
-        return Math.Min(at, bytes.Length - 1);
     }
 
     /// <summary>Whether the exception is a failure of the file system.</summary>

@@ -1,5 +1,5 @@
 using System.Text;
-using Mommie.Runtime.Modules.Plans;
+using System.Text.RegularExpressions;
 
 namespace Mommie.Tooling.Input;
 
@@ -7,16 +7,10 @@ namespace Mommie.Tooling.Input;
 /// <param name="Encoding">What its bytes mean.</param>
 /// <param name="HasMark">Whether it begins with a byte order mark.</param>
 /// <param name="LineEnd">How most of its lines end; LF where it has one line.</param>
-/// <param name="OtherLine">The first line that ends in another way, from 1; null where all end in one.</param>
-internal sealed record TextForm(Encoding Encoding, bool HasMark, string LineEnd, int? OtherLine)
+internal sealed partial record TextForm(Encoding Encoding, bool HasMark, string LineEnd)
 {
     /// <summary>UTF-8 without a mark, and lines that end with LF: how everything is written that no user wrote.</summary>
-    internal static readonly TextForm Plain = new(
-        new UTF8Encoding(false, throwOnInvalidBytes: true),
-        false,
-        "\n",
-        null
-    );
+    internal static readonly TextForm Plain = new(new UTF8Encoding(false, throwOnInvalidBytes: true), false, "\n");
 
     /// <summary>What the line ends are called.</summary>
     internal string LineEndName =>
@@ -28,16 +22,16 @@ internal sealed record TextForm(Encoding Encoding, bool HasMark, string LineEnd,
         };
 
     /// <summary>The text of a file's bytes and how they hold it.</summary>
-    /// <exception cref="DecoderFallbackException">The bytes are no text in the file's encoding.</exception>
+    /// <exception cref="DecoderFallbackException">The bytes are neither UTF-8 nor marked as another encoding.</exception>
     internal static (string Text, TextForm Form) Read(byte[] bytes)
     {
-        var marked = ByteOrderMark.EncodingOf(bytes);
-        var encoding = marked ?? Plain.Encoding;
-        var start = marked?.Preamble.Length ?? 0;
-        var text = encoding.GetString(bytes, start, bytes.Length - start);
-        var (lineEnd, other) = LineEndOf(text);
+        using var reader = new StreamReader(new MemoryStream(bytes), new UTF8Encoding(true, true));
+        var text = reader.ReadToEnd();
+        var (encoding, pairs) = (reader.CurrentEncoding, text.AsSpan().Count("\r\n"));
+        var (feeds, returns) = (text.AsSpan().Count('\n') - pairs, text.AsSpan().Count('\r') - pairs);
+        var lineEnd = new[] { ("\n", feeds), ("\r\n", pairs), ("\r", returns) }.MaxBy(end => end.Item2).Item1;
         // A CR alone ends a line as well; everything that reads lines finds an LF in its place.
-        return (text.Contains('\r') ? Unified(text) : text, new TextForm(encoding, marked is not null, lineEnd, other));
+        return (LoneReturn().Replace(text, "\n"), new(encoding, bytes.AsSpan().StartsWith(encoding.Preamble), lineEnd));
     }
 
     /// <summary>The bytes of a text with the lines of this form. The text's own lines may end as they like.</summary>
@@ -48,37 +42,14 @@ internal sealed record TextForm(Encoding Encoding, bool HasMark, string LineEnd,
         return HasMark ? [.. Encoding.Preamble, .. body] : body;
     }
 
-    private static string Unified(string text)
-    {
-        var unified = new StringBuilder(text);
-        for (var at = text.IndexOf('\r'); at >= 0; at = text.IndexOf('\r', at + 1))
-            if (at + 1 == text.Length || text[at + 1] != '\n')
-                unified[at] = '\n';
-        return unified.ToString();
-    }
+    /// <summary>The first line of the text that has CR LF although most lines do not, or the reverse.</summary>
+    internal int? OtherLineEnd(string text) =>
+        Array.FindIndex(text.Split('\n')[..^1], line => line.EndsWith('\r') != (LineEnd == "\r\n"))
+            is >= 0
+                and var index
+            ? index + 1
+            : null;
 
-    // Which end most lines have, and the first line that has another.
-    private static (string LineEnd, int? Other) LineEndOf(string text)
-    {
-        string[] kinds = ["\n", "\r\n", "\r"];
-        var counts = new int[3];
-        var first = new int[3];
-        var line = 1;
-        for (var at = text.AsSpan().IndexOfAny('\r', '\n'); at >= 0; line++)
-        {
-            var kind =
-                text[at] == '\n' ? 0
-                : at + 1 < text.Length && text[at + 1] == '\n' ? 1
-                : 2;
-            if (counts[kind]++ == 0)
-                first[kind] = line;
-            at += kinds[kind].Length;
-            var next = text.AsSpan(at).IndexOfAny('\r', '\n');
-            at = next < 0 ? -1 : at + next;
-        }
-
-        var most = Array.IndexOf(counts, counts.Max());
-        var others = Enumerable.Range(0, 3).Where(k => k != most && counts[k] > 0).Select(k => first[k]).ToList();
-        return (kinds[most], others.Count == 0 ? null : others.Min());
-    }
+    [GeneratedRegex("\r(?!\n)")]
+    private static partial Regex LoneReturn();
 }

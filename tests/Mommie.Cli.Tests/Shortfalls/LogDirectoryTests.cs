@@ -32,6 +32,17 @@ public sealed class LogDirectoryTests : IDisposable
         Assert.Contains($"{older}(1,1,1,1): error MOM4102", Replay().Output);
     }
 
+    [Theory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    [InlineData("utf-32")]
+    public void A_log_may_begin_with_a_byte_order_mark(string encoding)
+    {
+        File.WriteAllText(Write("p1.ndjson", ""), Header + Stand(1) + Stand(2), Encoding.GetEncoding(encoding));
+        Assert.Matches("2 events.*all valid", Replay().Output);
+    }
+
     [Fact]
     public void A_line_that_rotation_has_divided_is_refused()
     {

@@ -58,7 +58,7 @@ internal static class FmtCommand
                 code = ExitCodes.Worst(code, ExitCode.Refuted);
                 diagnostics.Add(NotFormatted(path, found, expected));
             }
-            else if (check && form.OtherLine is { } line)
+            else if (check && form.OtherLineEnd(source.Text) is { } line)
             {
                 code = ExitCodes.Worst(code, ExitCode.Refuted);
                 diagnostics.Add(

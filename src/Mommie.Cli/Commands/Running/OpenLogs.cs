@@ -31,8 +31,7 @@ internal sealed class OpenLogs(Session session) : IDisposable
             throw new InputException(map.Diagnostics);
         try
         {
-            var targets = Logs.Select(_ => Own(File.Create(Path.GetTempFileName(), 1 << 16, FileOptions.DeleteOnClose)))
-                .ToList();
+            var targets = Logs.Select(_ => Own(TemporaryFile.Create())).ToList();
             var found = session.Compute(() =>
                 map.Translate(Logs, targets, (path, line) => options.Progress($"translating {path}", line, 0))
             );

@@ -89,7 +89,7 @@ public sealed class VerifyTests
     [Fact]
     public void Bytes_that_are_no_text_end_with_2()
     {
-        var outcome = Tool.RunBytes([0xFF, 0xFE, 0x00], "verify", "-");
+        var outcome = Tool.RunBytes([0xC3, 0x28, 0x00], "verify", "-");
         Assert.Equal(ExitCode.Input, outcome.Code);
         Assert.StartsWith("-: error MOM8003: ", outcome.Output);
     }
