@@ -188,7 +188,8 @@ let isText (bytes: ReadOnlyMemory<byte>) : bool =
 /// Why a line of text cannot be skipped, if so.
 let textProblem (bytes: ReadOnlyMemory<byte>) : string option =
     if bytes.Span.Contains 0uy then
-        Some "the line has zero bytes, so a part of the log may be lost"
+        Some
+            "the line has zero bytes, so a part of the log may be lost; a compressed log must be named .gz or .zst, and one in UTF-16 needs a byte order mark"
     else
         hiddenEvent (Text.Encoding.UTF8.GetString bytes.Span)
         |> Option.map (fun place ->

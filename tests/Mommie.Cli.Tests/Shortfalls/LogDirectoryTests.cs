@@ -92,28 +92,32 @@ public sealed class LogDirectoryTests : IDisposable
     }
 
     [Fact]
-    public void Another_compression_is_named()
+    public void Another_compression_is_refused()
     {
         Write("p1.ndjson", Header + Stand(1));
-        File.WriteAllBytes(scratch.PathOf("logs", "p1.ndjson.1.zst"), [0x28, 0xB5, 0x2F, 0xFD, 0]);
+        File.WriteAllBytes(scratch.PathOf("logs", "p1.ndjson.1.xz"), [0xFD, .. "7zXZ"u8, 0, 0]);
         var outcome = Replay();
-        Assert.Contains("compressed with zstd", outcome.Output + outcome.Error);
+        Assert.Contains("must be named .gz or .zst", outcome.Output + outcome.Error);
     }
 
-    [Fact]
-    public void An_incomplete_gzip_file_is_refused()
+    [Theory]
+    [InlineData("p1.ndjson.gz")]
+    [InlineData("p1.ndjson.zst")]
+    public void An_incomplete_compressed_file_is_refused(string name)
     {
-        var path = Write("p1.ndjson.gz", Header + string.Concat(Enumerable.Range(1, 50).Select(Stand)));
+        var path = Write(name, Header + string.Concat(Enumerable.Range(1, 50).Select(Stand)));
         File.WriteAllBytes(path, File.ReadAllBytes(path)[..^12]);
         var outcome = Replay();
         Assert.Contains("damaged or incomplete", outcome.Output + outcome.Error);
     }
 
-    [Fact]
-    public void Data_after_a_gzip_member_is_read_or_refused()
+    [Theory]
+    [InlineData("p1.ndjson.gz")]
+    [InlineData("p1.ndjson.zst")]
+    public void Data_after_a_compressed_stream_is_read_or_refused(string name)
     {
-        var second = File.ReadAllBytes(Write("p1.ndjson.gz", Stand(2)));
-        var path = Write("p1.ndjson.gz", Header + Stand(1));
+        var second = File.ReadAllBytes(Write(name, Stand(2)));
+        var path = Write(name, Header + Stand(1));
         File.AppendAllBytes(path, second);
         Assert.Matches("2 events.*all valid", Replay().Output);
 
@@ -128,12 +132,13 @@ public sealed class LogDirectoryTests : IDisposable
     private string Write(string name, string text)
     {
         var path = scratch.Write($"logs/{name}", text);
-        if (name.EndsWith(".gz", StringComparison.OrdinalIgnoreCase))
+        using Stream? compressed = Path.GetExtension(name).ToUpperInvariant() switch
         {
-            using var gzip = new GZipStream(File.Create(path), CompressionLevel.Optimal);
-            gzip.Write(Encoding.UTF8.GetBytes(text));
-        }
-
+            ".GZ" => new GZipStream(File.Create(path), CompressionMode.Compress),
+            ".ZST" => new ZstandardStream(File.Create(path), CompressionMode.Compress),
+            _ => null,
+        };
+        compressed?.Write(Encoding.UTF8.GetBytes(text));
         return path;
     }
 
