@@ -1,8 +1,8 @@
-/// Reads the file of `--map`: the subset of TOML that has tables of strings. A table may be repeated.
+/// Reads the file of `--map`: TOML whose tables have strings. A section is a table, or one of an array of tables.
 module internal Mommie.Checking.Logs.MapFile
 
 open System
-open System.Text
+open Tomlyn.Syntax
 open Mommie.Core.Text
 open Mommie.Checking.Logs.LogFiles
 
@@ -56,204 +56,155 @@ let private sectionNames: string list =
         "unchecked"
     ]
 
-let private quotes: string list = [ "\"\"\""; "'''"; "\""; "'" ]
-
-let private escapes: Map<char, char> =
-    Map [ '"', '"'; '\\', '\\'; 'n', '\n'; 'r', '\r'; 't', '\t' ]
-
+/// Converts the syntax tree of one file, which Tomlyn has validated.
 [<Sealed>]
-type private Scanner(path: string, text: string) =
-    let mutable position: int = 0
-    let mutable line: int = 1
-    let mutable lineStart: int = 0
+type private Reader(path: string, text: string) =
+    let lineStarts: int[] =
+        [|
+            0
+            for i in 0 .. text.Length - 1 do
+                if text[i] = '\n' then
+                    i + 1
+        |]
 
-    let here () : Span =
-        let column = position - lineStart + 1
+    // Tomlyn's own columns count code points, and ours count UTF-16 code units.
+    let placeOf (offset: int) : Span =
+        let line = lineStarts |> Array.findIndexBack (fun start -> start <= max offset 0)
+        let column = max offset 0 - lineStarts[line] + 1
 
         {
             File = path
-            StartLine = line
+            StartLine = line + 1
             StartColumn = column
-            EndLine = line
+            EndLine = line + 1
             EndColumn = column
         }
 
-    let next () : char =
-        if position < text.Length then text[position] else '\n'
+    let spanOf (node: SyntaxNode) : Span =
+        Span.join (placeOf node.Span.Offset) (placeOf (node.Span.Offset + node.Span.Length))
 
-    let advance () : unit =
-        if next () = '\n' then
-            line <- line + 1
-            lineStart <- position + 1
+    /// The parts of a dotted key.
+    let partsOf (key: KeySyntax | null) : (string * Span) list =
+        let whole = nonNull key
 
-        position <- position + 1
+        [
+            for part in whole.Key :: [ for dotted in whole.DotKeys -> dotted.Key ] ->
+                match nonNull part with
+                | :? StringValueSyntax as quoted -> string quoted.Value, spanOf quoted
+                | bare -> string (nonNull (bare :?> BareKeySyntax).Key).Text, spanOf bare
+        ]
 
-    let isAt (word: string) : bool =
-        String.CompareOrdinal(text, min position text.Length, word, 0, word.Length) = 0
+    /// The place of a string's content. TOML drops a line end after three opening quotes.
+    let contentOf (value: StringValueSyntax) : Span =
+        let start, stop = value.Span.Offset, value.Span.Offset + value.Span.Length
 
-    let accept (word: string) : bool =
-        let found = isAt word
-
-        if found then
-            position <- position + word.Length
-
-        found
-
-    let takeWhile (isPart: char -> bool) : string =
-        let start = position
-
-        while next () <> '\n' && isPart (next ()) do
-            advance ()
-
-        text.Substring(min start text.Length, position - start)
-
-    let skipBlanks () : unit = takeWhile Char.IsWhiteSpace |> ignore
-
-    let expected (what: string) : 'a =
-        let span = here ()
-
-        match takeWhile (fun _ -> true) with
-        | "" -> invalid span $"expected {what}, found the end of the line"
-        | rest -> invalid span $"expected {what}, found {PlainValues.abbreviated 40 rest}"
-
-    let escaped () : char =
-        let digits = text.AsSpan(min (position + 1) text.Length)
-        let mutable code = 0us
-
-        if
-            next () = 'u'
-            && digits.Length >= 4
-            && UInt16.TryParse(digits.Slice(0, 4), Globalization.NumberStyles.AllowHexSpecifier, null, &code)
-            && not (Char.IsSurrogate(char code))
-        then
-            position <- position + 5
-            char code
-        else
-            let c =
-                escapes.TryFind(next ())
-                |> Option.defaultWith (fun () -> expected "one of \", \\, n, r, t and uXXXX after the backslash")
-
-            advance ()
-            c
-
-    /// The rest of a string that `quote` has opened.
-    let quoted (quote: string) : string * Span =
-        let start, content = here (), StringBuilder()
-
-        while not (isAt quote) do
-            if position >= text.Length || next () = '\n' && quote.Length = 1 then
-                invalid start $"this string lacks its closing {quote}"
-            elif quote[0] = '"' && accept "\\" then
-                content.Append(escaped ()) |> ignore
+        let quotes =
+            if text.AsSpan(start).StartsWith(String(text[start], 3)) then
+                3
             else
-                content.Append(next ()) |> ignore
-                advance ()
+                1
 
-        let span = Span.join start (here ())
-        accept quote |> ignore
-        content.ToString(), span
+        let skipped = if text[start + quotes] = '\n' then 1 else 0
+        Span.join (placeOf (start + quotes + skipped)) (placeOf (stop - quotes))
 
-    let key (what: string) : string * Span =
-        match List.tryFind accept quotes with
-        | Some quote -> quoted quote
-        | None ->
-            let start = here ()
+    let entryOf (key: (string * Span) list) (value: ValueSyntax | null) : Entry =
+        match key, nonNull value with
+        | [ name, span ], (:? StringValueSyntax as written) ->
+            {
+                Key = name
+                KeySpan = span
+                Text = string written.Value
+                Span = contentOf written
+            }
+        | [ _ ], other -> invalid (spanOf other) "expected a value in quotes, as in term = \"currentTerm\""
+        | _ ->
+            let name = String.Join('.', List.map fst key)
+            invalid (snd key.Head) $"a section has no tables of its own; if this is one key, write \"{name}\" in quotes"
 
-            match takeWhile (fun c -> Char.IsLetterOrDigit c || "_-.:".Contains c) with
-            | "" -> expected what
-            | word -> word, Span.join start (here ())
+    let entriesOf (pairs: KeyValueSyntax seq) : Entry list =
+        [ for pair in pairs -> entryOf (partsOf pair.Key) pair.Value ]
 
-    let expect (word: string) : unit =
-        skipBlanks ()
-
-        if not (accept word) then
-            expected $"'{word}'"
-
-        skipBlanks ()
-
-    let heading (close: string) : Section =
-        skipBlanks ()
-        let name, span = key "the name of a section"
-        expect close
-
+    let section (name: string, heading: Span) (entries: unit -> Entry list) : Section =
         if not (List.contains name sectionNames) then
-            unknownAt span "a map" "section" sectionNames name
+            unknownAt heading "a map" "section" sectionNames name
 
         {
             Name = name
-            Heading = span
-            Entries = []
+            Heading = heading
+            Entries = entries ()
         }
 
-    let entry () : Entry =
-        let name, nameSpan = key "a [section] or a key"
-        expect "="
+    /// The sections of `name = { ... }`, or of an array of such tables.
+    let rec inlined (name: string, at: Span) (value: ValueSyntax | null) : Section list =
+        match nonNull value with
+        | :? InlineTableSyntax as table ->
+            [
+                section (name, at) (fun () -> entriesOf [ for item in table.Items -> nonNull item.KeyValue ])
+            ]
+        | :? ArraySyntax as tables ->
+            [
+                for item in tables.Items do
+                    yield! inlined (name, spanOf item) item.Value
+            ]
+        | _ -> invalid at "this key is in no section; begin one with a line such as [records]"
 
-        let value, span =
-            match List.tryFind accept quotes with
-            | Some quote -> quoted quote
-            | None -> expected "a value in straight quotes, as in term = \"currentTerm\""
+    let headed (table: TableSyntaxBase) : Section =
+        match partsOf table.Name with
+        | [ name ] -> section name (fun () -> entriesOf table.Items)
+        | parts -> invalid (snd parts[1]) "a section has no tables of its own"
 
-        {
-            Key = name
-            KeySpan = nameSpan
-            Text = value
-            Span = span
-        }
+    member _.Place(offset: int) : Span = placeOf offset
 
-    let withEntry (sections: Section list) (added: Entry) : Section list =
-        match sections with
-        | [] -> invalid added.KeySpan "this key is in no section; begin one with a line such as [records]"
-        | section :: _ when (section.TryFind added.Key).IsSome ->
-            invalid added.KeySpan $"[{section.Name}] has the key '{added.Key}' twice"
-        | section :: earlier ->
-            { section with
-                Entries = added :: section.Entries
-            }
-            :: earlier
-
-    member _.Sections() : Section list =
-        if text.Length > longest then
-            invalid (here ()) $"a map may have at most {longest:N0} characters"
-
-        let mutable sections: Section list = []
-
-        while position < text.Length do
-            skipBlanks ()
-
-            if accept "[[" then
-                sections <- heading "]]" :: sections
-            elif accept "[" then
-                sections <- heading "]" :: sections
-            elif next () <> '#' && next () <> '\n' then
-                sections <- withEntry sections (entry ())
-
-            skipBlanks ()
-
-            if next () <> '#' && next () <> '\n' then
-                expected "the end of the line"
-
-            takeWhile (fun _ -> true) |> ignore
-            advance ()
-
-        if sections.IsEmpty then
-            invalid
-                { here () with
-                    StartLine = 1
-                    EndLine = 1
-                }
-                "the map has no section, such as [log] or [records]"
-
+    member _.Sections(document: DocumentSyntax) : Section list =
         [
-            for section in List.rev sections ->
-                { section with
-                    Entries = List.rev section.Entries
-                }
+            // Dotted keys before the first heading, as in log.node = "self", make one section of each name.
+            for _, pairs in document.KeyValues |> Seq.groupBy (fun pair -> fst (partsOf pair.Key).Head) do
+                match partsOf (Seq.head pairs).Key with
+                | [ name ] -> yield! inlined name (Seq.head pairs).Value
+                | dotted ->
+                    section dotted.Head (fun () -> [ for pair in pairs -> entryOf (partsOf pair.Key).Tail pair.Value ])
+
+            yield! Seq.map headed document.Tables
         ]
 
+/// The fix for a syntax error, given the headings of the tables and the error's place.
+let private fixFor (document: DocumentSyntax) (offset: int) : string =
+    match document.Tables |> Seq.tryFind (fun table -> table.Span.Offset = offset) with
+    | Some table ->
+        let name = (string table.Name).Trim()
+        $"To have several such sections, begin each with [[{name}]]. Otherwise put their keys into one."
+    | None ->
+        "Write each key once, and its value in straight quotes, as in term = \"currentTerm\". A key with '.' or ':' needs quotes too."
+
 /// Raises `UnusableException`.
-let parse (path: string) (text: string) : Section list =
-    Scanner(path, text.Replace("\r\n", "\n").Replace('\r', '\n')).Sections()
+let parse (path: string) (written: string) : Section list =
+    let text = written.Replace("\r\n", "\n").Replace('\r', '\n')
+    let reader = Reader(path, text)
+
+    if text.Length > longest then
+        invalid (reader.Place 0) $"a map may have at most {longest:N0} characters"
+
+    let document =
+        try
+            Tomlyn.Parsing.SyntaxParser.Parse(text, path, true)
+        with :? Tomlyn.TomlException ->
+            invalid (reader.Place 0) "the map's values are nested too deeply"
+
+    for problem in document.Diagnostics |> Seq.sortBy _.Span.Offset |> Seq.truncate 1 do
+        // A message about a repeated key quotes the whole first definition.
+        let message = problem.Message.Split(" with `")[0]
+
+        Diagnostic.error
+            "MOM4115"
+            (reader.Place problem.Span.Offset)
+            $"invalid TOML: {PlainValues.abbreviated 200 message}"
+        |> Diagnostic.withMend (fixFor document problem.Span.Offset)
+        |> UnusableException
+        |> raise
+
+    match reader.Sections document with
+    | [] -> invalid (reader.Place 0) "the map has no section, such as [log] or [records]"
+    | sections -> sections
 
 /// All sections of this name as one.
 let joined (name: string) (sections: Section list) : Section =

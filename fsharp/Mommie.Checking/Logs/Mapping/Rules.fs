@@ -324,7 +324,7 @@ type Compiler(language: Language, dialect: Dialect, sections: Section list) =
         | S.Call(name, given) -> name, given
         | S.Identifier name -> { Text = name; Span = e.Span }, []
         | S.IfThenElse _ ->
-            invalid e.Span $"expected one call; repeat [{section.Name}] for each, with the condition in its WHERE"
+            invalid e.Span $"expected one call; write [[{section.Name}]] for each, with the condition in its WHERE"
         | _ -> invalid e.Span "expected a name and its arguments, as in propose(command)"
 
     let arguments (name: S.Name) (parameters: Binder list) (given: S.Expr list) : Subject -> string =

@@ -431,8 +431,9 @@ let entries: CatalogueEntry list =
         entry
             "MOM4115"
             "invalid map"
-            "The file of `--map` has sections of `key = \"expression\"` lines. This one has another form, or names something \
-             that the program lacks."
+            "The file of `--map` is TOML, with sections of `key = \"expression\"` lines. This one has another form, \
+             or names something that the program lacks. To have several rules of one kind, begin each with double \
+             brackets, as in `[[sent]]`."
             "[records]\nvote = Vote(term)"
             "implementations.md, Logs in another form"
         entry

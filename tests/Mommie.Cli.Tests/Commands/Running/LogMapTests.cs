@@ -229,11 +229,14 @@ public sealed class LogMapTests : IDisposable
     }
 
     [Theory]
+    [InlineData("[received]", "[sent]", 32, "begin each with [[sent]]")]
+    [InlineData("\"NIL\"", "7", 18, "expected a value in quotes")]
+    [InlineData("ping =", "ping.v1 =", 18, "write \"ping.v1\" in quotes")]
     [InlineData("[records]", "[record]", 14, "did you mean 'records'?")]
-    [InlineData("\"NIL\"", "NIL", 18, "expected a value in straight quotes")]
-    [InlineData("\"NIL\"", "\"NIL", 18, "lacks its closing")]
+    [InlineData("\"NIL\"", "NIL", 18, "its value in straight quotes")]
+    [InlineData("\"NIL\"", "\"NIL", 18, "Invalid newline in a string")]
     [InlineData("\"NIL\"", "\"1 + 2\"", 18, "expected a RECORD")]
-    [InlineData("ping =", "ship =", 18, "the key 'ship' twice")]
+    [InlineData("ping =", "ship =", 18, "`records.ship` is already defined")]
     [InlineData("Ship(prev", "Shop(prev", 15, "Shop")]
     [InlineData("prev - 1, entries", "prev - 1", 15, "expected 2 arguments")]
     [InlineData("prev - 1,", "TRUE,", 15, "expected Int")]
@@ -242,13 +245,31 @@ public sealed class LogMapTests : IDisposable
     [InlineData("to = \"peer\"", "too = \"peer\"", 29, "[sent] has no key 'too'")]
     [InlineData("WHERE = 'msg == \"step\"'", "", 32, "[received] needs the key 'WHERE'")]
     [InlineData("propose(data)", "propose()", 25, "expected propose(c)")]
-    [InlineData("propose(data)", "IF a THEN propose(a) ELSE propose(b)", 25, "repeat [called]")]
+    [InlineData("propose(data)", "IF a THEN propose(a) ELSE propose(b)", 25, "write [[called]]")]
     [InlineData("length =", "lenght =", 42, "did you mean 'length'?")]
     public void An_error_in_the_map_names_its_line(string right, string wrong, int line, string message)
     {
         var outcome = Replay(Changed(ZapMap, right, wrong), Zap);
         Assert.Equal(ExitCode.Input, outcome.Code);
-        Assert.Matches($@"run.map\({line},.*{Regex.Escape(message)}", outcome.Output);
+        Assert.Matches($@"(?s)run.map\({line},.*{Regex.Escape(message)}", outcome.Output);
+    }
+
+    [Theory]
+    [InlineData("state.length = 'last'")]
+    [InlineData("state = { length = 'last' }")]
+    [InlineData("state = [{ mode = 'phase' }, { length = 'last' }]")]
+    [InlineData("[[state]]\nmode = 'phase'\n[[state]]\nlength = 'last'")]
+    [InlineData("[state]\nlength = \"\"\"\nla\\\n  st\"\"\"")]
+    public void A_map_may_have_any_form_of_TOML(string map) =>
+        Assert.Equal(["""{"length":3}"""], Read(map).State(JsonElement.Parse("""{"last":3}"""), "p1").Objects);
+
+    [Theory]
+    [InlineData("[state]\nlength = '1 + )'", 2, 15)]
+    [InlineData("[state]\nlength = '''\n1 + )'''", 3, 5)]
+    public void An_error_in_an_expression_has_its_column(string map, int line, int column)
+    {
+        var span = Assert.Single(Read(map).Diagnostics).Span;
+        Assert.Equal((line, column), (span.StartLine, span.StartColumn));
     }
 
     [Fact]
