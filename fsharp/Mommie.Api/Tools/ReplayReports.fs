@@ -8,11 +8,13 @@ open Mommie.Checking.Runs
 open Mommie.Checking.Logs
 
 /// A file that may be a plain log. Its content is seekable, and UTF-8 without a byte order mark.
-type LogStream =
-    {
-        LogPath: string
-        Content: System.IO.Stream
-    }
+[<Sealed>]
+type LogStream(path: string, content: System.IO.Stream) =
+    member _.LogPath: string = path
+    member _.Content: System.IO.Stream = content
+
+    /// The number of its log, if the user has listed that log's parts, which must then come in order. Otherwise their names decide.
+    member val Listed: System.Nullable<int> = System.Nullable() with get, set
 
 /// What `replay` does besides validating.
 [<Sealed>]
@@ -100,6 +102,7 @@ module internal ReplayReports =
         {
             Path = log.LogPath
             Content = log.Content
+            Listed = Option.ofNullable log.Listed
         }
 
     let private unusable (problems: Problem list) : ReplayReport =

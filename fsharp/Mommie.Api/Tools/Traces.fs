@@ -78,9 +78,9 @@ type Traces =
     static member IsLogName(path: string, isMapped: bool) : bool =
         Mommie.Checking.Logs.LogParts.isLog isMapped path
 
-    /// The same files, with the rotated parts of each log together, the oldest first.
+    /// The same files, with the rotated parts of each log together, the oldest first. A map must have translated them.
     static member InOrder(logs: IReadOnlyList<LogStream>) : IReadOnlyList<LogStream> =
-        Mommie.Checking.Logs.LogParts.grouped (fun (log: LogStream) -> log.LogPath) (List.ofSeq logs)
+        Mommie.Checking.Logs.LogFiles.inOrder ReplayReports.sourceOf (List.ofSeq logs)
         |> List.concat
         |> Array.ofList
         :> IReadOnlyList<LogStream>

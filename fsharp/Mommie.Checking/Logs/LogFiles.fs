@@ -12,7 +12,13 @@ open Mommie.Checking.Logs.PlainValues
 open Mommie.Checking.Logs.OtherLines
 
 /// A log in UTF-8, without a byte order mark. The stream must be seekable.
-type Source = { Path: string; Content: Stream }
+type Source =
+    {
+        Path: string
+        Content: Stream
+        /// The number of its log, if the user has listed that log's parts. They then come in order.
+        Listed: int option
+    }
 
 [<Struct; NoComparison>]
 type internal Line =
@@ -279,6 +285,8 @@ let private firstLine (source: Source) : Line =
         Number = 1
     }
 
+let private giveOrder: string = "give their order with --parts OLDEST,...,NEWEST"
+
 [<Sealed>]
 type private Indexer(needsHeader: bool) =
     let nodes = Dictionary<string, Line * List<Line>>()
@@ -324,8 +332,7 @@ type private Indexer(needsHeader: bool) =
                 "MOM4105"
                 (spanOf line)
                 $"the logs cannot be merged: both this one and {events[0].Source.Path} have events of {node}"
-            |> Diagnostic.withMend
-                "Give the logs of one run. If a node's log has several parts, name them as logrotate does (a.ndjson.2, a.ndjson.1, a.ndjson), or concatenate them in order."
+            |> Diagnostic.withMend $"Give the logs of one run. If these are parts of one log, {giveOrder}."
             |> UnusableException
             |> raise
         | _ ->
@@ -334,7 +341,8 @@ type private Indexer(needsHeader: bool) =
 
     let lacksHeader (line: Line) : unit =
         Diagnostic.error "MOM4101" (spanOf line) "expected a header with \"format\": \"mommie-trace\" first"
-        |> Diagnostic.withMend "Begin each log with a header, or name the run's MODEL with --model."
+        |> Diagnostic.withMend
+            $"Begin each log with a header, or name the run's MODEL with --model. If this is one of a log's parts, {giveOrder}."
         |> UnusableException
         |> raise
 
@@ -545,24 +553,37 @@ type private Indexer(needsHeader: bool) =
             Warnings = List.ofSeq warnings
         }
 
-/// The events after a gap in a log's parts would be judged without those in it.
-let private refuseGap (log: Source list) : unit =
-    match LogParts.gapIn (List.map _.Path log) with
-    | None -> ()
-    | Some(older, newer) ->
-        let problem =
-            Diagnostic.error "MOM4105" { Span.none with File = newer } $"a part of this log is missing, after {older}"
-            |> Diagnostic.withMend "Give all the parts, or only those before the gap."
+/// Events in the wrong order, or after a gap, would be judged as another run.
+let private refuseFlaw (paths: string list) : unit =
+    let refuse (path: string) (message: string) (fix: string) : unit =
+        Diagnostic.error "MOM4105" { Span.none with File = path } message
+        |> Diagnostic.withMend fix
+        |> UnusableException
+        |> raise
 
-        raise (UnusableException problem)
+    match LogParts.flawIn paths with
+    | None -> ()
+    | Some(LogParts.Flaw.Gap(older, newer)) ->
+        refuse newer $"a part of this log is missing, after {older}" "Give all the parts, or only those before the gap."
+    | Some LogParts.Flaw.UnknownOrder ->
+        refuse
+            paths.Head
+            $"the names do not tell whether this part of a log is older than {paths[1]}"
+            $"List the parts, and {giveOrder}. A higher number is older with logrotate and logback, and newer with log4j."
+
+/// The files by log, each log's parts from the oldest. Raises `UnusableException`.
+let inOrder (sourceOf: 'file -> Source) (files: 'file list) : 'file list list =
+    let listed, named = files |> List.partition (sourceOf >> _.Listed.IsSome)
+    let logs = LogParts.grouped (sourceOf >> _.Path) named
+    List.iter (List.map (sourceOf >> _.Path) >> refuseFlaw) logs
+    logs @ (listed |> List.groupBy (sourceOf >> _.Listed) |> List.map snd)
 
 /// Indexes one log or more, and their rotated parts. `progress` takes a file's path and a line's number.
 let index (needsHeader: bool) (progress: string -> int -> unit) (sources: Source list) : Result<Index, Diagnostic> =
     try
         let indexer = Indexer needsHeader
 
-        for log in LogParts.grouped (fun (source: Source) -> source.Path) sources do
-            refuseGap log
+        for log in inOrder id sources do
             indexer.Add(log, fun line -> progress line.Source.Path line.Number)
 
         Ok(indexer.Index(firstLine sources.Head))

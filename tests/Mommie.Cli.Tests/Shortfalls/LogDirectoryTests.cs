@@ -18,7 +18,9 @@ public sealed class LogDirectoryTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
-    [InlineData("p1.ndjson.2.gz", "p1.ndjson.1")]
+    [InlineData("p1.ndjson.2027-01-04-9.zst", "p1.ndjson.2027-01-04-10")]
+    [InlineData("p1.2027-01-04-23.ndjson", "p1.2027-01-05-08.ndjson")]
+    [InlineData("p1.2027-01-04-23-10.ndjson", "p1.2027-01-04-23-59.ndjson")]
     [InlineData("p1.ndjson-20270101.gz", "p1.ndjson-20270102")]
     [InlineData("p1.ndjson.2027-01-01.GZ", "p1.ndjson.2027-01-02.gz")]
     public void Rotated_parts_are_read_from_the_oldest(string oldest, string older)
@@ -55,14 +57,30 @@ public sealed class LogDirectoryTests : IDisposable
         Assert.Contains("2 events, all valid", Replay().Output);
     }
 
+    [Theory]
+    [InlineData("p1.ndjson.2.gz", "p1.ndjson.1")]
+    [InlineData("p1.ndjson.1", "p1.ndjson.2")]
+    [InlineData("p1.ndjson.12-31-2026", "p1.ndjson.01-01-2027")]
+    [InlineData("p1-20270104_001.ndjson", "p1-20270104_002.ndjson")]
+    public void Parts_whose_names_tell_no_order_must_be_listed(string oldest, string older)
+    {
+        static string Line(int term) => $$"""{"state":{"term":{{term}} },{{Stand(term)[1..]}}""";
+        string[] parts = [Write(oldest, Header + Line(1)), Write(older, Line(2)), Write("p1.ndjson", Line(3))];
+        var refused = Replay();
+        Assert.Equal(ExitCode.Input, refused.Code);
+        Assert.Contains("--parts OLDEST", refused.Output + refused.Error);
+
+        Assert.Contains("3 events, all valid", Replay("--parts", string.Join(',', parts)).Output);
+        Assert.Contains("3 events, all valid", Tool.Run("replay", program, "--parts", string.Join(',', parts)).Output);
+        Assert.Contains("error MOM4102", Replay("--parts", $"{parts[0]},{parts[2]},{parts[1]}").Output);
+        Assert.Equal(ExitCode.Input, Replay("--parts", $"{string.Join(',', parts)},{parts[2]}").Code);
+    }
+
     [Fact]
     public void A_missing_part_is_refused()
     {
-        Write("p1.ndjson.10", Header + Stand(1));
-        Write("p1.ndjson.9", Stand(2));
-        Assert.Contains("2 events, all valid", Replay().Output);
-
-        Write("p1.ndjson", Stand(3));
+        Write("p1.ndjson.2", Header + Stand(1));
+        Write("p1.ndjson", Stand(2));
         var outcome = Replay();
         Assert.Contains("a part of this log is missing", outcome.Output + outcome.Error);
     }

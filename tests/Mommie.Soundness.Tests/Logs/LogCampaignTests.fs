@@ -81,6 +81,7 @@ let private indexOf (lines: string list) : Result<LogFiles.Index, Diagnostic> =
             {
                 Path = "run.ndjson"
                 Content = content
+                Listed = None
             }
         ]
 

@@ -116,6 +116,7 @@ let private allocated (text: string, linesOf: int -> string list) (ending: strin
                 {
                     Path = "run.ndjson"
                     Content = content
+                    Listed = None
                 }
             ]
         |> Result.bind (fun index -> LogReplay.replay typed index options)

@@ -490,8 +490,12 @@ type Translator internal (map: Parsed, language: Language) =
             (damaged (json, outer, prefix)).ReplaceLineEndings " "
         | Content.Broken(json, _, _) -> json.ReplaceLineEndings " "
 
-    /// Translates the parts of one log, in order.
-    let translate (progress: string -> int -> unit) (parts: (Source * Stream) list) : Diagnostic list =
+    /// Translates the parts of one log, in order. `paths` are the files of all logs.
+    let translate
+        (progress: string -> int -> unit)
+        (paths: string list)
+        (parts: (Source * Stream) list)
+        : Diagnostic list =
         let opener = Opener map.Envelope
         let mutable usual: string option = None
         let mutable last: Line option = None
@@ -504,7 +508,7 @@ type Translator internal (map: Parsed, language: Language) =
             let file =
                 match LogParts.stem [] source.Path with
                 | own when dialect.Nodes.ContainsKey own -> own
-                | _ -> LogParts.stem [ for part, _ in parts -> part.Path ] source.Path
+                | _ -> LogParts.stem paths (fst (List.last parts)).Path
 
             for line, bytes, isWhole in lines source do
                 progress source.Path line.Number
@@ -649,8 +653,8 @@ type Translator internal (map: Parsed, language: Language) =
             listed.Clear()
             partial.Clear()
 
-            LogParts.grouped (fun (source: Source, _) -> source.Path) logs
-            |> List.collect (translate progress))
+            inOrder fst logs
+            |> List.collect (translate progress [ for source, _ in logs -> source.Path ]))
 
     /// What the rules have missed in the logs that were last translated.
     member _.GapsInLogs: RunGaps.Gap list =

@@ -363,8 +363,8 @@ let entries: CatalogueEntry list =
         entry
             "MOM4105"
             "traces cannot be merged"
-            "Merged traces must come from different nodes with the same program, MODEL and keys. Replay a whole-run \
-             trace, such as a counterexample, on its own."
+            "Merged traces must come from different nodes with the same program, MODEL and keys. Replay a whole-run trace, such as a counterexample, on its own. A rotated log needs all its parts, and \
+             `--parts` if their names do not tell the order."
             "mommie replay Pbft.mommie monday/r1.jsonl tuesday/r2.jsonl"
             "traces.md, Traces of a cluster"
         entry

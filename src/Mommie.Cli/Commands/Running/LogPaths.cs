@@ -8,6 +8,9 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
 {
     private const int MostNamed = 10;
 
+    /// <summary>The parts whose order the user has given, each with the number of its log.</summary>
+    internal IReadOnlyDictionary<string, int> Listed { get; private init; } = new Dictionary<string, int>();
+
     /// <summary>The skipped entries, for a command without a verdict.</summary>
     internal IEnumerable<Shortfall> LeftOut =>
         Skipped.Count == 0
@@ -45,6 +48,31 @@ internal sealed record LogPaths(IReadOnlyList<string> Logs, IReadOnlyList<string
             .Select(path => Directory.Exists(path) ? In(path, isMapped) : new LogPaths([path], []))
             .ToList();
         return new([.. each.SelectMany(paths => paths.Logs)], [.. each.SelectMany(paths => paths.Skipped)], isMapped);
+    }
+
+    /// <summary>Adds the logs of <c>--parts</c>. A part that an argument or its directory has too is read only once.</summary>
+    internal LogPaths WithParts(IEnumerable<string> lists)
+    {
+        var parts = lists.SelectMany((list, log) => list.Split(',').Select(path => (Path: path, Log: log))).ToList();
+        var fullPaths = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var (path, _) in parts)
+        {
+            if (path.Length == 0 || !fullPaths.Add(Path.GetFullPath(path)))
+                throw new InputException(
+                    "MOM8002",
+                    path,
+                    path.Length == 0 ? "--parts has an empty name" : "--parts lists this file twice",
+                    "List each part once, with a comma between two parts."
+                );
+        }
+
+        bool IsUnlisted(string path) => path.Length == 0 || !fullPaths.Contains(Path.GetFullPath(path));
+        return this with
+        {
+            Logs = [.. Logs.Where(IsUnlisted), .. parts.Select(part => part.Path)],
+            Skipped = [.. Skipped.Where(IsUnlisted)],
+            Listed = parts.ToDictionary(),
+        };
     }
 
     private static LogPaths In(string directory, bool isMapped)

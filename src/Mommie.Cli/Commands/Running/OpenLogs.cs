@@ -11,12 +11,15 @@ internal sealed class OpenLogs(Session session) : IDisposable
     /// <summary>The logs as they are now: after <see cref="Translate"/>, plain ones under the same paths.</summary>
     internal IReadOnlyList<LogStream> Logs { get; private set; } = [];
 
-    internal void Open(IEnumerable<string> paths) =>
+    internal void Open(LogPaths paths) =>
         Logs = [
-            .. paths.Select(path => new LogStream(
+            .. paths.Logs.Select(path => new LogStream(
                 path,
                 Own(session.Files.OpenUtf8(path, session.Terminal.Interrupted))
-            )),
+            )
+            {
+                Listed = paths.Listed.TryGetValue(path, out var log) ? log : null,
+            }),
         ];
 
     /// <summary>Replaces each log by its translation, and returns the warnings and what the rules have missed.</summary>
@@ -37,7 +40,7 @@ internal sealed class OpenLogs(Session session) : IDisposable
             );
             if (found.Any(problem => problem.Severity == Severity.Error))
                 throw new InputException(found);
-            Logs = [.. Logs.Zip(targets, (log, target) => new LogStream(log.LogPath, target))];
+            Logs = [.. Logs.Zip(targets, (log, target) => new LogStream(log.LogPath, target) { Listed = log.Listed })];
             return (found, map.GapsInLogs);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)

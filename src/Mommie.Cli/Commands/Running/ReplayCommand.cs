@@ -17,6 +17,13 @@ internal static class ReplayCommand
     {
         var program = Arguments.Program();
         var file = TraceCommand.TraceFiles();
+        file.Arity = ArgumentArity.ZeroOrMore;
+        var parts = new Option<string[]>("--parts")
+        {
+            Description =
+                "The parts of one rotated log, oldest first, if their names do not tell the order; repeatable",
+            HelpName = "FILE,FILE",
+        };
         var invariants = new Option<bool>("--invariants")
         {
             Description = "Evaluate the program's INVARIANTs (default: for real nodes' runs that record no violation)",
@@ -68,11 +75,14 @@ internal static class ReplayCommand
             model,
             map,
             translated,
+            parts,
         };
         command.Validators.Add(result =>
         {
             bool IsGiven(Option option) => result.GetResult(option) is { Implicit: false };
-            if (IsGiven(translated) && !IsGiven(map))
+            if (result.GetResult(file) is not { Tokens.Count: > 0 } && !IsGiven(parts))
+                result.AddError("FILE is missing");
+            else if (IsGiven(translated) && !IsGiven(map))
                 result.AddError("--translated needs --map");
             else if (IsGiven(translated) && (IsGiven(invariants) || IsGiven(html)))
                 result.AddError("--translated validates nothing, so it takes neither --invariants nor --html");
@@ -86,7 +96,9 @@ internal static class ReplayCommand
                 var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
                 var mapText = parse.GetValue(map) is { } path ? session.Files.Read(path) : null;
                 var (stated, rules) = UncheckedSection.Read(mapText);
-                var paths = LogPaths.Of(parse.GetRequiredValue(file), rules is not null);
+                var paths = LogPaths
+                    .Of(parse.GetValue(file) ?? [], rules is not null)
+                    .WithParts(parse.GetValue(parts) ?? []);
                 var options = new ReplayOptions
                 {
                     Model = parse.GetValue(model),
@@ -169,7 +181,7 @@ internal static class ReplayCommand
     {
         request.Options.Progress = progress.Show;
         request.Options.OnValid = progress.OnValid;
-        logs.Open(request.Paths.Logs);
+        logs.Open(request.Paths);
         return request.Map is null ? ([], []) : logs.Translate(request.Program, request.Map, request.Options);
     }
 

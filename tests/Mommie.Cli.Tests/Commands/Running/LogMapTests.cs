@@ -133,18 +133,29 @@ public sealed class LogMapTests : IDisposable
         Assert.Null(Read("[state]\nlength = 'status.log.last'").State(JsonElement.Parse(state), "p1").Problem);
 
     [Theory]
-    [InlineData("p1.log.2", "p1.log.1")]
     [InlineData("p1.2027-01-04.9.log", "p1.2027-01-04.10.log")]
     [InlineData("p1-2027-01-04-2.log", "p1-2027-01-05-1.log")]
     [InlineData("p1.2027-01-04.log", "p1.2027-01-05.log")]
     [InlineData("p1.log.2027-01-04.9", "p1.log.2027-01-04.10")]
-    [InlineData("p1-9.log", "p1-10.log")]
-    [InlineData("p1.2.log", "p1.1.log")]
     public void Rotated_parts_are_one_log_also_without_their_last_line_ends(string oldest, string older)
     {
         foreach (var (i, name) in new[] { oldest, older, "p1.log" }.Index())
             scratch.Write($"logs/{name}", $$"""{"data":"a","last":{{i + 1}}}""" + "\n{\"msg\":\"rotating\"}");
         Assert.Contains("3 events, all valid", ReplayDirectory().Output);
+    }
+
+    [Theory]
+    [InlineData("p1.log.2", "p1.log.1")]
+    [InlineData("p1.1.log", "p1.2.log")]
+    [InlineData("p1-2.log", "p1-1.log")]
+    [InlineData("old.txt", "p1-12-31-2026-1.log")]
+    public void Listed_parts_are_translated_as_one_log(string oldest, string older)
+    {
+        var parts = new[] { oldest, older, "p1.log" }
+            .Select((name, i) => scratch.Write($"logs/{name}", $$"""{"data":"a","last":{{i + 1}}}"""))
+            .ToList();
+        Assert.Equal(ExitCode.Input, ReplayDirectory().Code);
+        Assert.Contains("3 events, all valid", ReplayDirectory("--parts", string.Join(',', parts)).Output);
     }
 
     [Fact]
@@ -516,8 +527,8 @@ public sealed class LogMapTests : IDisposable
         return text.Replace(old, replacement);
     }
 
-    private Outcome ReplayDirectory() =>
-        Tool.Run(
+    private Outcome ReplayDirectory(params string[] options) =>
+        Tool.Run([
             "replay",
             scratch.Write("Copies.mommie", LoggerForms.Program),
             scratch.PathOf("logs"),
@@ -538,8 +549,9 @@ public sealed class LogMapTests : IDisposable
                 [state]
                 length = "last"
                 """
-            )
-        );
+            ),
+            .. options,
+        ]);
 
     private Outcome Replay(string map, string log, params string[] options) =>
         Tool.Run([
