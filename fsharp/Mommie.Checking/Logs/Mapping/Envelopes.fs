@@ -99,23 +99,50 @@ let private isWordsInBraces (line: string) : bool =
 let private isFullPiece (piece: string) : bool =
     not (piece.EndsWith '\n') && Encoding.UTF8.GetByteCount piece >= 16_000
 
+/// The columns that a Kubernetes node writes before a container's line. P marks a piece that the stream's next line continues.
+let private criColumns: Regex =
+    Regex(@"^[0-9]{4}-\S+ (?<stream>stdout|stderr) (?<tag>[PF]) ")
+
 /// Opens the lines of one log, in order. `path` leads from a line to the application's part of it.
 [<Sealed>]
 type Opener(path: string list) =
     /// by stream: the pieces of a divided line so far
     let pending = Dictionary<string, StringBuilder>()
 
-    let joined (stream: string) (piece: string) (opened: string -> Content) : Content =
+    /// the streams whose divided line has lost a character
+    let damaged = HashSet<string>()
+
+    let mutable isDamaged: bool = false
+
+    /// `continues` says whether a further piece may follow. Unless that `isCertain`, only broken JSON begins a divided line.
+    let joined
+        (stream: string, piece: string)
+        (continues: bool, isCertain: bool)
+        (opened: string -> Content)
+        : Content =
         match pending.TryGetValue stream with
-        | true, start when isFullPiece piece && start.Length < LogFiles.longestLine ->
-            start.Append piece |> ignore
-            Content.Continued
         | true, start ->
-            pending.Remove stream |> ignore
-            opened (start.ToString() + piece)
+            // Lines are cut at a byte, and each half of a character becomes U+FFFD.
+            if piece.StartsWith '\uFFFD' then
+                damaged.Add stream |> ignore
+
+            start.Append piece |> ignore
+
+            if continues && start.Length < LogFiles.longestLine then
+                Content.Continued
+            else
+                pending.Remove stream |> ignore
+                isDamaged <- damaged.Remove stream
+                opened (start.ToString())
         | _ ->
-            match opened piece with
-            | Content.Broken _ when isFullPiece piece ->
+            match
+                (if continues && isCertain then
+                     Content.Continued
+                 else
+                     opened piece)
+            with
+            | Content.Continued
+            | Content.Broken _ when continues ->
                 pending[stream] <- StringBuilder piece
                 Content.Continued
             | content -> content
@@ -139,7 +166,8 @@ type Opener(path: string list) =
                 ofText steps.Tail (e :: outer) prefix (line.TrimEnd('\n', '\r'))
 
             match fieldOf "stream" e with
-            | Some stream when outer.IsEmpty -> joined (stream.GetRawText()) (text inner) opened
+            | Some stream when outer.IsEmpty ->
+                joined (stream.GetRawText(), text inner) (isFullPiece (text inner), false) opened
             | _ -> opened (text inner)
         // The journal writes null for a long message, and an array of bytes for one with control characters. Either may be an event.
         | Some inner ->
@@ -147,7 +175,19 @@ type Opener(path: string list) =
                 $"the envelope '{steps.Head}' is {abbreviated 40 (inner.GetRawText())}, not a string or an object; with journalctl, pass --all and log without colours, or use -o cat"
         | None -> Content.Objects(e :: outer, prefix)
 
-    member _.Open(line: string) : Content = ofText path [] "" line
+    member _.Open(line: string) : Content =
+        isDamaged <- false
+
+        match criColumns.Match line with
+        | columns when columns.Success ->
+            joined
+                (columns.Groups["stream"].Value, line.Substring columns.Length)
+                (columns.Groups["tag"].Value = "P", true)
+                (fun whole -> ofText path [] "" (columns.Value + whole))
+        | _ -> ofText path [] "" line
+
+    /// Whether the last line was joined from pieces, and a cut between them went through a character.
+    member _.IsDamaged: bool = isDamaged
 
     /// Whether a divided line still lacks its end.
     member _.IsInsideLine: bool = pending.Count > 0

@@ -80,6 +80,11 @@ let translates (map: Parsed) : bool =
 
 let private utf8: Text.UTF8Encoding = Text.UTF8Encoding(false)
 
+/// Whether the JSON has U+FFFD, which stands for bytes that were not a character.
+let private hasReplacement (json: string) : bool =
+    json.Contains '\uFFFD'
+    || json.Contains(@"\uFFFD", StringComparison.OrdinalIgnoreCase)
+
 /// Runs `read` on a line, and blames that line for what goes wrong.
 let private atLine (line: Line) (read: unit -> 'a) : 'a =
     try
@@ -520,6 +525,9 @@ type Translator internal (map: Parsed, language: Language) =
                 let plain, node =
                     atLine line (fun () ->
                         match translated file before written content, content with
+                        | plain, _ when opener.IsDamaged && hasReplacement plain ->
+                            malformed
+                                "the line is damaged, since the container runtime has divided it inside a character; log to a file, or escape all but ASCII in the JSON"
                         // Replacing invalid bytes could make different strings equal.
                         | plain, _ when plain.Contains '\uFFFD' && not (Text.Unicode.Utf8.IsValid bytes.Span) ->
                             malformed "a string is not valid Unicode; write the log as UTF-8"

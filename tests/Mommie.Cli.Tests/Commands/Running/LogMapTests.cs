@@ -205,6 +205,29 @@ public sealed class LogMapTests : IDisposable
     }
 
     [Fact]
+    public void Lines_that_Kubernetes_has_divided_are_joined()
+    {
+        const string Log = """
+            2027-01-04T10:00:00.1Z stdout P {"node":"p1","sta
+            2027-01-04T10:00:00.2Z stderr F ready
+            2027-01-04T10:00:00.3Z stdout P te":{"len
+            2027-01-04T10:00:00.4Z stdout F gth":7}}
+            """;
+        Assert.Matches(@"run.log\(4,.*MOM4102.*7", Replay("[log]\nnode = 'node'", Log).Output);
+    }
+
+    [Theory]
+    [InlineData("é", "é", "all valid")]
+    [InlineData("\uFFFD", "\uFFFD", "the line is damaged")]
+    public void A_character_that_Docker_has_divided_is_not_compared(string end, string start, string message)
+    {
+        static string Piece(string log) => JsonSerializer.Serialize(new { log, stream = "stdout" }) + "\n";
+        var first = """{"node":"p1","state":{"length":1},"called":{"name":"propose","arguments":[""";
+        var log = Piece($"{first}\"{new string('a', 16_000)}{end}") + Piece(start + "\"]}}\n");
+        Assert.Contains(message, Replay("[log]\nenvelope = 'log'", log).Output);
+    }
+
+    [Fact]
     public void The_translation_is_a_plain_log()
     {
         var plain = Replay(ZapMap, Zap, "--translated").Output;
