@@ -107,7 +107,7 @@ let internal decoding (line: Line) (read: unit -> 'a) : 'a =
 
 let private parse (line: Line) (bytes: ReadOnlyMemory<byte>) (read: JsonElement -> 'a) : 'a =
     decoding line (fun () ->
-        use document = JsonDocument.Parse(bytes, options)
+        use document = JsonDocument.Parse(SpecialNumbers.inBytes bytes, options)
         read document.RootElement)
 
 /// Reads an indexed line again.
@@ -249,8 +249,17 @@ let private headerFields: string list =
         "answers"
     ]
 
+/// Whether an unknown field of a header could be meant for this one, and is not rather the logger's own.
+let private fitsHeader (meant: string) (p: JsonProperty) : bool =
+    match meant, p.Value.ValueKind with
+    | _ when p.Name = "module" || p.Name.EndsWith("id", StringComparison.OrdinalIgnoreCase) -> false
+    | "answers", kind -> kind = JsonValueKind.Object || kind = JsonValueKind.Array
+    | ("nodes" | "byzantine" | "node"), JsonValueKind.Array -> true
+    | _, kind -> kind = JsonValueKind.String
+
 let internal isStartOfJson (bytes: ReadOnlyMemory<byte>) : bool =
-    let mutable reader = Utf8JsonReader(bytes.Span, false, JsonReaderState())
+    let mutable reader =
+        Utf8JsonReader((SpecialNumbers.inBytes bytes).Span, false, JsonReaderState())
 
     try
         while reader.Read() do
@@ -363,7 +372,7 @@ type private Indexer(needsHeader: bool) =
                 ignored.Add p.Name |> ignore
 
                 resembled headerFields p.Name
-                |> Option.filter (lacks e)
+                |> Option.filter (fun meant -> lacks e meant && fitsHeader meant p)
                 |> Option.iter (misspelling "a header" p.Name)
 
         let given = headerOf e
@@ -472,7 +481,7 @@ type private Indexer(needsHeader: bool) =
                 answering.Add((line, owner))
 
     let isCut (bytes: ReadOnlyMemory<byte>) : bool =
-        TraceFile.endsInsideLine (Text.Encoding.UTF8.GetString bytes.Span)
+        TraceFile.endsInsideLine (SpecialNumbers.inText (Text.Encoding.UTF8.GetString bytes.Span))
 
     /// A node may be killed while it writes.
     let takeJson (line: Line) (bytes: ReadOnlyMemory<byte>) (isWhole: bool) : unit =

@@ -45,6 +45,19 @@ public sealed class LogDirectoryTests : IDisposable
         Assert.Matches("2 events.*all valid", Replay().Output);
     }
 
+    [Theory]
+    [InlineData("\"loss\":NaN,\"range\":[-Infinity, Infinity],\"said\":\"x: NaN\"", "1", "all valid")]
+    [InlineData("\"module\":\"peer\",\"nodeId\":\"a\",\"settings\":3", "1", "all valid")]
+    [InlineData("\"loss\":0", "NaN", "expected a 64-bit integer")]
+    [InlineData("\"byzantin\":[\"p2\"]", "1", "did you mean 'byzantine'?")]
+    public void A_logger_may_add_its_own_fields_to_every_line(string fields, string term, string message)
+    {
+        var lines = (Header + Stand(1).Replace("\"term\":1", $"\"term\":{term}")).TrimEnd().Split('\n');
+        Write("p1.ndjson", string.Concat(lines.Select(line => $"{{{fields},{line[1..]}\n")));
+        Assert.Contains(message, Replay().Output);
+        Assert.Contains(message, Replay("--map", scratch.Write("run.map", "[log]\nnode = 'node'")).Output);
+    }
+
     [Fact]
     public void A_line_that_rotation_has_divided_is_refused()
     {

@@ -11,7 +11,7 @@ open Mommie.Checking.Logs.PlainValues
 let private deepest: int = 200
 
 let parse (json: string) : JsonElement =
-    JsonElement.Parse(json, JsonDocumentOptions(MaxDepth = deepest))
+    JsonElement.Parse(SpecialNumbers.inText json, JsonDocumentOptions(MaxDepth = deepest))
 
 let private tryParse (json: string) : JsonElement option =
     try
@@ -59,7 +59,7 @@ let private objectStart: Regex =
 
 /// The object with which the text begins, and the text after it.
 let private firstObject (json: string) : (JsonElement * string) option =
-    let bytes = Encoding.UTF8.GetBytes json
+    let bytes = Encoding.UTF8.GetBytes(SpecialNumbers.inText json)
 
     let mutable reader =
         Utf8JsonReader(ReadOnlySpan bytes, JsonReaderOptions(MaxDepth = deepest))
