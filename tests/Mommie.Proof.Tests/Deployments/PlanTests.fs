@@ -145,6 +145,16 @@ let plans =
                     Expect.stringContains problems.Head.Message "R=5" "what was asked"
             }
 
+            test "a size that is asked for is not searched for, and is limited only by what a plan can number" {
+                let c = found twoPrimaries [ "Client", 1_200 ]
+                Expect.hasLength (snd c.Members.Head) 1_200 "clients"
+
+                let problems =
+                    Expect.wantError (cluster twoPrimaries [ "Client", 66_000 ]) "too many"
+
+                Expect.stringContains problems.Head.Message "the limit is 65,534" "the limit"
+            }
+
             test "members of a subset are members of its parent" {
                 let text =
                     "PROGRAM S ROLE Node N; ROLE Leader L SUBSET OF N; ASSUME COUNT(N) == 3 && COUNT(L) == 2; RECORD X { Int n; }"

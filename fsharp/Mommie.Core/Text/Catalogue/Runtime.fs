@@ -25,7 +25,7 @@ let entries: CatalogueEntry list =
             "MOM6003"
             "no cluster satisfies the ASSUMEs"
             "Unnamed principals are added until every ASSUME holds, but this bounded search found no suitable role \
-             sizes. Check the constants and --members."
+             sizes. Check the constants and --members. A cluster has at most 65,534 principals."
             "mommie keys PrimaryBackup.mommie --deployment lan.deploy --members R=3 -o keys"
             "commands.md, keys"
         entry

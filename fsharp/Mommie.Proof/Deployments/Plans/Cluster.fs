@@ -24,8 +24,11 @@ type Cluster =
 /// How many combinations of sizes are tried for roles that ASSUMEs relate to each other.
 let mostTried = 20_000
 
-/// The largest number of principals that are added to those named.
+/// The largest number of principals that are added to those named or asked for.
 let mostAdded = 1_000
+
+/// The most principals that a plan can number.
+let mostPrincipals: int = 65_534
 
 let rec internal root (program: Program) role =
     match program.TryFindRole role with
@@ -176,13 +179,16 @@ let private notFound (program: Program) (sizes: Map<string, int>) (roles: string
             + ", or fix [Constants]."
         )
 
-/// Finds who is there. `sizes` are the numbers of members that were asked for, by role type name.
-let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) : Result<Cluster, Diagnostic list> =
+let private search
+    (program: Program)
+    (deployment: Deployment)
+    (sizes: Map<string, int>)
+    : Result<Cluster, Diagnostic list> =
     let names = Names(program, deployment)
     let membersWith = members program deployment names
 
     // Smallest total first.
-    let search (roots: Set<string>, conditions: Expr list) : Result<Map<string, int>, Diagnostic> =
+    let searchGroup (roots: Set<string>, conditions: Expr list) : Result<Map<string, int>, Diagnostic> =
         let roles =
             program.Roles
             |> List.map _.Name
@@ -203,15 +209,30 @@ let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) :
                 | Some wanted -> size = wanted
                 | None -> size >= 1)
 
+        // Only the roles without a given size are searched. The others take what they still lack, subsets first.
+        let sized, free = roles |> List.partition sizes.ContainsKey
+
+        let below (role: string) : string list =
+            roles
+            |> List.filter (fun other -> other <> role && Given.isBelow program other role)
+
+        let completed (chosen: (string * int) list) : Map<string, int> =
+            (Map.ofList chosen, sized |> List.sortBy (below >> List.length))
+            ||> List.fold (fun added role ->
+                added.Add(
+                    role,
+                    max 0 (sizes[role] - named[role] - List.sumBy (fun other -> added[other]) (below role))
+                ))
+
         let unknown: RoleSizes.Unknown =
             {
                 Names = roots
                 Candidates =
                     fun _ _ ->
-                        seq { 0 .. (if roles.IsEmpty then 0 else mostAdded) }
-                        |> Seq.collect (shares roles)
+                        seq { 0 .. (if free.IsEmpty then 0 else mostAdded) }
+                        |> Seq.collect (shares free)
                         |> Seq.truncate (mostTried * 10)
-                        |> Seq.map Map.ofList
+                        |> Seq.map completed
                         |> Seq.filter fits
                         |> Seq.map RoleSizes.adding
                 Most = None
@@ -230,7 +251,7 @@ let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) :
         | Some choice -> Ok choice.Added
         | None -> Error(notFound program sizes roles conditions)
 
-    let found = groups program |> List.map search
+    let found = groups program |> List.map searchGroup
 
     match
         found
@@ -273,6 +294,34 @@ let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) :
                             |> List.map (fun b -> b.Constant, Given.text started (Given.constant started b.Constant))
                     }
             | problems -> Error problems
+
+/// Finds who is there. `sizes` are the numbers of members that were asked for, by role type name.
+let find (program: Program) (deployment: Deployment) (sizes: Map<string, int>) : Result<Cluster, Diagnostic list> =
+    let named =
+        deployment.Atoms
+        |> List.countBy (_.Role >> Option.map (root program))
+        |> Map.ofList
+
+    let asked (top: string) : int =
+        sizes
+        |> Map.fold (fun most role size -> if root program role = top then max most size else most) 0
+
+    let fewest =
+        int64 (defaultArg (named.TryFind None) 0)
+        + (program.Roles
+           |> List.filter _.Parent.IsNone
+           |> List.sumBy (fun role -> int64 (max (asked role.Name) (defaultArg (named.TryFind(Some role.Name)) 0))))
+
+    if fewest > int64 mostPrincipals then
+        Diagnostic.error
+            "MOM6003"
+            program.Heading
+            $"the cluster would have at least {fewest:N0} principals, but the limit is {mostPrincipals:N0}"
+        |> Diagnostic.withMend "Name fewer under [Principals], or give smaller sizes with --members."
+        |> List.singleton
+        |> Error
+    else
+        search program deployment sizes
 
 /// The number that an expression of constants, role sets and FUNCTIONs is when a deployment runs; None where it is another or
 /// has no value.

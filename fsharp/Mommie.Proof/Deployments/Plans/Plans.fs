@@ -435,8 +435,10 @@ let plan
         (cluster.Members |> List.collect snd |> List.distinct) @ cluster.Trusted
 
     // A principal has one role, and is a member of those above it too.
+    let sets = members |> Map.map (fun _ names -> Set.ofList names)
+
     let roleOf name =
-        let all = program.Roles |> List.filter (fun r -> List.contains name members[r.Name])
+        let all = program.Roles |> List.filter (fun r -> sets[r.Name].Contains name)
 
         all
         |> List.tryFind (fun r -> all |> List.forall (fun other -> Given.isBelow program r.Name other.Name))
