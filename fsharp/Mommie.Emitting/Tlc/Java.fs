@@ -43,7 +43,8 @@ let private start
     start.RedirectStandardError <- true
     start.StandardOutputEncoding <- Encoding.UTF8
     start.StandardErrorEncoding <- Encoding.UTF8
-    start.UseShellExecute <- false
+    // macOS has no such mechanism.
+    start.KillOnParentExit <- not (OperatingSystem.IsMacOS())
     // Java reads the names of files, and writes its messages, in the encoding of its surroundings, which may be none.
     start.Environment["LC_ALL"] <- "C.UTF-8"
 

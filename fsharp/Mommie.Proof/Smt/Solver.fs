@@ -276,7 +276,8 @@ type private ProcessSolver(name: string, path: string, version: string, argument
                 RedirectStandardInput = true,
                 RedirectStandardOutput = true,
                 RedirectStandardError = true,
-                UseShellExecute = false
+                // macOS has no such mechanism.
+                KillOnParentExit = not (OperatingSystem.IsMacOS())
             )
 
         for a in arguments limit do
@@ -309,21 +310,17 @@ let private versionOf (path: string) =
                 UseShellExecute = false
             )
 
-        use p = Process.Start info |> nonNull
-        let output = p.StandardOutput.ReadToEndAsync()
+        let answer = Process.RunAndCaptureText(info, TimeSpan.FromSeconds 10.0)
 
-        if p.WaitForExit 10_000 && output.Wait 1000 then
-            let words =
-                output.Result.Split([| ' '; '\n'; '\r'; '\t' |], StringSplitOptions.RemoveEmptyEntries)
-
-            words
+        if answer.ExitStatus.Canceled then
+            Error(path + " did not answer --version")
+        else
+            answer.StandardOutput.Split([| ' '; '\n'; '\r'; '\t' |], StringSplitOptions.RemoveEmptyEntries)
             |> Array.tryFind (fun w -> w.Length > 2 && Char.IsDigit w[0] && w.Contains '.')
             |> Option.defaultValue "unknown version"
             |> Ok
-        else
-            p.Kill true
-            Error(path + " did not answer --version")
     with
+    | :? TimeoutException -> Error(path + " did not answer --version")
     | :? ComponentModel.Win32Exception
     | :? InvalidOperationException
     | :? IO.IOException as e -> Error("the solver " + path + " cannot be started: " + e.Message)
