@@ -51,6 +51,15 @@ let private resolverLock = obj ()
 let mutable private resolver = false
 let mutable private handle = IntPtr.Zero
 let mutable private loadedFrom = ""
+let mutable private refusals: string list = []
+
+/// What the system's loader has said of a library that exists, such as that it needs a newer libstdc++. .NET gives a line for each path.
+let private reasonsIn (message: string) : string list =
+    message.Split('\n', StringSplitOptions.RemoveEmptyEntries ||| StringSplitOptions.TrimEntries)
+    |> List.ofArray
+    |> List.skip 1
+    |> List.filter (fun line ->
+        not (Text.RegularExpressions.Regex.IsMatch(line, "libz3[^/:]*: cannot open shared object")))
 
 // The package's own native first (Windows, macOS), then the names above. MOMMIE_LIBZ3, where it is set, is the only library tried.
 let private load () =
@@ -59,19 +68,20 @@ let private load () =
             let assembly = typeof<NativeContext>.Assembly
 
             let tryName (name: string) =
-                let mutable h = IntPtr.Zero
+                try
+                    handle <-
+                        if IO.Path.IsPathRooted name then
+                            NativeLibrary.Load name
+                        else
+                            NativeLibrary.Load(name, assembly, Nullable())
 
-                let found =
-                    if IO.Path.IsPathRooted name then
-                        NativeLibrary.TryLoad(name, &h)
-                    else
-                        NativeLibrary.TryLoad(name, assembly, Nullable(), &h)
-
-                if found then
-                    handle <- h
                     loadedFrom <- name
-
-                found
+                    true
+                with
+                | :? DllNotFoundException
+                | :? BadImageFormatException as e ->
+                    refusals <- List.distinct (refusals @ reasonsIn e.Message)
+                    false
 
             let names =
                 match Environment.GetEnvironmentVariable "MOMMIE_LIBZ3" with
@@ -155,7 +165,7 @@ let missingMessage =
 
 /// One sentence on how to mend it.
 let missingMend =
-    "Install it (Debian, Ubuntu: apt-get install z3 libz3-4), put z3 on the PATH, or set MOMMIE_LIBZ3 to the path of libz3."
+    "Install it (Debian, Ubuntu: apt-get install z3 libz3-4), or put z3 on the PATH. Elsewhere the library has another name, such as libz3.so.4.13: set MOMMIE_LIBZ3 to its path."
 
 // Compiling this function loads the managed wrapper, so only its caller can catch a failure to do so.
 [<MethodImpl(MethodImplOptions.NoInlining)>]
@@ -164,8 +174,13 @@ let private inProcess () : Result<ISolver, string> =
         if not (load ()) then
             match Environment.GetEnvironmentVariable "MOMMIE_LIBZ3" with
             | null
-            | "" -> Error missingMessage
-            | path -> Error("no Z3 library could be loaded from MOMMIE_LIBZ3, which is set to " + path)
+            | "" when refusals.IsEmpty -> [ missingMessage ]
+            | "" -> "no Z3 library could be loaded" :: refusals
+            | path ->
+                "no Z3 library could be loaded from MOMMIE_LIBZ3, which is set to " + path
+                :: refusals
+            |> String.concat ": "
+            |> Error
         else
             // Told here and not at the first question, where the library cannot be used.
             (new NativeContext(Dictionary<string, string>())).Dispose()

@@ -32,7 +32,7 @@ public sealed class SolverFallbackTests
                 RedirectStandardOutput = true,
             };
             if (!wrapper)
-                start.Environment["MOMMIE_LIBZ3"] = scratch.PathOf("absent");
+                start.Environment["MOMMIE_LIBZ3"] = scratch.Write("libz3.so", "not a library");
             using var process = Process.Start(start)!;
             var output = await process.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
             await process.WaitForExitAsync(TestContext.Current.CancellationToken);
@@ -41,7 +41,10 @@ public sealed class SolverFallbackTests
         }
 
         Assert.Contains("proved", await Run("verify", program, "--deployment", deployment, "--no-advice"));
-        Assert.Contains("fall back to a z3 process", await Run("doctor"));
+        var health = await Run("doctor");
+        Assert.Contains("fall back to a z3 process", health);
+        if (!wrapper && OperatingSystem.IsLinux())
+            Assert.Contains("file too short", health);
     }
 
     private static string WithBrokenWrapper(Scratch scratch)
