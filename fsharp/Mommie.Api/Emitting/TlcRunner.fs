@@ -243,7 +243,11 @@ type TlcRunner =
                     Some
                         {
                             Workers = options.Distributed
-                            Host = if options.Host = "" then "127.0.0.1" else options.Host
+                            Host =
+                                if options.Host = "" then
+                                    Invocation.loopback
+                                else
+                                    options.Host
                             Port =
                                 if options.Port > 0 then options.Port
                                 elif options.Host = "" then free ()
@@ -273,15 +277,18 @@ type TlcRunner =
             Cancel = cancel
         }
 
-    /// Whoever gives a host expects the open ports.
     static let exposure (options: TlcOptions) : Text.Diagnostic list =
         [
-            if options.Distributed >= 0 && options.Host = "" then
+            if
+                options.Distributed >= 0
+                && options.Host <> ""
+                && options.Host <> Invocation.loopback
+            then
                 Diagnostic.warning
                     "MOM5209"
                     Span.none
-                    "distributed TLC listens on all interfaces without authentication, even without --host"
-                |> Diagnostic.withMend "On one machine, use --workers instead, which opens no port."
+                    "with --host, distributed TLC listens on all interfaces without authentication"
+                |> Diagnostic.withMend "Use a trusted network, or leave out --host if all workers are on this machine."
         ]
 
     /// The warnings that a run with these options will have, for showing them before it starts.

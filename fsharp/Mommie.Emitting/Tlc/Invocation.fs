@@ -142,6 +142,25 @@ let alone (options: TlcOptions) (tools: Tools) (states: string) (from: string op
             root
         ]
 
+/// The host of a server that only this machine can reach.
+let loopback: string = "127.0.0.1"
+
+/// The source file, in Java's working directory, that confines a server or a worker to loopback. Java compiles it as it starts.
+let internal launcher: string = "OnLoopback.java"
+
+let private distributed
+    (options: TlcOptions)
+    (tools: Tools)
+    (d: Distribution)
+    (properties: string list)
+    (main: string)
+    (rest: string list)
+    : string list =
+    if d.Host = loopback then
+        java options tools properties launcher (main :: rest)
+    else
+        java options tools properties main rest
+
 /// What server and workers must agree on.
 let private properties (d: Distribution) =
     [
@@ -151,9 +170,10 @@ let private properties (d: Distribution) =
 
 /// The server of a distributed search. It looks once a second whether it has finished.
 let server (options: TlcOptions) (tools: Tools) (d: Distribution) (states: string) (root: string) : string list =
-    java
+    distributed
         options
         tools
+        d
         (properties d @ [ "-Dtlc2.tool.distributed.TLCServer.report=1000" ])
         "tlc2.tool.distributed.TLCServer"
         ([ "-tool"; "-deadlock"; "-checkpoint"; "0"; "-metadir"; states ]
@@ -162,9 +182,10 @@ let server (options: TlcOptions) (tools: Tools) (d: Distribution) (states: strin
 
 /// A worker with one thread on the server's machine.
 let worker (options: TlcOptions) (tools: Tools) (d: Distribution) : string list =
-    java
+    distributed
         options
         tools
+        d
         ([
             "-Djava.rmi.server.hostname=127.0.0.1"
             $"-Dtlc2.tool.distributed.TLCServer.port={d.Port}"

@@ -91,6 +91,14 @@ let distribute
     (lost: string -> unit)
     =
     use temporary = new Temporary()
+
+    if d.Host = loopback then
+        use source =
+            nonNull (Reflection.Assembly.GetExecutingAssembly().GetManifestResourceStream launcher)
+
+        use copy = File.Create(Path.Combine(directory, launcher))
+        source.CopyTo copy
+
     use java = start tools temporary directory server line
     let said = Array.create d.Workers ""
 

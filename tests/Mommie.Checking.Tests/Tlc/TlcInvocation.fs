@@ -370,15 +370,26 @@ let tests =
             test "the distributed mode: two workers, the checker's verdicts and counts" {
                 let tools = distributing ()
 
+                let listening = Collections.Concurrent.ConcurrentBag<IPAddress>()
+
                 let distributed model =
+                    let port = freePort ()
+
+                    let note _ =
+                        for listener in
+                            NetworkInformation.IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners() do
+                            if listener.Port = port then
+                                listening.Add listener.Address
+
                     Tlc.check
                         { quick with
+                            Progress = Some note
                             Distributed =
                                 Some
                                     {
                                         Workers = 2
                                         Host = "127.0.0.1"
-                                        Port = freePort ()
+                                        Port = port
                                     }
                         }
                         tools
@@ -394,6 +405,8 @@ let tests =
                 let r, mine = distributed "bad", own "bad"
                 Expect.equal (Programs.word r) (Programs.word mine) "a violation"
                 Expect.equal r.Violation.Value.Property mine.Violation.Value.Property "of the same invariant"
+                Expect.isNonEmpty listening "the server was seen"
+                Expect.all listening IPAddress.IsLoopback "only this machine reaches it"
             }
 
             test "a simulation finds violations, and never says that a MODEL holds" {

@@ -181,9 +181,9 @@ let entries: CatalogueEntry list =
         entry
             "MOM5209"
             "distributed TLC is open to the network"
-            "TLC's server and workers use Java RMI without authentication, and TLC cannot be confined to one \
-             interface. Whoever reaches their ports can read the specification and falsify the result. Use them \
-             behind a firewall or in a network namespace; on one machine, `--workers` opens no port."
-            "mommie tlc Program.mommie --distributed 2"
+            "TLC's server and workers use Java RMI without authentication, and with `--host` they listen on all \
+             interfaces. Whoever reaches their ports can read the specification and falsify the result, so use them \
+             behind a firewall. Without `--host` they listen only on loopback, and `--workers` opens no port."
+            "mommie tlc Program.mommie --distributed 2 --host big.example"
             "commands.md, tlc"
     ]

@@ -112,10 +112,10 @@ public sealed class TlcTests
     }
 
     [Theory]
-    [InlineData(2, "", "MOM5209")]
-    [InlineData(2, "big.example", "")]
+    [InlineData(2, "", "")]
+    [InlineData(2, "big.example", "MOM5209")]
     [InlineData(-1, "", "")]
-    public void Open_ports_are_announced_unless_a_host_is_given(int workers, string host, string code) =>
+    public void Open_ports_are_announced_if_a_host_is_given(int workers, string host, string code) =>
         Assert.Equal(
             code,
             string.Concat(Api.TlcRunner.Warnings(new() { Distributed = workers, Host = host }).Select(d => d.Code))
