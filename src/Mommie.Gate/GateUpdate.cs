@@ -28,6 +28,7 @@ internal sealed class GateUpdate(
             );
         // What is not understood is not replaced: all manifests are read before anything is written.
         var manifests = programs.ToDictionary(g => g.Key, g => Old(Path.Combine(g.Key, Manifest.FileName)));
+        files.FindDeploymentsOfNoProgram();
         if (run.Findings.Exists(f => f.Code != "MOM8101"))
             throw new InputException(run.Findings);
         foreach (

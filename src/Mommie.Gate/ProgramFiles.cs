@@ -1,3 +1,4 @@
+using Mommie.Api;
 using Mommie.Tooling.Input;
 
 namespace Mommie.Gate;
@@ -34,6 +35,37 @@ internal sealed class ProgramFiles
                 "no program here imports this MODULE, so the gate does not check it",
                 "Import it into a program, or move it out of the gate's directory."
             );
+    }
+
+    /// <summary>Reports each deployment whose header names none of the programs, since an update would leave it out.</summary>
+    internal void FindDeploymentsOfNoProgram()
+    {
+        var names = Programs.Select(NameOf).ToList();
+        // A syntax error may hide a program's name, and is reported instead.
+        if (names.Count == 0 || names.Contains(null))
+            return;
+        foreach (var path in Files.In(run.Root, ".deploy", below: true))
+        {
+            if (Verifier.DeploymentTarget(run.Disk.Read(path)) is { } target && !names.Contains(target))
+                run.Refuse(
+                    "MOM8007",
+                    path,
+                    $"this deployment is for {target}, but no program in the gate's directory has that name",
+                    "Correct the name after FOR, or move the file out of that directory."
+                );
+        }
+    }
+
+    private string? NameOf(string program)
+    {
+        try
+        {
+            return Verifier.ProgramName(run.Disk.Read(program));
+        }
+        catch (InputException)
+        {
+            return null;
+        }
     }
 
     // A file that cannot be read counts as a program, and is reported as one.

@@ -32,6 +32,16 @@ public sealed class AcceptanceTests : IDisposable
     }
 
     [Fact]
+    public void An_update_refuses_a_deployment_for_a_misspelt_program()
+    {
+        lamp.Add("Lamp/lan.deploy", "DEPLOYMENT lan FOR Lmap\n");
+        var outcome = Tool.Run("gate", Path.GetDirectoryName(lamp.Program)!, "--update");
+        Assert.Equal(ExitCode.Input, outcome.Code);
+        Assert.Matches("lan.deploy.*MOM8007: this deployment is for Lmap", outcome.Output + outcome.Error);
+        Assert.False(File.Exists(lamp.Manifest));
+    }
+
+    [Fact]
     public void A_name_accepts_nothing_else()
     {
         lamp.Add("Other lamp/Lamp.mommie", LampProject.Text.Replace("b.level <= 2", "!b.burnt"));

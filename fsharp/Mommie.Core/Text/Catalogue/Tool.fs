@@ -52,7 +52,7 @@ let entries: CatalogueEntry list =
         entry
             "MOM8007"
             "deployment is for another program"
-            "A `--deployment` file must name this program in its `DEPLOYMENT d FOR P` header, or have no header."
+            "A `--deployment` file must name this program in its `DEPLOYMENT d FOR P` header, or have no header. `gate --update` refuses a deployment that names none of its programs."
             "DEPLOYMENT lan FOR OtherProgram"
             "commands.md, verify"
         entry
