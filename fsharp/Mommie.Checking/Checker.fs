@@ -106,16 +106,6 @@ let internal onDemand (resolved: ResolvedModel) : Searches =
                 answer, lazy (Shrinking.livenessExplosion resolved.Program placements answer)
     }
 
-let private unmetInvariants
-    (options: Options)
-    (plan: Plan)
-    (placements: (Value.Value * Value.Value) list)
-    (met: bool list)
-    : Unmet list =
-    let machine = again plan
-    machine.World.Interrupt <- options.Cancel
-    Search.Exercise.unmet met machine placements
-
 /// Searches the states, then decides the temporal properties, and reports both.
 let private explored
     (searches: Searches)
@@ -166,7 +156,6 @@ let private explored
         && (violation.IsNone || options.ContinueAfterViolation)
 
     let empty = unchecked resolved
-    let sample = List.map snd e.Sample
 
     let verdict =
         match violation, Option.orElse (unresolved model) e.Stopped with
@@ -187,54 +176,25 @@ let private explored
 
     let allowance = Budgets.Allowance options.Amounts
 
-    let unmet =
-        if verdict = Verdict.Holds && not options.SafetyOnly then
-            // A PROPERTY reads the lies that *sinks* leaves out.
-            let whole =
-                match plan.Temporal with
-                | p :: _ when plan.Byzantine -> again (resolved.Plan(Check.Property p, options.Reductions))
-                | _ -> started
-
-            unmetInvariants options plan placements e.Met
-            @ (answers |> List.collect (fun (_, a) -> a.Unmet))
-            @ Search.EmptyLies.find allowance whole placements
-        else
-            []
-
-    let spent =
-        if verdict = Verdict.Holds && not options.SafetyOnly then
-            Recurrence.SpentInstances.find allowance started options.Cancel e.Generated sample
-        else
-            []
-
     let lies =
         if verdict.IsHolds then
             e.Lies @ List.collect (fun (_, a: Liveness.Temporal.Answer) -> a.Lies) answers
         else
             []
 
-    // A blocked link may be why an invariant holds, or why a PROPERTY does not.
-    let blocked =
-        if options.SafetyOnly || verdict.IsViolated && answers.IsEmpty then
-            []
-        else
-            Recurrence.BlockedLinks.find allowance plan options.Cancel (List.map snd e.Sample)
-
-    let lacking =
-        if verdict.IsHolds && not options.SafetyOnly then
-            Omissions.unpassed model lies
-            @ MissedIntegers.find allowance started placements lies sample
-        else
-            []
-
-    let sampled =
-        if verdict.IsHolds && not options.SafetyOnly then
-            Omissions.withIntItem lacking
-            @ RetiredReads.find allowance started sample
-            @ RepeatedResults.find plan
-            @ Recurrence.RepeatedStatements.find allowance resolved plan placements options.Cancel e
-        else
-            []
+    let advice =
+        Advisers.advise
+            {
+                Options = options
+                Resolved = resolved
+                Machine = started
+                Placements = placements
+                Safety = e
+                Answers = List.map snd answers
+                Verdict = verdict
+                LieNotes = lies
+                Allowance = allowance
+            }
 
     let beyondLimit =
         [
@@ -326,9 +286,9 @@ let private explored
             | _ -> []
         Violation = violation
         ByWalk = e.ByWalk || (answers |> List.exists (fun (_, a) -> a.ByWalk))
-        Unmet = unmet
-        Spent = spent
-        LackedIntegers = List.collect snd lacking |> List.distinct
+        Unmet = advice.Unmet
+        Spent = advice.Spent
+        LackedIntegers = advice.Lacked
         LeftOut = beyondLimit @ allowance.Shortfalls
         Explosion =
             if violation.IsSome then
@@ -344,14 +304,9 @@ let private explored
                 @ (violation |> Option.toList |> List.map (complaint world.Model))
                 @ (violation |> Option.toList |> List.collect (unordered written model))
                 @ silent
-                @ (unmet |> List.map (Search.VacuityWarnings.describe model))
+                @ (advice.Unmet |> List.map (Search.VacuityWarnings.describe model))
                 @ oversized started
-                @ (if violation.IsNone && not options.SafetyOnly then
-                       Omissions.find resolved plan lies
-                   else
-                       [])
-                @ sampled
-                @ blocked
+                @ advice.Warnings
             )
     }
 
