@@ -19,7 +19,7 @@ type Searched =
         Placements: (Value.Value * Value.Value) list
         Safety: Search.Established.Established
         /// one for each PROPERTY that was searched
-        Answers: Liveness.Temporal.Answer list
+        Answers: Liveness.Answers.Answer list
         Verdict: Verdict
         /// the integers that triggers asked of lies, if the MODEL holds
         LieNotes: LieLog.Note list
@@ -77,7 +77,7 @@ let private unmetPremises (s: Searched) : Advice =
     { none with
         Unmet =
             Search.Exercise.unmet s.Safety.Met machine s.Placements
-            @ List.collect (fun (answer: Liveness.Temporal.Answer) -> answer.Unmet) s.Answers
+            @ List.collect (fun (answer: Liveness.Answers.Answer) -> answer.Unmet) s.Answers
             @ Search.EmptyLies.find s.Allowance whole s.Placements
     }
 

@@ -84,7 +84,7 @@ let internal unresolved (model: Model) : string option =
     |> Option.map (fun why -> "START is undecided for some placement of faults: " + why)
 
 /// The answer for a temporal property, and what would shrink its search if that stopped early.
-type internal Decided = Liveness.Temporal.Answer * Lazy<Explosion option>
+type internal Decided = Liveness.Answers.Answer * Lazy<Explosion option>
 
 /// The searches behind a MODEL's result, given its placements of faults. They are made on demand, or have been made by shards.
 [<NoEquality; NoComparison>]
@@ -178,7 +178,7 @@ let private explored
 
     let lies =
         if verdict.IsHolds then
-            e.Lies @ List.collect (fun (_, a: Liveness.Temporal.Answer) -> a.Lies) answers
+            e.Lies @ List.collect (fun (_, a: Liveness.Answers.Answer) -> a.Lies) answers
         else
             []
 

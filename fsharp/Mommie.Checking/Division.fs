@@ -258,7 +258,7 @@ type private Divider(units: IUnits, options: Options, resolved: ResolvedModel, p
 
         let walk
             (property: Property)
-            : Lazy<Result<(string * Liveness.Temporal.Answer) option * Map<string, int64>, Refusal>> =
+            : Lazy<Result<(string * Liveness.Answers.Answer) option * Map<string, int64>, Refusal>> =
             this.Declare(
                 $"walks of PROPERTY {property.Name}",
                 "",

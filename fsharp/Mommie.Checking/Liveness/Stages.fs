@@ -8,6 +8,8 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Result
 open Mommie.Checking.Liveness.Formula
+open Mommie.Checking.Liveness.Answers
+open Mommie.Checking.Liveness.Counterexamples
 open Mommie.Checking.Liveness.Temporal
 
 /// A machine with fewer states is searched as it is.

@@ -82,7 +82,7 @@ let coverage (plan: Plan) (fired: Map<string * int, int64>) =
             }))
 
 /// The transitions that *sinks* left out of the search for invariants, with their firings in the machines of the PROPERTYs.
-let coverageOfSinks (written: Program) (plan: Plan) (answers: Liveness.Temporal.Answer list) : Coverage list =
+let coverageOfSinks (written: Program) (plan: Plan) (answers: Liveness.Answers.Answer list) : Coverage list =
     [
         for node in written.Nodes do
             for t in node.Transitions do
@@ -232,7 +232,7 @@ let onlyWalked (model: Model) (p: Property) (judged: int64) : Diagnostic =
         "Check the MODEL without simulating it."
 
 /// The warning for a property whose search gave no verdict.
-let undecided (written: Program) (model: Model) (p: Property, answer: Liveness.Temporal.Answer) : Diagnostic option =
+let undecided (written: Program) (model: Model) (p: Property, answer: Liveness.Answers.Answer) : Diagnostic option =
     let fix =
         if model.Timely.IsNone && not written.Durations.IsEmpty then
             "Bound the timeouts with TIMELY, make the MODEL smaller, or leave the property out of CHECK."

@@ -57,7 +57,7 @@ let explosion
 let livenessExplosion
     (written: Program)
     (placements: (Value.Value * Value.Value) list)
-    (answer: Liveness.Temporal.Answer)
+    (answer: Liveness.Answers.Answer)
     : Explosion option =
     answer.Unfinished
     |> Option.filter (fun (_, sample) -> not sample.IsEmpty)

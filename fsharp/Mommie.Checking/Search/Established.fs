@@ -40,7 +40,7 @@ type Established =
         /// whether only an earlier attempt found the violation
         FoundEarlier: bool
         /// a temporal property that a random walk violated, by name
-        Refuted: (string * Liveness.Temporal.Answer) option
+        Refuted: (string * Liveness.Answers.Answer) option
     }
 
 /// The counts and coverage of all parts, with the violation of `leader`.

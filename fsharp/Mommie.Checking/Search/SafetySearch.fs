@@ -44,17 +44,17 @@ let private statesForShorterRun: int64 = 10_000L
 /// Random walks through the machines of the MODEL's temporal properties.
 [<Sealed>]
 type private PropertyWalker(options: Options, resolved: ResolvedModel.ResolvedModel, properties: Property list) =
-    let walks: Lazy<(Property * Liveness.Temporal.PropertyWalks) list> =
+    let walks: Lazy<(Property * Liveness.Walking.PropertyWalks) list> =
         lazy
             (properties
              |> List.choose (fun p ->
-                 Liveness.Temporal.PropertyWalks.Of(options, resolved, p)
+                 Liveness.Walking.PropertyWalks.Of(options, resolved, p)
                  |> Option.map (fun w -> p, w)))
 
-    let mutable found: (Property * Liveness.Temporal.Answer) option = None
+    let mutable found: (Property * Liveness.Answers.Answer) option = None
 
     /// The property that the latest walks violated.
-    member _.Found: (Property * Liveness.Temporal.Answer) option = found
+    member _.Found: (Property * Liveness.Answers.Answer) option = found
 
     /// As `Walked.Judged`.
     member _.Judged: Map<string, int64> =
@@ -321,7 +321,7 @@ let walkProperty
     (resolved: ResolvedModel.ResolvedModel)
     (walks: Walks)
     (property: Property)
-    : Liveness.Temporal.Answer option * Map<string, int64> =
+    : Liveness.Answers.Answer option * Map<string, int64> =
     let walker = PropertyWalker(suited requested, resolved, [ property ])
 
     walker.Take(walks, System.Int64.MaxValue) |> ignore

@@ -4,6 +4,7 @@ module Mommie.Checking.Tests.CoarseMachine
 open Expecto
 open Mommie.Core.Semantics
 open Mommie.Checking
+open Mommie.Checking.Liveness.Answers
 open Mommie.Checking.Liveness.Temporal
 open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs

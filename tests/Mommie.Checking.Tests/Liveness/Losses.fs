@@ -160,7 +160,7 @@ let tests: Test =
                 let resolved = ResolvedModel.ResolvedModel(program, program.Models.Head)
 
                 let walks =
-                    Liveness.Temporal.PropertyWalks.Of(defaults, resolved, program.Properties.Head)
+                    Liveness.Walking.PropertyWalks.Of(defaults, resolved, program.Properties.Head)
 
                 Expect.isSome (walks.Value.Take(walksOf 100L 1L 10, 10_000L)) "a walk"
                 Expect.equal (coarsely text) Verdict.Violated "the coarse machine"

@@ -73,7 +73,7 @@ let private walked (text: string) : Violation option =
     let program = typed text
     let temporal = program.Properties |> List.find (fun p -> not p.IsInvariant)
 
-    Liveness.Temporal.PropertyWalks.Of(
+    Liveness.Walking.PropertyWalks.Of(
         defaults,
         Mommie.Core.Semantics.ResolvedModel.ResolvedModel(program, program.Models.Head),
         temporal

@@ -40,7 +40,7 @@ let private within
         | World.TooLarge _
         | World.NoValue _ -> None)
 
-let private decide (observe: Expr -> (Value.Value -> unit) option) (limit: int) (plan: Plan) : Temporal.Answer option =
+let private decide (observe: Expr -> (Value.Value -> unit) option) (limit: int) (plan: Plan) : Answers.Answer option =
     within observe plan (fun started ->
         Temporal.decide (options started.World.Interrupt plan.Reductions limit) plan started)
     |> Option.filter (fun answer -> not answer.Verdict.IsUndecided)
@@ -52,11 +52,11 @@ let private planOf (reductions: Set<Reduction>) (program: Program) : Plan =
         program.Models.Head
         (program.Properties |> List.find (fun p -> not p.IsInvariant))
 
-let private answers = ConditionalWeakTable<Subject, Temporal.Answer option ref>()
+let private answers = ConditionalWeakTable<Subject, Answers.Answer option ref>()
 
 /// The exact machine's answer for the subject's property, if it decides it.
-let answerOf (subject: Subject) : Temporal.Answer option =
-    let search (property: Property) : Temporal.Answer option =
+let answerOf (subject: Subject) : Answers.Answer option =
+    let search (property: Property) : Answers.Answer option =
         let answer =
             decide subject.Recorder.Observe variantStates (planOf allReductions subject.Program)
 
@@ -70,7 +70,7 @@ let answerOf (subject: Subject) : Temporal.Answer option =
 
     answers.GetValue(subject, fun _ -> ref (Option.bind search subject.Temporal)).Value
 
-let private against (other: Subject -> Temporal.Answer -> Verdict option) (subject: Subject) : Outcome =
+let private against (other: Subject -> Answers.Answer -> Verdict option) (subject: Subject) : Outcome =
     answerOf subject
     |> Option.bind (fun answer -> other subject answer |> Option.map (expect "Live" answer.Verdict.IsHolds))
     |> Option.defaultValue Outcome.Skipped
@@ -78,11 +78,11 @@ let private against (other: Subject -> Temporal.Answer -> Verdict option) (subje
 let private verdictOf (plan: Plan) : Verdict option =
     decide (fun _ -> None) variantStates plan |> Option.map _.Verdict
 
-let private without (off: Reduction list) (subject: Subject) (_: Temporal.Answer) : Verdict option =
+let private without (off: Reduction list) (subject: Subject) (_: Answers.Answer) : Verdict option =
     verdictOf (planOf (allReductions - set off) subject.Program)
 
 /// With a limit just below the size of the exact machine, the coarse one is searched.
-let private limited (subject: Subject) (answer: Temporal.Answer) : Verdict option =
+let private limited (subject: Subject) (answer: Answers.Answer) : Verdict option =
     let limit = max 1 (int answer.States - 1)
 
     Exploration.timed (fun deadline ->
@@ -93,7 +93,7 @@ let private limited (subject: Subject) (answer: Temporal.Answer) : Verdict optio
     |> _.Verdict
     |> Some
 
-let private coarse (subject: Subject) (_: Temporal.Answer) : Verdict option =
+let private coarse (subject: Subject) (_: Answers.Answer) : Verdict option =
     Exploration.timed (fun deadline ->
         Stages.coarsely (options deadline allReductions variantStates) (planOf allReductions subject.Program))
     |> _.Verdict
@@ -238,7 +238,7 @@ let private keeps (holds: bool) (rewrite: Rewrites.Rewrite) : bool =
     | Rewrites.Effect.SameStates
     | Rewrites.Effect.Wider -> false
 
-let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) (answer: Temporal.Answer) : Verdict option =
+let private afterRewrite (rewrite: Rewrites.Rewrite) (subject: Subject) (answer: Answers.Answer) : Verdict option =
     if keeps answer.Verdict.IsHolds rewrite then
         rewrite.Apply subject.Program |> Option.bind (planOf allReductions >> verdictOf)
     else

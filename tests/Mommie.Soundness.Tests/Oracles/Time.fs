@@ -108,7 +108,7 @@ let private sameInvariants (subject: Subject) : Outcome =
     | Some space -> Safety.areSame ("the program", subject.Space) ("the one without LOSSES", space)
     | None -> Outcome.Skipped
 
-let private answerWith (most: int64 option) (subject: Subject) : Temporal.Answer option =
+let private answerWith (most: int64 option) (subject: Subject) : Answers.Answer option =
     Liveness.answerOf (withLosses most subject)
 
 let private violationStays (subject: Subject) : Outcome =

@@ -232,7 +232,7 @@ MODEL m { R = { w, x, y, z }; }"
 
                     for property in program.Properties |> List.filter (fun p -> not p.IsInvariant) do
                         match
-                            Mommie.Checking.Liveness.Temporal.PropertyWalks.Of(
+                            Mommie.Checking.Liveness.Walking.PropertyWalks.Of(
                                 defaults,
                                 ResolvedModel.ResolvedModel(program, model),
                                 property

@@ -1,0 +1,61 @@
+/// Finds a fair run that violates a temporal property, in a graph of states.
+module internal Mommie.Checking.Liveness.Counterexamples
+
+open System.Collections.Generic
+open Mommie.Core.Text
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
+open Mommie.Core.Semantics.Plan
+open Mommie.Core.Semantics.Value
+open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.View
+open Mommie.Core.Semantics.Start
+open Mommie.Core.Semantics.Firing
+open Mommie.Core.Semantics.Step
+open Mommie.Core.Semantics.Moves
+open Mommie.Core.Semantics.Live
+open Mommie.Core.Semantics.Trace
+open Mommie.Checking
+open Mommie.Checking.Runs
+open Mommie.Checking.Result
+open Mommie.Checking.Liveness.Formula
+open Mommie.Checking.Liveness.Graph
+open Mommie.Checking.Liveness.LassoReports
+
+/// More states than this are not kept in memory, where --max-states says nothing.
+let defaultLimit: int64 = 1_000_000L
+
+/// The first of the ways to violate the property that the graph has a fair run for.
+let search (options: Options) (started: Started) (graph: Graph) : (Violation * State list) option =
+    let property = started.World.Plan.Live.Value.Property
+    let cases, conditions = violations started graph.States[0] property.Formula
+
+    cases
+    |> List.tryPick (fun case ->
+        if options.Cancel.IsCancellationRequested then
+            None
+        else
+            Cycles.find graph conditions (automaton case.Formula)
+            |> Option.map (fun lasso ->
+                let places = lasso.Start :: (lasso.Way @ lasso.Cycle |> List.map _.To)
+                violation started graph (case, conditions) lasso, List.map (Array.get graph.States) places))
+
+/// The violation of a run that was found otherwise, by its states, where there is one among these and the steps between them.
+let among (options: Options) (started: Started) (states: State list) : Graph * Violation option =
+    let wanted = states |> List.map fingerprint |> HashSet
+
+    let graph =
+        exploreAmong
+            wanted.Contains
+            (fun _ -> false)
+            options
+            defaultLimit
+            started
+            (states.Head[Place.byz], states.Head[Place.mayCrash])
+
+    graph,
+    if graph.Stopped.IsSome then
+        None
+    else
+        search options started graph |> Option.map fst
