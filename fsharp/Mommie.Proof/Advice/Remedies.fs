@@ -9,6 +9,7 @@ open Mommie.Core.Syntax.DeploymentTree
 open Mommie.Core.Model.Tree
 open Mommie.Proof.Scope
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
 open Mommie.Proof.Results
 open Mommie.Proof.Edits
 open Mommie.Proof.Proof

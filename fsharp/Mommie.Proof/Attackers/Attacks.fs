@@ -8,6 +8,7 @@ open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
 
 /// A constant, principal or slot without the prefix of its symbol.
 let plain (term: string) =

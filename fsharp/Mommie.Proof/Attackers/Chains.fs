@@ -8,6 +8,7 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
 open Mommie.Proof.Attacks
 open Mommie.Proof.Ways
 

@@ -11,6 +11,8 @@ open Mommie.Proof.Solver
 open Mommie.Proof.Deployment
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 open Mommie.Proof.Discharge
 open Mommie.Proof.Results
 

@@ -8,6 +8,7 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
 open Mommie.Proof.Instances
 
 module Syntax = Mommie.Core.Syntax.Tree

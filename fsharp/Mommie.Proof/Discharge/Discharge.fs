@@ -4,6 +4,8 @@ module Mommie.Proof.Discharge
 open Mommie.Proof.Smt
 open Mommie.Proof.Solver
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 
 /// What became of an obligation. The three are never taken for one another.
 type Verdict =

@@ -12,6 +12,8 @@ open Mommie.Proof.Solver
 open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 open Mommie.Proof.Discharge
 
 /// What a solver established, told by position, so that it is told in the names of every obligation that says the same.

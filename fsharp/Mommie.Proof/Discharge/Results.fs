@@ -10,6 +10,7 @@ open Mommie.Proof.Solver
 open Mommie.Proof.Deployment
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
 open Mommie.Proof.Discharge
 
 /// Which solver, and how much work one question may be.

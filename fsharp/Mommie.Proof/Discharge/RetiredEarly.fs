@@ -15,6 +15,7 @@ open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
 
 let private verifier: Term = "n"
 let private relay: Term = "relay"

@@ -8,6 +8,8 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 
 /// Whether a condition can hold for a statement that an honest issuer publishes at a site. An unknown answer counts as yes.
 let isPossible

@@ -10,6 +10,8 @@ open Mommie.Proof.Solver
 open Mommie.Proof.Deployment
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 open Mommie.Proof.Discharge
 
 // A principal as lines can tell it from others: a named one, or any other of a role.

@@ -11,6 +11,8 @@ open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 
 /// The types whose digests values of these types can hold.
 let private digested (program: Program) (types: Type list) : Type list =

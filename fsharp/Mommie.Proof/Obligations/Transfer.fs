@@ -8,6 +8,8 @@ open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
+open Mommie.Proof.ObligationParts
+open Mommie.Proof.ObligationScripts
 open Mommie.Proof.Attacks
 open Mommie.Proof.Ways
 open Mommie.Proof.Chains
