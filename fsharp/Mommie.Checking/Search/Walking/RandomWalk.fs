@@ -78,19 +78,19 @@ let private passing (isWhole: bool) (moves: StepId[]) (trail: Trail) : Passing =
     List.map fst steps @ [ trail ] |> List.map (_.Sum >> fingerprintOf),
     leadsOf isWhole moves [ for _, stride in steps -> stride.Move, stride.Draw, stride.IsDrawn ]
 
-/// Walks. Of the violating walks of a round (after a violation, of all walks, where the request says to go on) the shortest one counts, of those the first.
-/// Raises `World.TooLarge` and (for initial values and what belongs to no transition) `World.NoValue`.
-let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Passing list =
-    let common = Common request
-    let tally = Tally common
-    let walkers = List<Walker>()
+/// How many walks have ended in each way that is no violation.
+[<Sealed>]
+type private Endings() =
+    member val Stuck: int64 = 0L with get, set
+    member val Bound: int64 = 0L with get, set
+    member val Depth: int64 = 0L with get, set
+    member val Brief: int64 = 0L with get, set
+    member val Undrawn: int64 = 0L with get, set
+
+/// The distinct initial states.
+let private startsOf (request: Request) (common: Common) : int[][] =
     let starts = List<int[]>()
     let seen = HashSet<uint64>()
-    let mutable made = 0L
-    let mutable longest = 0
-    let mutable worst: (Trail * FaultKind * Shorten.Taken option) option = None
-    let mutable kept: Trail list = []
-    let ended = Array.zeroCreate<int64> 5
 
     initial request.Started request.Placements (fun state ->
         if request.Cancel.IsCancellationRequested then
@@ -102,6 +102,21 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
             if seen.Add(common.Store.Sum v) then
                 starts.Add v)
 
+    starts.ToArray()
+
+/// Takes walks until a round has a violation, or until all are taken if the request says to go on. The shortest violating walk is
+/// reported, and of equally short ones the first.
+/// Raises `World.TooLarge` and (for initial values and what belongs to no transition) `World.NoValue`.
+let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Passing list =
+    let common = Common request
+    let tally = Tally common
+    let walkers = List<Walker>()
+    let mutable made = 0L
+    let mutable longest = 0
+    let mutable worst: (Trail * FaultKind * Shorten.Taken option) option = None
+    let mutable kept: Trail list = []
+    let ended = Endings()
+    let starts = startsOf request common
     let clock = Diagnostics.Stopwatch.StartNew()
 
     let isOver () : bool =
@@ -117,7 +132,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
             Common = common
             Listings = (if isWhole then Mover.wholeListings else Mover.cheapListings) common.Moves
             Scheduler = Scheduler.Scheduler(request.Started.World, common.Moves.Moves)
-            Starts = starts.ToArray()
+            Starts = starts
             IsUniform = walks.IsUniform
             Count = fun vector sum -> tally.Add(vector, sum)
             MustStop = fun () -> request.Cancel.IsCancellationRequested || isOver ()
@@ -158,13 +173,13 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
                 archive.Add(aspect, feature, trail, trail.Length)
 
             match ending with
-            | End.Stuck -> ended[0] <- ended[0] + 1L
-            | End.Bound -> ended[1] <- ended[1] + 1L
-            | End.Depth -> ended[2] <- ended[2] + 1L
+            | End.Stuck -> ended.Stuck <- ended.Stuck + 1L
+            | End.Bound -> ended.Bound <- ended.Bound + 1L
+            | End.Depth -> ended.Depth <- ended.Depth + 1L
             | End.Fault(kind, failing) when worst |> Option.forall (fun (known, _, _) -> w.Trail.Length < known.Length) ->
                 worst <- Some(w.Trail, kind, failing)
-            | End.Brief -> ended[3] <- ended[3] + 1L
-            | End.Undrawn -> ended[4] <- ended[4] + 1L
+            | End.Brief -> ended.Brief <- ended.Brief + 1L
+            | End.Undrawn -> ended.Undrawn <- ended.Undrawn + 1L
             | End.Fault _
             | End.Stopped -> ()
 
@@ -224,7 +239,7 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
         Distinct = tally.Distinct
         Generated = total _.Passed
         Depth = longest
-        Cut = ended[1] > 0L
+        Cut = ended.Bound > 0L
         Fired = common.Moves.Moves |> Array.mapi (fun m _ -> total (fun w -> w.Fired[m]))
         Moves = common.Moves.Moves
         Fault = shortened |> Option.map fault
@@ -251,11 +266,11 @@ let run (first: int64) (walks: Walks) (request: Request) : Found * Walked * Pass
     },
     {
         Made = made
-        Ended = ended[0]
-        Undrawn = ended[4]
-        Left = ended[1]
-        CutShort = ended[2]
-        Brief = ended[3]
+        Ended = ended.Stuck
+        Undrawn = ended.Undrawn
+        Left = ended.Bound
+        CutShort = ended.Depth
+        Brief = ended.Brief
         Uncounted = tally.Full
         Found =
             worst
