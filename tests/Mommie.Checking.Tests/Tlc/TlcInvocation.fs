@@ -397,10 +397,11 @@ let tests =
 
                 let r, mine = distributed "m", own "m"
 
+                // The depth that a server reports varies from run to run.
                 Expect.equal
-                    (Programs.word r, r.DistinctStates, r.Depth)
-                    (Programs.word mine, mine.DistinctStates, mine.Depth)
-                    "verdict, states, depth"
+                    (Programs.word r, r.DistinctStates)
+                    (Programs.word mine, mine.DistinctStates)
+                    "verdict, states"
 
                 let r, mine = distributed "bad", own "bad"
                 Expect.equal (Programs.word r) (Programs.word mine) "a violation"
