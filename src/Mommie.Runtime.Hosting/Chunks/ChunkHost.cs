@@ -37,6 +37,7 @@ internal sealed class ChunkHost : IDisposable
     private readonly Ledger ledger;
     private readonly Backpressure backpressure;
     private readonly PageHandoff? handoff;
+    private readonly bool mayRelay;
     private bool isTicking;
 
     /// <summary>Makes the host of a node whose core has been created.</summary>
@@ -56,9 +57,10 @@ internal sealed class ChunkHost : IDisposable
         log = new(setup.Logger, setup.Self, loop);
         (ledger, backpressure) = (setup.LedgerOf(core), courier.Backpressure);
         leases = new(loop);
+        mayRelay = setup.HasStages;
         handoff = content.Handoff?.Receiver == setup.Self ? content.Handoff : null;
         pusher = new(setup, content.Store, LinkTo);
-        server = new(content.Store, leases);
+        server = new(content, leases);
         fetcher = new(content, loop, log, LinkTo, Fetched);
         waiting = new(content.Quota, setup.Limits.IssuerBytes / 4);
         charges = new(content.Store, content.Quota);
@@ -69,7 +71,7 @@ internal sealed class ChunkHost : IDisposable
             {
                 Stored = Release,
                 Failed = node.Stop,
-                Replayed = () => Recharge(durable.Inner),
+                Replayed = () => Recovered(durable.Inner, courier),
             };
             durable.Add(disk);
         }
@@ -99,6 +101,11 @@ internal sealed class ChunkHost : IDisposable
             var citer = opened[^1].Statement.Issuer;
             var payer = PayerOf(statement, forwarder ?? citer);
             var present = content.Pin(statement, roots).ToList();
+            if (mayRelay)
+            {
+                present.ForEach(value => ChunkAccess.GrantRelayed(value, statement));
+            }
+
             admission ??= new();
             if (Oversized(roots) is var (root, limit))
             {
@@ -169,7 +176,11 @@ internal sealed class ChunkHost : IDisposable
     public WaitingMessage? TakeReady() => waiting.TakeReady();
 
     /// <summary>The node publishes a statement.</summary>
-    public void Publish(WireStatement statement) => pusher.Push(statement);
+    public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
+    {
+        ChunkAccess.Grant(content.Store, statement, citing);
+        pusher.Push(statement);
+    }
 
     /// <summary>Takes the values that were handed off. Called before each frame, so they precede their statements as pushes do.</summary>
     public void TakeHandedOff()
@@ -297,6 +308,7 @@ internal sealed class ChunkHost : IDisposable
     private void Pushed(Principal sender, IChunk root)
     {
         var value = content.Store.Add(root);
+        value.Readers.Add(sender);
         leases.Grant(sender, value);
         Arrived(value);
     }
@@ -337,9 +349,14 @@ internal sealed class ChunkHost : IDisposable
         loop.Ready(node);
     }
 
-    // Replay has charged what it took in. What came from a snapshot goes to the payer that the core has stored with it.
-    private void Recharge(INodeCore core)
+    private void Recovered(INodeCore core, Courier courier)
     {
+        foreach (var publication in courier.Publications)
+        {
+            ChunkAccess.Grant(content.Store, publication.Statement, publication.Citing);
+        }
+
+        // Replay has charged what it took in. What came from a snapshot goes to the payer that the core has stored with it.
         foreach (var (statement, payer) in core.Received)
         {
             content.Pin(statement, content.Store.RootsOf(statement));

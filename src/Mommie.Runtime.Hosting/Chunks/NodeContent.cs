@@ -25,6 +25,9 @@ internal sealed class NodeContent(Plan plan, HostLimits limits)
     /// <summary>Shared by the nodes of a process that pass values to one of them; set before the node is made.</summary>
     public PageHandoff? Handoff { get; set; }
 
+    /// <summary>Ignores <see cref="ChunkAccess"/>; for a simulation's Byzantine nodes, whose lies are in no publication.</summary>
+    public bool ServesAnyone { get; set; }
+
     /// <summary>Keeps the content of a statement for as long as this object is alive: in the core, a queue or a citation.</summary>
     /// <returns>As much of the content as is present.</returns>
     public IReadOnlyList<Content> Pin(WireStatement statement, IReadOnlyList<RootReference> roots)

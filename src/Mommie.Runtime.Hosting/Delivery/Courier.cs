@@ -103,6 +103,9 @@ internal sealed class Courier
     /// <summary>The queues of the verifiers.</summary>
     public IEnumerable<Outbox> Outboxes => journal.Outboxes.Values;
 
+    /// <inheritdoc cref="Journal.Publications"/>
+    public IEnumerable<Publication> Publications => journal.Publications;
+
     /// <summary>Which evidence publications still need.</summary>
     public Evidence Evidence => evidence;
 

@@ -67,6 +67,9 @@ internal sealed class Journal
     /// <summary>The node's chunks; null if the deployment chunks no TYPE.</summary>
     public ChunkStore? Chunks { private get; init; }
 
+    /// <summary>The publications that are pending or retained.</summary>
+    public IEnumerable<Publication> Publications => live.Values;
+
     /// <summary>The statements of the publications that are remembered.</summary>
     public IEnumerable<WireStatement> Statements => live.Keys;
 

@@ -211,7 +211,7 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
     {
         setup.Extension?.Published(statement);
-        chunks?.Publish(statement);
+        chunks?.Publish(statement, citing);
         courier.Publish(statement, citing);
     }
 

@@ -584,6 +584,7 @@ internal sealed class SimulatedRun
         var own = system.NewContent(knowsAll ? null : limits);
         own?.Store.Written += value => Content!.Store.Add(value.Root);
         own?.Store.Fallback = knowsAll ? Content!.Store : null;
+        own?.ServesAnyone = knowsAll;
         return own;
     }
 

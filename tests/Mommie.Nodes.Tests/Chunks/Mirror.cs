@@ -25,6 +25,7 @@ internal static class Mirror
           VAR Int forgotten <- -1;
           INPUT change(Int first, Int count);
           INPUT send(Int id, SET<Blob> blobs);
+          INPUT tell(Int id, SET<Blob> blobs, SET<Peer> verifiers, SET<Peer> auditors);
           INPUT forward(Int id);
           INPUT forget(Int id);
           OUTPUT got(Int id, SET<Blob> blobs);
@@ -48,6 +49,10 @@ internal static class Mirror
           TRANSITION Send
           ON send(id, blobs)
           @@{ PUBLISH [ME, P, P] Note(id, blobs); @@}
+
+          TRANSITION Tell
+          ON tell(id, blobs, verifiers, auditors)
+          @@{ PUBLISH [ME, verifiers, auditors] Note(id, blobs); @@}
 
           TRANSITION Get
           WHEN [p P == 1, _, P] Note note

@@ -32,7 +32,7 @@ internal sealed class StoredCluster : IDisposable
     internal VirtualPeers Peers { get; }
 
     /// <summary>Starts a node from its log. If it was running, that is a crash.</summary>
-    internal Node Start(string name)
+    internal Node Start(string name, object? application = null)
     {
         var isFirst = started.Add(name);
         if (!isFirst)
@@ -45,7 +45,7 @@ internal sealed class StoredCluster : IDisposable
         if (!StatementLog.Open(directory, new("p", "d", "e", name), isFirst, out var log, out var error, Now, Now))
             throw new LogException(error);
         var packs = Plan.Chunking is null ? null : new InlinePacks(new(Path.Combine(root, name + "-chunks")));
-        Peers.Start(name, log: log, packs: packs);
+        Peers.Start(name, application, log, packs: packs);
         Peers.Run(100);
         return Peers[name];
     }
