@@ -10,11 +10,12 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication;
 using Mommie.Runtime.Hosting;
+using Service1;
 
 namespace KeyValueStore;
 
 /// <summary>Translates HTTP requests into commands.</summary>
-internal sealed class Gateway(IStoreClient client)
+internal sealed class Gateway(IStoreClient client, string? token)
 {
     private const int MaxKeyBytes = 4 << 10;
     private const int MaxValueBytes = 1 << 20;
@@ -27,6 +28,11 @@ internal sealed class Gateway(IStoreClient client)
     private static readonly Response TooLarge = Say(
         StatusCodes.Status413PayloadTooLarge,
         $"a key may have at most {MaxKeyBytes} bytes, and a value at most {MaxValueBytes}"
+    );
+
+    private static readonly Response Unauthorized = Say(
+        StatusCodes.Status401Unauthorized,
+        "send the header 'Authorization: Bearer TOKEN', with the gateway's environment variable TOKEN"
     );
 
     private static readonly Response Stored = Say(StatusCodes.Status200OK, "stored");
@@ -57,7 +63,7 @@ internal sealed class Gateway(IStoreClient client)
         );
         await using var app = builder.Build();
         var client = app.Services.GetRequiredService<IStoreClient>();
-        var gateway = new Gateway(client);
+        var gateway = new Gateway(client, line.Token);
 
         app.Urls.Add(line.Http);
         app.Run(gateway.ServeAsync);
@@ -149,7 +155,8 @@ internal sealed class Gateway(IStoreClient client)
             return;
         }
 
-        var (status, body) = (isPut ? Unsupported(request.Headers) : null)
+        var (status, body) = (Access.Allows(context, token) ? null : Unauthorized)
+            ?? (isPut ? Unsupported(request.Headers) : null)
             ?? await AnswerAsync(KeyOf(request), isPut ? await BodyOfAsync(request) : null);
         response.StatusCode = status;
         response.ContentType = "text/plain; charset=utf-8";

@@ -22,6 +22,8 @@ internal sealed record Line(string[] Words)
         --addresses HOST:PORT,..   the replicas' addresses in new keys, or only the first [127.0.0.1:7101]
         --clients NAME,..          the gateway's credential [c1]
         --monitor IP:PORT          serves /health/live, /health/ready and /metrics; `start` uses a port per process [off]
+
+        On any address but loopback, the gateway and its callers need the same environment variable TOKEN.
         """;
 
     /// <summary>The option by which <c>start</c> tells its processes to stop when their standard input ends.</summary>
@@ -30,6 +32,9 @@ internal sealed record Line(string[] Words)
     public string Keys { get; init; } = "keys";
 
     public string Http { get; init; } = "http://127.0.0.1:8080";
+
+    // It is not an option, since other users can read a process's arguments.
+    public string? Token { get; } = Environment.GetEnvironmentVariable("TOKEN");
 
     public ReplicationProtocol? Protocol { get; init; }
 

@@ -12,8 +12,8 @@ try
         ["keys"] => StoreKeys.Create(line),
         ["replica", var name] => await Replica.RunAsync(line, name),
         ["gateway"] => await Gateway.RunAsync(line),
-        ["put", var key, var value] => await Caller.PutAsync(line.Http, key, value),
-        ["get", var key] => await Caller.GetAsync(line.Http, key),
+        ["put", var key, var value] => await Caller.PutAsync(line, key, value),
+        ["get", var key] => await Caller.GetAsync(line, key),
         _ => throw new SettingException(Line.Usage),
     };
 }

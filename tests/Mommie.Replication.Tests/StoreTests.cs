@@ -24,7 +24,21 @@ public sealed class StoreTests
         await PutUntilStoredAsync(store.Http, "colour", "blue");
 
         await store.KillAllAsync();
+        store.Token = "secret";
         await store.StartAsync();
+        Assert.Equal(HttpStatusCode.Unauthorized, (await PutAsync(store.Http, "colour", "green")).Status);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await GetAsync(store.Http, "colour")).Status);
+        using var get = Tool.StartWithToken(
+            "secret",
+            store.Assembly,
+            "get",
+            "colour",
+            "--http",
+            $"{store.Http.BaseAddress}"
+        );
+        Assert.Equal("blue\n", await get.StandardOutput.ReadToEndAsync(Cancel));
+
+        store.Http.DefaultRequestHeaders.Authorization = new("Bearer", "secret");
         Assert.Equal((HttpStatusCode.OK, "blue"), await GetAsync(store.Http, "colour"));
         Assert.Equal(1 << 20, (await GetAsync(store.Http, "long")).Text.Length);
     }

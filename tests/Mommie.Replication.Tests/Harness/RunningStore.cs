@@ -21,6 +21,8 @@ internal sealed partial class RunningStore : IAsyncDisposable
     /// <summary>The build of the store that the next start runs.</summary>
     public string Assembly { get; set; } = "KeyValueStore.dll";
 
+    public string? Token { get; set; }
+
     private string Keys => scratch["keys"];
 
     public Task MakeTextbookKeysAsync() =>
@@ -40,7 +42,11 @@ internal sealed partial class RunningStore : IAsyncDisposable
     /// <summary>Runs <c>store start</c> until the store answers.</summary>
     public async Task StartAsync(params string[] options)
     {
-        var start = Tool.Start(Assembly, ["start", "--keys", Keys, "--http", "http://127.0.0.1:0", .. options]);
+        var start = Tool.StartWithToken(
+            Token,
+            Assembly,
+            ["start", "--keys", Keys, "--http", "http://127.0.0.1:0", .. options]
+        );
         started.Add(start);
         while (await ReadLineAsync(start) is { } line)
         {

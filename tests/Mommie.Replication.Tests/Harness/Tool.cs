@@ -15,6 +15,10 @@ internal static class Tool
     public static Process Start(string assembly, params string[] arguments) =>
         Launch("dotnet", [PathOf(assembly), .. arguments]);
 
+    /// <summary>Starts it with the environment variable TOKEN, or without.</summary>
+    public static Process StartWithToken(string? token, string assembly, params string[] arguments) =>
+        Launch("dotnet", [PathOf(assembly), .. arguments], token: token);
+
     /// <summary>Runs <c>mommie</c>, which must succeed, and returns its output.</summary>
     public static Task<string> MommieAsync(params string[] arguments) =>
         RunAsync("dotnet", [PathOf("mommie.dll"), .. arguments]);
@@ -46,13 +50,19 @@ internal static class Tool
         return (process.ExitCode, output, await errors);
     }
 
-    private static Process Launch(string command, string[] arguments, bool capturesErrors = false) =>
+    private static Process Launch(
+        string command,
+        string[] arguments,
+        bool capturesErrors = false,
+        string? token = null
+    ) =>
         Process.Start(
             new ProcessStartInfo(command, arguments)
             {
                 RedirectStandardOutput = true,
                 RedirectStandardError = capturesErrors,
                 WorkingDirectory = Repository.Root,
+                Environment = { ["TOKEN"] = token },
             }
         )!;
 }

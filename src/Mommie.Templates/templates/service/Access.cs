@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 namespace Service1;
 
 // Who may use the routes. Replace it with ASP.NET Core's authentication if callers need identities of their own.
-public static class Access
+internal static class Access
 {
     public const string Refusal = "send the header 'Authorization: Bearer TOKEN', with the host's setting 'token'";
 
