@@ -70,7 +70,7 @@ internal sealed class Reattesting(NodeSetup setup, Attestations attestations, Co
         return null;
     }
 
-    private static bool CanTake(Link link) => link is { Closed: null, HasRoom: true, Peer.SpeaksProtocol3: true };
+    private static bool CanTake(Link link) => link is { Closed: null, HasRoom: true };
 
     private void Keep(int party, string name, ReadOnlySpan<byte> ticket)
     {

@@ -20,7 +20,7 @@ internal sealed class Connection(EventLoop loop, Peer peer, Stream stream, HostL
     private byte[]? announced;
     private bool isSending;
 
-    /// <summary>Supplies the watermark that precedes what is sent; null if the peer does not take watermarks.</summary>
+    /// <summary>Supplies the watermark that precedes what is sent, if any does.</summary>
     public RollbackGuard? Guard { private get; init; }
 
     /// <summary>Reads until the connection is closed, at one end or the other.</summary>

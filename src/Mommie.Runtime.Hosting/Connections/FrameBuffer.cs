@@ -33,7 +33,7 @@ internal enum FrameKind : byte
     /// <summary>The name of a statement that the sender asks for.</summary>
     Question = 9,
 
-    /// <summary>How much of the sender's history is durable. Protocol 2 only.</summary>
+    /// <summary>How much of the sender's history is durable.</summary>
     Watermark = 10,
 
     /// <summary>The pages of a value that the next statements name by its Merkle root.</summary>
@@ -48,7 +48,7 @@ internal enum FrameKind : byte
     /// <summary>For the receiver's extension. Not acknowledged.</summary>
     Report = 14,
 
-    /// <summary>The name of a statement that the sender is about to attest, and its ticket. Protocol 3 only, as are the next.</summary>
+    /// <summary>The name of a statement that the sender is about to attest, and its ticket.</summary>
     Ticket = 15,
 
     /// <summary>A statement that the receiver has sent or cited, and for which the sender lacks attestations.</summary>

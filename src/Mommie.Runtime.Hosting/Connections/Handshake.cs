@@ -13,12 +13,9 @@ namespace Mommie.Runtime.Hosting.Connections;
 /// <param name="Principal">Its name.</param>
 /// <param name="Incarnation">Which of its starts.</param>
 /// <param name="Channel">Whether an authenticated channel says who speaks.</param>
-/// <param name="Session">What protocol 2 has agreed; null if the peer only speaks protocol 1.</param>
+/// <param name="Session">What the handshake has agreed; null on a simulated link.</param>
 internal sealed record Peer(Principal Principal, Guid Incarnation, bool Channel, Session? Session = null)
 {
-    /// <summary>Whether it acknowledges relayed messages with their citations, and exchanges tickets for attestations.</summary>
-    public bool SpeaksProtocol3 { get; init; }
-
     /// <summary>
     /// Whether the node may forward other principals' messages to it. A channel would authenticate one that names the node
     /// itself as its issuer, and the host can find the issuer only in the built-in notary's format.
@@ -32,7 +29,7 @@ internal sealed class HandshakeException(string reason) : Exception(reason);
 /// <summary>
 /// Both ends say hello; then the connecting end proves who it is, and after it the accepting one, which so works for
 /// nobody unknown. Over TLS their certificates have proved it. A reason to refuse is sent to the other end before the
-/// connection is closed. In protocol 2 each end sends an <see cref="Offer"/> before its proof, which then covers it.
+/// connection is closed. Each end sends an <see cref="Offer"/> before its proof, which then covers it.
 /// </summary>
 internal sealed class Handshake(
     Identity identity,
@@ -64,15 +61,15 @@ internal sealed class Handshake(
         await WriteAsync(Message.Hello, own);
         var bytes = await ReadAsync(Message.Hello);
         var other = await ExamineAsync(mine, bytes, secured);
-        using var exchange = other.SupportsProtocol2 ? new KeyExchange() : null;
+        using var exchange = new KeyExchange();
         var offer = await OfferAsync(exchange, receiver);
-        own = [.. own, .. offer?.ToBytes() ?? []];
+        own = [.. own, .. offer.ToBytes()];
         if (secured is null)
         {
             await ProveAsync(Hello.Challenge(own, bytes, toAccepting: true), receiver);
         }
 
-        var answer = other.SupportsProtocol2 ? await ReadAsync(Message.Offer) : [];
+        var answer = await ReadAsync(Message.Offer);
         var transcript = Hello.Challenge(own, [.. bytes, .. answer], toAccepting: false);
         if (secured is null)
         {
@@ -80,7 +77,7 @@ internal sealed class Handshake(
         }
 
         var peer = PeerOf(receiver, other, isChannel: secured is not null);
-        return exchange is null ? peer : Agree(peer, exchange, offer!, answer, transcript, isConnecting: true);
+        return Agree(peer, exchange, offer, answer, transcript, isConnecting: true);
     }
 
     /// <summary>The accepting end.</summary>
@@ -93,23 +90,23 @@ internal sealed class Handshake(
         var sender = new Principal(other.Sender);
         var own = identity.Hello(sender.Name).ToBytes();
         await WriteAsync(Message.Hello, own);
-        var received = other.SupportsProtocol2 ? await ReadAsync(Message.Offer) : [];
+        var received = await ReadAsync(Message.Offer);
         bytes = [.. bytes, .. received];
         if (secured is null)
         {
             await RecogniseAsync(Hello.Challenge(bytes, own, toAccepting: true), sender);
         }
 
-        using var exchange = other.SupportsProtocol2 ? new KeyExchange() : null;
+        using var exchange = new KeyExchange();
         var offer = await OfferAsync(exchange, sender);
-        var transcript = Hello.Challenge(bytes, [.. own, .. offer?.ToBytes() ?? []], toAccepting: false);
+        var transcript = Hello.Challenge(bytes, [.. own, .. offer.ToBytes()], toAccepting: false);
         if (secured is null)
         {
             await ProveAsync(transcript, sender);
         }
 
         var peer = PeerOf(sender, other, isChannel: secured is not null);
-        return exchange is null ? peer : Agree(peer, exchange, offer!, received, transcript, isConnecting: false);
+        return Agree(peer, exchange, offer, received, transcript, isConnecting: false);
     }
 
     private static Peer Agree(
@@ -128,19 +125,10 @@ internal sealed class Handshake(
 
     // A decorator may change the format, so even one around the built-in notary counts as custom.
     private Peer PeerOf(Principal principal, Hello hello, bool isChannel) =>
-        new(principal, hello.Incarnation, isChannel)
-        {
-            SpeaksProtocol3 = hello.SupportsProtocol3,
-            AllowsForwarding = !isChannel || notary is Notary,
-        };
+        new(principal, hello.Incarnation, isChannel) { AllowsForwarding = !isChannel || notary is Notary };
 
-    private async Task<Offer?> OfferAsync(KeyExchange? exchange, Principal peer)
+    private async Task<Offer> OfferAsync(KeyExchange exchange, Principal peer)
     {
-        if (exchange is null)
-        {
-            return null;
-        }
-
         var offer = new Offer(identity.MessageBytes(peer, limits), exchange.Share, guard.Of(peer));
         await WriteAsync(Message.Offer, offer.ToBytes());
         return offer;

@@ -30,29 +30,21 @@ internal sealed record Hello(
     /// <summary>The version of everything that goes over a connection, but for what the notary writes.</summary>
     public const byte WireVersion = 1;
 
-    // Protocol 1 always sends a version 4 UUID as its nonce.
-    private const int Protocol2Uuid = 8;
+    private const int NonceUuidVersion = 8;
 
     private static readonly UTF8Encoding Utf8 = new(false, throwOnInvalidBytes: true);
 
-    /// <summary>
-    /// Whether the sender supports protocol 2. The flag is in the nonce, which protocol 1 ignores and both proofs cover, so the
-    /// network cannot force a downgrade.
-    /// </summary>
-    public bool SupportsProtocol2 => Nonce.Version == Protocol2Uuid;
+    private static ReadOnlySpan<byte> NoncePrefix => "MOM3"u8;
 
-    /// <summary>Whether the sender supports protocol 3, which the first bytes of its nonce signal in the same way.</summary>
-    public bool SupportsProtocol3 =>
-        SupportsProtocol2 && Nonce.ToByteArray(bigEndian: true).StartsWith(Protocol3Prefix);
+    private bool HasCurrentProtocol =>
+        Nonce.Version == NonceUuidVersion && Nonce.ToByteArray(bigEndian: true).StartsWith(NoncePrefix);
 
-    private static ReadOnlySpan<byte> Protocol3Prefix => "MOM3"u8;
-
-    /// <summary>A fresh nonce that signals support for protocols 2 and 3.</summary>
+    /// <summary>A fresh nonce, whose form identifies the connection protocol.</summary>
     public static Guid NewNonce()
     {
         var bytes = Entropy.Bytes(16);
-        Protocol3Prefix.CopyTo(bytes);
-        bytes[6] = (byte)((Protocol2Uuid << 4) | (bytes[6] & 0x0F));
+        NoncePrefix.CopyTo(bytes);
+        bytes[6] = (byte)((NonceUuidVersion << 4) | (bytes[6] & 0x0F));
         return new(bytes, bigEndian: true);
     }
 
@@ -117,7 +109,9 @@ internal sealed record Hello(
 
     /// <summary>Why the two ends cannot talk; null where they can.</summary>
     public string? Difference(Hello other) =>
-        Program != other.Program ? "the program differs between the two nodes"
+        !other.HasCurrentProtocol
+            ? $"{other.Sender} runs a release before 0.5.0, whose connection protocol is not supported: upgrade it"
+        : Program != other.Program ? "the program differs between the two nodes"
         : Epoch != other.Epoch ? "the epoch of the keys differs between the two nodes"
         : Deployment != other.Deployment ? "the deployment differs between the two nodes"
         : Sender != other.Receiver ? $"the connection was meant for {other.Receiver}, but reached {Sender}"

@@ -40,9 +40,6 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
             .Select(p => new Principal(p.Name))
             .Where(identity.Knows);
 
-    private bool NeedsProtocol3 =>
-        setup.Notary.Attestations is not null || setup.Plan.Dissemination?.Any(line => line.Stages.Count > 0) == true;
-
     /// <inheritdoc/>
     public bool Authenticates(Principal other) => identity.Authenticates(other);
 
@@ -201,25 +198,13 @@ internal sealed class Network(NodeSetup setup, EventLoop loop, Trunks? trunks, H
             return;
         }
 
-        if (peer.Session is null)
-        {
-            ConnectionLog.OlderPeer(logger, setup.Self, peer.Principal);
-        }
-        else if (RollbackFence.Check(setup, owner.Guard, peer.Principal, peer.Session.Peer.Watermark) is { } rollback)
+        if (RollbackFence.Check(setup, owner.Guard, peer.Principal, peer.Session!.Peer.Watermark) is { } rollback)
         {
             owner.Stop(rollback);
             return;
         }
 
-        if (peer is { Session: not null, SpeaksProtocol3: false } && NeedsProtocol3)
-        {
-            ConnectionLog.OlderAcknowledgements(logger, setup.Self, peer.Principal);
-        }
-
-        var connection = new Connection(loop, peer, stream, setup.Limits)
-        {
-            Guard = peer.Session is null ? null : owner.Guard,
-        };
+        var connection = new Connection(loop, peer, stream, setup.Limits) { Guard = owner.Guard };
         Action heed = () => loop.Post(_ => Heed(connection), null);
         owner.Connected(connection);
         try

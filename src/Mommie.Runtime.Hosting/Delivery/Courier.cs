@@ -92,7 +92,7 @@ internal sealed class Courier
         mayBeAbsent = peer => setup.Extension?.MayBeAbsent(peer) == true;
         attestations = setup.Notary.Attestations;
         hasStages = setup.HasStages;
-        roster = new(setup.Plan, setup.Program.RecordTypes, journal.Outboxes, setup.Notary);
+        roster = new(setup.Plan, setup.Program.RecordTypes, journal.Outboxes);
         relaying = new(roster, me, limits);
         if (!rules.IsEmpty)
         {
@@ -274,7 +274,7 @@ internal sealed class Courier
 
         if (kind == FrameKind.Announcement)
         {
-            return relaying.Announced(link, content);
+            return relaying.Announced(content);
         }
 
         if (Notice.Read(content) is not var (name, _))
@@ -284,7 +284,7 @@ internal sealed class Courier
 
         if (kind == FrameKind.Accepted)
         {
-            journal.Staging?.Accepted(OutboxOf(link), name, trustsStatementNames: !link.Peer.SpeaksProtocol3);
+            journal.Staging?.Accepted(OutboxOf(link), name);
         }
         else if (!relaying.Answer(link, name))
         {

@@ -130,7 +130,7 @@ internal sealed class Journal
                 outbox.WasSkipped = true;
                 Settle(publication);
             }
-            // A verifier that predates protocol 3 would acknowledge the earlier publication instead. An attestation needs its ticket.
+            // A repeated publication keeps the earlier one's place in the windows. An attestation needs its ticket.
             else if (
                 earlier is not null
                 || !isCounted

@@ -172,7 +172,7 @@ internal sealed partial class Outbox
         }
 
         var output = Link!.Output;
-        if (notary.Attestations?.TicketFor(publication.Statement) is var (name, ticket) && Link.Peer.SpeaksProtocol3)
+        if (notary.Attestations?.TicketFor(publication.Statement) is var (name, ticket))
         {
             output.Write(FrameKind.Ticket, ticket, Convert.FromHexString(name));
         }
@@ -237,11 +237,9 @@ internal sealed partial class Outbox
 
     // An attestation also goes to receivers that do not rely on it. No obligation covers those lines, so such a receiver may defer
     // it for ever, and the backlog would block this node's calls. One that does need it has a message waiting for it, and asks
-    // for it again with each retransmission of that message. A release before protocol 3 does not ask.
+    // for it again with each retransmission of that message.
     private bool IsAbandoned(Publication publication) =>
-        publication.IsAttestation
-        && attempts.GetValueOrDefault(publication) >= AttestationRetries
-        && Link is { Peer.SpeaksProtocol3: true };
+        publication.IsAttestation && attempts.GetValueOrDefault(publication) >= AttestationRetries;
 
     private void Postpone(Publication publication, TimeSpan now)
     {

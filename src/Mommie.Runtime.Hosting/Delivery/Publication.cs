@@ -73,9 +73,6 @@ internal sealed class Publication(
     /// <summary>Of an attestation: its latest repetition for each receiver; null if it has had none.</summary>
     public Dictionary<Outbox, Publication>? Repetitions { get; set; }
 
-    /// <summary>The hash that names it in stages; null if it has none.</summary>
-    public string? StagedAs { get; set; }
-
     /// <summary>Its place among those that nobody is owed; null while somebody is.</summary>
     public LinkedListNode<Publication>? Kept { get; set; }
 

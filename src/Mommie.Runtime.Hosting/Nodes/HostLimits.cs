@@ -5,7 +5,7 @@ namespace Mommie.Runtime.Hosting;
 /// <summary>How much room and time the host of a node gives to others. Every queue and every wait has one of these limits.</summary>
 public sealed record HostLimits
 {
-    /// <summary>The largest batch, and the largest message exchanged with a peer that only speaks protocol 1.</summary>
+    /// <summary>The largest batch.</summary>
     public int FrameBytes { get; init; } = 16 << 20;
 
     /// <summary>How many connections may be open that have not yet proved who they are; a further one ends the oldest.</summary>

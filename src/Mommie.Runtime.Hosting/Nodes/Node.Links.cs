@@ -27,7 +27,6 @@ internal sealed partial class Node
     {
         HostLog.Connected(setup.Logger, Me, link.Peer.Principal);
         link.Traffic = Counters.Traffic;
-        (setup.Notary as Notary)?.Connected(link.Peer.Principal, link.Peer.SpeaksProtocol3);
         extension?.Greet(link);
         courier.Connected(link);
         if (!connected.Task.IsCompleted)

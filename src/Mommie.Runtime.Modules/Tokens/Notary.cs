@@ -204,13 +204,6 @@ public sealed class Notary : INotary, IEvidenceHolder, IDisposable
         parts.Dispose();
     }
 
-    /// <summary>Notes which protocol a peer speaks, as its latest handshake says.</summary>
-    internal void Connected(Principal peer, bool speaksProtocol3)
-    {
-        var number = parts.Codec.NumberOf(peer);
-        _ = speaksProtocol3 ? parts.OlderPeers.Remove(number) : parts.OlderPeers.Add(number);
-    }
-
     private int? NumberOf(Principal? channel) =>
         channel is { } end && principals.TryGetNumber(end, out var number) ? number : null;
 

@@ -47,9 +47,6 @@ internal sealed class NotaryParts : IDisposable
     /// <summary>The node.</summary>
     public int Me { get; }
 
-    /// <summary>The peers that predate protocol 3. They refuse a message that cites a statement without evidence.</summary>
-    public HashSet<int> OlderPeers { get; } = [];
-
     /// <summary>The most entries of any cache.</summary>
     public int CacheEntries { get; }
 

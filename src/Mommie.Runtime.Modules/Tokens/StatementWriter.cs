@@ -161,8 +161,7 @@ internal sealed class StatementWriter(NotaryParts parts)
     {
         var read = parts.Read(statement);
         parts.Rules.Needed(read, receiver, needed);
-        var isVerified =
-            read.Verifiers.Contains(receiver) && read.IsAuditor(receiver) && !parts.OlderPeers.Contains(receiver);
+        var isVerified = read.Verifiers.Contains(receiver) && read.IsAuditor(receiver);
         if (!isVerified && !parts.Rules.Convinces(read, receiver, needed))
         {
             return false;

@@ -147,13 +147,7 @@ internal sealed class MeteredNode : INetwork, IDisposable
     }
 
     private MeteredLink LinkTo(MeteredNode other) =>
-        new(
-            this,
-            new(other.Node.Me, other.identity.Incarnation, identity.NeedsChannel(other.Node.Me))
-            {
-                SpeaksProtocol3 = true,
-            }
-        );
+        new(this, new(other.Node.Me, other.identity.Incarnation, identity.NeedsChannel(other.Node.Me)));
 
     private sealed class MeteredNotary(Notary notary, IReadOnlyList<string> recordTypes) : NotaryAround(notary)
     {

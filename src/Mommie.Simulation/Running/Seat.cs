@@ -86,8 +86,7 @@ internal sealed class Seat
         );
 
     /// <summary>Another, as it appears at the end of a connection.</summary>
-    internal Peer PeerOf(Principal other) =>
-        new(other, default, identity.NeedsChannel(other) || Believes(other)) { SpeaksProtocol3 = true };
+    internal Peer PeerOf(Principal other) => new(other, default, identity.NeedsChannel(other) || Believes(other));
 
     /// <summary>Its end of a new link.</summary>
     internal SimulatedLink LinkWith(Seat other, Line line) =>

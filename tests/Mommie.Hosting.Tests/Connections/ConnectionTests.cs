@@ -75,13 +75,13 @@ public sealed class ConnectionTests
         )
         {
             using var liar = await ConnectAsync();
-            await liar.Stream.WriteAsync(garbage, Ending);
+            await liar.SendAsync(garbage, Ending);
             Assert.Equal(0, await ReadAsync(liar));
         }
 
         // A statement without a token is refused, and the connection stays.
         using var other = await ConnectAsync();
-        await other.Stream.WriteAsync(new byte[] { 3, 0, 0, 0, (byte)FrameKind.Statement, 1, 2 }, Ending);
+        await other.SendAsync(new byte[] { 3, 0, 0, 0, (byte)FrameKind.Statement, 1, 2 }, Ending);
         Assert.NotEqual(0, await ReadAsync(other));
         Assert.Equal(4, await Cluster.AskAsync(client, 2));
 
@@ -123,7 +123,7 @@ public sealed class ConnectionTests
         var start = frames.Begin(FrameKind.Statement);
         new PairNotary(client).Seal(reply, [], replica, frames);
         frames.End(start);
-        await stranger.Stream.WriteAsync(frames.Written, Ending);
+        await stranger.SendAsync(frames.Written, Ending);
         await Cluster.UntilAsync(() => Task.FromResult(!forgotten.IsEmpty));
         Assert.Equal(reply, Assert.Single(forgotten));
     }

@@ -46,16 +46,16 @@ public sealed class FrameAuthenticationTests
     }
 
     [Fact]
-    public async Task The_network_cannot_downgrade_two_current_nodes()
+    public async Task The_network_cannot_change_a_hello()
     {
         await using var cluster = new Cluster(replicas: 1);
         await cluster.StartReplicasAsync();
         using var proxy = new FaultyProxy(cluster.Ports[cluster.Replicas[0]], (bytes, _) =>
         {
-            // A hello ends with its nonce, in whose eighth byte the UUID version stands.
+            // A hello ends with the random part of its nonce.
             if (bytes.AsSpan().IndexOf("e5c0"u8) >= 0)
             {
-                bytes[^9] = (byte)(0x40 | (bytes[^9] & 0x0F));
+                bytes[^1] ^= 1;
             }
 
             return bytes;
@@ -66,14 +66,17 @@ public sealed class FrameAuthenticationTests
     }
 
     [Fact]
-    public async Task A_peer_of_protocol_1_is_accepted_with_a_warning()
+    public async Task A_peer_of_an_earlier_protocol_is_refused_and_both_ends_say_why()
     {
         await using var cluster = new Cluster(replicas: 1);
         await cluster.StartReplicasAsync();
         using var older = await Stranger.ConnectAsync(cluster.Ports[cluster.Replicas[0]], Ending);
-        await older.GreetAsync(cluster.Plan, cluster.Clients[0], cluster.Clients[0], cluster.Replicas[0], Ending);
-        await cluster.LoggedAsync("c1 runs an older version");
-        await cluster.LoggedAsync("r1 is connected to c1");
+        older.Nonce = Guid.NewGuid();
+        var refusal = await Assert.ThrowsAsync<Runtime.Hosting.Connections.HandshakeException>(() =>
+            older.GreetAsync(cluster.Plan, cluster.Clients[0], cluster.Clients[0], cluster.Replicas[0], Ending)
+        );
+        Assert.Contains("c1 runs a release before 0.5.0", refusal.Message);
+        await cluster.LoggedAsync("c1 runs a release before 0.5.0");
     }
 
     private static NodeSetup Behind(FaultyProxy proxy, NodeSetup setup) =>

@@ -27,22 +27,22 @@ public sealed class LargeMessageTests
     }
 
     [Fact]
-    public async Task A_message_that_an_older_peer_cannot_take_stays_pending()
+    public async Task A_message_that_the_peer_cannot_take_stays_pending()
     {
         await using var cluster = new Cluster(replicas: 1);
         var (client, replica) = (cluster.Clients[0], cluster.Replicas[0]);
-        cluster.Limits = new() { FrameBytes = 20 };
         var listening = cluster.Setup(client) with { Socket = Cluster.Bind(0) };
         var host = await cluster.StartAsync(listening);
         var answer = Cluster.AskAsync(host, 1);
         using (
-            var older = await Stranger.ConnectAsync(
+            var small = await Stranger.ConnectAsync(
                 ((System.Net.IPEndPoint)listening.Socket.LocalEndPoint!).Port,
                 Ending
             )
         )
         {
-            await older.GreetAsync(cluster.Plan, replica, replica, client, Ending);
+            small.MessageBytes = 20;
+            await small.GreetAsync(cluster.Plan, replica, replica, client, Ending);
             await cluster.LoggedAsync("It stays pending");
             Assert.Equal(1, (await host.StatusAsync()).Owed);
         }

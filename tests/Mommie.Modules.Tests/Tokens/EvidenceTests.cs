@@ -56,13 +56,10 @@ public sealed class EvidenceTests
         Assert.Equal("its citations are not authenticated", deployment.Open("r1", spliced, channel: "r2").Refusal);
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public void An_issuer_cites_to_its_verifier_under_Plain_unless_that_is_of_an_earlier_release(bool isUpgraded)
+    [Fact]
+    public void An_issuer_cites_to_its_verifier_under_Plain()
     {
         var deployment = Of([Line(Everybody, Everybody, "Plain")]);
-        deployment["c"].Connected(new("r1"), isUpgraded);
         var own = Said("c", "r1", Set("r1"));
         var (refusal, opened) = deployment.Open(
             "r1",
@@ -70,7 +67,7 @@ public sealed class EvidenceTests
             "c"
         );
         Assert.Null(refusal);
-        Assert.Equal(isUpgraded, opened.Contains(new(own, true)));
+        Assert.Contains(new(own, true), opened);
     }
 
     [Fact]

@@ -68,9 +68,6 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     /// <summary>Alters a frame, or drops it by returning null.</summary>
     public Func<Frame, Frame?> Tamper { get; set; } = frame => frame;
 
-    /// <summary>The nodes that their peers take for ones of a release before protocol 3.</summary>
-    public HashSet<string> Older { get; } = [];
-
     /// <summary>Whether the nodes that start from now on have call slots, for <see cref="TryCall"/>.</summary>
     public bool HasBackpressure { get; set; }
 
@@ -193,7 +190,7 @@ internal sealed class VirtualPeers : ILoop, INetwork, IDisposable
     }
 
     private sealed class VirtualLink(VirtualPeers peers, string me, string other)
-        : Link(peers, new(new(other), default, false) { SpeaksProtocol3 = !peers.Older.Contains(other) }, peers.Limits)
+        : Link(peers, new(new(other), default, false), peers.Limits)
     {
         private readonly Node owner = peers[me];
 

@@ -214,18 +214,6 @@ public sealed class AttestedCitationTests
         Assert.DoesNotContain(court.Peers.Frames, frame => frame.Kind == FrameKind.Reminder);
     }
 
-    [Fact]
-    public void A_node_of_an_earlier_release_is_sent_no_frame_that_it_does_not_know()
-    {
-        using var court = new Court(Party, older: "k");
-        court.Call("a", "write 20");
-        court.Call("k", "file 1 20");
-        Assert.NotEmpty(court.Drafts("k"));
-        Assert.DoesNotContain(court.Peers.Frames, frame =>
-            frame.To == "k" && FrameBuffer.IsAboutAttestations(frame.Kind)
-        );
-    }
-
     [MethodImpl(MethodImplOptions.NoInlining)]
     private static WeakReference PendingPublication(Court court, string issuer, string verifier) =>
         new(court.Peers[issuer].Outboxes.Single(outbox => outbox.Verifier.Name == verifier).All.Single());

@@ -89,11 +89,9 @@ internal sealed class Court : IDisposable
     private readonly HashSet<string> running = [];
 
     /// <param name="sections">The deployment, without its principals.</param>
-    /// <param name="older">A node that the others take for one of an earlier release.</param>
-    internal Court(string sections, string? older = null)
+    internal Court(string sections)
     {
         Peers = new(PlanOf(sections), Program.Value, new HostLimits { CacheEntries = 4, KeptBytes = 1024 });
-        Peers.Older.UnionWith(older is null ? [] : [older]);
         foreach (var principal in Peers.Plan.Principals)
             Start(principal.Name);
     }

@@ -66,18 +66,15 @@ public sealed class RelayedCitationTests
         Assert.Single(court.Peers.Frames, frame => frame is { From: "k", To: "j2", Kind: FrameKind.Statement });
     }
 
-    [Theory]
-    [InlineData("j2", 0)]
-    [InlineData("j1", 1)]
-    public void The_name_of_a_statement_acknowledges_it_only_from_an_earlier_release(string older, int unicasts)
+    [Fact]
+    public void A_message_whose_id_a_relay_has_dropped_is_sent_again_directly()
     {
-        // An earlier relay drops the id, so j2 answers as an earlier verifier would.
-        using var court = new Court(Signed + "OPTIMISTIC(j1) 1s;", older);
+        using var court = new Court(Signed + "OPTIMISTIC(j1) 1s;");
         court.Peers.Tamper = frame => Rewrite(frame, envelopes => envelopes.FindAll(e => e.Receivers.Length > 0));
         court.Call("a", "write 1");
         court.Call("k", "file 1 1");
         Assert.Equal([1], court.Drafts("j2"));
-        Assert.Equal(unicasts, court.Peers.Frames.Count(f => f is { From: "k", To: "j2", Kind: FrameKind.Statement }));
+        Assert.Single(court.Peers.Frames, f => f is { From: "k", To: "j2", Kind: FrameKind.Statement });
     }
 
     [Theory]

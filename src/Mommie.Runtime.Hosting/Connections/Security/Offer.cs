@@ -3,7 +3,7 @@ using Mommie.Runtime.Hosting.Durability;
 
 namespace Mommie.Runtime.Hosting.Connections.Security;
 
-/// <summary>What each end sends after the hellos if both support protocol 2.</summary>
+/// <summary>What each end sends after the hellos.</summary>
 /// <param name="MessageBytes">The largest message that the sender accepts.</param>
 /// <param name="Share">Its ephemeral public key.</param>
 /// <param name="Watermark">The receiver's last watermark, as the sender stored it; empty if it has none.</param>
@@ -27,7 +27,7 @@ internal sealed record Offer(int MessageBytes, byte[] Share, byte[] Watermark)
     }
 }
 
-/// <summary>What a handshake of protocol 2 has agreed.</summary>
+/// <summary>What a handshake has agreed.</summary>
 /// <param name="Own">The offer of this end.</param>
 /// <param name="Peer">The offer of the other end.</param>
 /// <param name="Keys">The MAC keys; null over TLS, which authenticates the stream itself.</param>

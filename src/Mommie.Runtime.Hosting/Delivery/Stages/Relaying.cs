@@ -18,9 +18,6 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
 {
     private readonly Contents kept = new(limits.ContentBytes);
 
-    // Statements that came without a StageId, whose issuers announce them by name.
-    private readonly HashSet<string> accepted = [];
-
     /// <summary>Takes envelopes.</summary>
     /// <param name="link">From whom.</param>
     /// <param name="content">The content of the frame.</param>
@@ -48,10 +45,12 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
         if (envelopes.Find(e => e.Receivers.Contains(own)) is { Message: { } message })
         {
             taken = take(message);
-            if (taken.Accepted is { } statement)
+
+            // A message without its id is not acknowledged, so its issuer sends it directly in the end.
+            if (taken.Accepted is { } statement && id is { } known)
             {
                 var keep = passing == Passing.Keep ? content.ToArray() : null;
-                then(() => Tell(statement, id, message, keep));
+                then(() => Tell(statement, known, message, keep));
             }
         }
 
@@ -79,20 +78,16 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
         return null;
     }
 
-    /// <summary>An issuer announces a statement: it is asked for, or acknowledged where it is here.</summary>
+    /// <summary>An issuer announces a statement: the node asks its holder for it.</summary>
     /// <returns>Null, or why the link has to be closed.</returns>
-    public string? Announced(Link link, ReadOnlySpan<byte> content)
+    public string? Announced(ReadOnlySpan<byte> content)
     {
         if (Notice.Read(content) is not var (name, holder))
         {
             return "malformed announcement frame";
         }
 
-        if (accepted.Contains(name))
-        {
-            Notice.Write(link.Output, FrameKind.Accepted, name);
-        }
-        else if (roster.OutboxOf(holder)?.Link is { Closed: null, HasRoom: true } asked)
+        if (roster.OutboxOf(holder)?.Link is { Closed: null, HasRoom: true } asked)
         {
             Notice.Write(asked.Output, FrameKind.Question, name);
         }
@@ -124,30 +119,17 @@ internal sealed class Relaying(Roster roster, Principal me, HostLimits limits)
     private static List<Envelope> LastLeg(int receiver, byte[] message, StageId? id) =>
         id is { Envelope: var label } ? [new([receiver], message), label] : [new([receiver], message)];
 
-    private void Tell(WireStatement statement, StageId? id, byte[] message, byte[]? keep)
+    private void Tell(WireStatement statement, StageId id, byte[] message, byte[]? keep)
     {
-        var name = id?.Announcement ?? Remember(statement);
         if (keep is not null)
         {
-            kept.Add(name, keep);
+            kept.Add(id.Announcement, keep);
         }
 
         if (roster.OutboxOf(statement.Issuer)?.Link is { Closed: null } link)
         {
-            Notice.Write(link.Output, FrameKind.Accepted, id?.Acknowledgement(message) ?? name);
+            Notice.Write(link.Output, FrameKind.Accepted, id.Acknowledgement(message));
         }
-    }
-
-    private string Remember(WireStatement statement)
-    {
-        if (accepted.Count == limits.CacheEntries)
-        {
-            accepted.Clear();
-        }
-
-        var name = roster.NameOf(statement);
-        accepted.Add(name);
-        return name;
     }
 
     private void Pass(int receiver, Passing passing, IReadOnlyList<Envelope> envelopes)

@@ -1,16 +1,13 @@
-using System.Security.Cryptography;
 using Mommie.Runtime.Modules.Plans;
-using Mommie.Runtime.Modules.Tokens;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Delivery.Stages;
 
-/// <summary>The principals of a plan by their numbers, with their queues, and the names of statements.</summary>
+/// <summary>The principals of a plan by their numbers, with their queues.</summary>
 internal sealed class Roster(
     Plan plan,
     IReadOnlyList<string> recordTypes,
-    IReadOnlyDictionary<Principal, Outbox> outboxes,
-    INotary notary
+    IReadOnlyDictionary<Principal, Outbox> outboxes
 )
 {
     private readonly List<Principal> principals = [.. plan.Principals.Select(p => new Principal(p.Name))];
@@ -30,7 +27,4 @@ internal sealed class Roster(
     /// <summary>The name of a statement's record type.</summary>
     public string TypeOf(WireStatement statement) =>
         statement.RecordType < recordTypes.Count ? recordTypes[statement.RecordType] : "";
-
-    /// <summary>What a statement is called where it is not sent: a hash of all that it says.</summary>
-    public string NameOf(WireStatement statement) => Convert.ToHexString(SHA256.HashData(notary.TextOf(statement)));
 }

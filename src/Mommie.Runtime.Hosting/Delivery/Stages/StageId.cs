@@ -15,12 +15,12 @@ internal readonly record struct StageId(string Hex)
     /// <summary>The name under which the publication is announced and asked for.</summary>
     public string Announcement => Hex.PadRight(2 * SHA256.HashSizeInBytes, '0');
 
-    /// <summary>The envelope in which it travels. That has no receivers, so protocol 2 ignores it.</summary>
+    /// <summary>The envelope in which it travels, which has no receivers.</summary>
     public Envelope Envelope => new([], Convert.FromHexString(Hex));
 
     public static StageId New() => new(RandomNumberGenerator.GetHexString(2 * Size));
 
-    /// <summary>The id among some envelopes; null if the issuer or a relay does not speak protocol 3.</summary>
+    /// <summary>The id among some envelopes; null if a faulty issuer or relay has left it out.</summary>
     public static StageId? In(List<Envelope> envelopes) =>
         envelopes.Find(e => e is { Receivers: [], Message.Length: Size }) is { Message: { } bytes }
             ? new(Convert.ToHexString(bytes))

@@ -22,7 +22,7 @@ internal sealed class Staging(
 )
 {
     private readonly Dictionary<PlanDissemination, HashSet<Outbox>> beginning = [];
-    private readonly Dictionary<string, List<Staged>> staged = [];
+    private readonly Dictionary<Publication, List<Staged>> staged = [];
     private readonly Dictionary<StageId, Staged> byId = [];
 
     /// <summary>How many statements are owed, counted for each verifier.</summary>
@@ -47,14 +47,12 @@ internal sealed class Staging(
     /// <summary>Lets a statement travel to those that were taken for it.</summary>
     public void Begin(Publication publication)
     {
-        var name = beginning.Count == 0 ? "" : roster.NameOf(publication.Statement);
         foreach (var (line, verifiers) in beginning)
         {
-            publication.StagedAs = name;
-            var each = new Staged(publication, name, line, verifiers);
-            if (!staged.TryGetValue(name, out var others))
+            var each = new Staged(publication, line, verifiers);
+            if (!staged.TryGetValue(publication, out var others))
             {
-                staged.Add(name, others = []);
+                staged.Add(publication, others = []);
             }
 
             others.Add(each);
@@ -69,30 +67,24 @@ internal sealed class Staging(
     /// <summary>A verifier has accepted a message.</summary>
     /// <param name="verifier">The verifier.</param>
     /// <param name="name">What it acknowledges.</param>
-    /// <param name="trustsStatementNames">Whether it predates protocol 3, and can only name the statement.</param>
-    public void Accepted(Outbox verifier, string name, bool trustsStatementNames)
+    public void Accepted(Outbox verifier, string name)
     {
-        foreach (var each in Named(name))
+        if (
+            byId.TryGetValue(StageId.Of(name), out var each)
+            && name == AcknowledgementOf(each, verifier)
+            && Remove(each, verifier)
+        )
         {
-            var isAccepted = name == each.Name ? trustsStatementNames : name == AcknowledgementOf(each, verifier);
-            if (isAccepted && Remove(each, verifier))
-            {
-                verifier.Unreserve(each.Publication);
-                settle(each.Publication);
-            }
+            verifier.Unreserve(each.Publication);
+            settle(each.Publication);
         }
     }
 
     /// <summary>The UNTIL of a publication holds: its stages stop for the verifiers that are no longer promised it.</summary>
     public void Stop(Publication publication)
     {
-        foreach (var each in staged.GetValueOrDefault(publication.StagedAs ?? "")?.ToArray() ?? [])
+        foreach (var each in staged.GetValueOrDefault(publication)?.ToArray() ?? [])
         {
-            if (each.Publication != publication)
-            {
-                continue;
-            }
-
             foreach (var verifier in each.Left.Where(v => !v.IsPromised(publication)).ToList())
             {
                 Remove(each, verifier);
@@ -111,12 +103,9 @@ internal sealed class Staging(
     /// <summary>A verifier asks for a statement that was announced.</summary>
     public void Asked(Outbox verifier, string name)
     {
-        foreach (var each in Named(name))
+        if (byId.TryGetValue(StageId.Of(name), out var each) && Remove(each, verifier))
         {
-            if (Remove(each, verifier))
-            {
-                verifier.Add(each.Publication, loop.Now);
-            }
+            verifier.Add(each.Publication, loop.Now);
         }
     }
 
@@ -134,9 +123,6 @@ internal sealed class Staging(
         released.Where(s => !s.Publication.IsLive).ToList().ForEach(s => verifier.Unreserve(s.Publication));
         return [.. released.Select(s => s.Publication).Where(p => p.IsLive)];
     }
-
-    private List<Staged> Named(string name) =>
-        byId.TryGetValue(StageId.Of(name), out var each) ? [each] : staged.GetValueOrDefault(name) ?? [];
 
     private string? AcknowledgementOf(Staged each, Outbox verifier) =>
         each.Envelopes?.Find(e => e.Receivers.Contains(roster.NumberOf(verifier.Verifier))) is { Message: { } message }
@@ -186,9 +172,9 @@ internal sealed class Staging(
     {
         Owed -= each.Left.Count;
         byId.Remove(each.Id);
-        if (staged.TryGetValue(each.Name, out var others) && others.Remove(each) && others.Count == 0)
+        if (staged.TryGetValue(each.Publication, out var others) && others.Remove(each) && others.Count == 0)
         {
-            staged.Remove(each.Name);
+            staged.Remove(each.Publication);
         }
     }
 
@@ -210,14 +196,12 @@ internal sealed class Staging(
                     return false;
                 }
 
-                // A holder that predates protocol 3 keeps the envelopes under the statement's name.
-                var name = holder?.Link?.Peer.SpeaksProtocol3 == false ? each.Name : each.Id.Announcement;
                 foreach (var verifier in each.Left.Where(v => v != holder && v.Link is { Closed: null }))
                 {
                     Notice.Write(
                         verifier.Link!.Output,
                         FrameKind.Announcement,
-                        name,
+                        each.Id.Announcement,
                         roster.NumberOf(holder?.Verifier ?? core.Me)
                     );
                 }
@@ -272,11 +256,9 @@ internal sealed class Staging(
         return message.WrittenSpan.ToArray();
     }
 
-    private sealed class Staged(Publication publication, string name, PlanDissemination line, HashSet<Outbox> left)
+    private sealed class Staged(Publication publication, PlanDissemination line, HashSet<Outbox> left)
     {
         public Publication Publication => publication;
-
-        public string Name => name;
 
         public StageId Id { get; } = StageId.New();
 
