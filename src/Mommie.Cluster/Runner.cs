@@ -42,8 +42,7 @@ internal sealed class Runner(RunContext context, RunOptions options, Dialogue us
         var prepared = Preparation.Prepare(program, deployment, preparation, context.Progress, context.Cancel);
         if (prepared.Plan is not { } plan)
             return (prepared, null);
-        if (GrowthSummary.Of(loaded.Program, program.Path) is { } growth)
-            user.Note(growth);
+        user.Note(GrowthSummary.Of(loaded.Program, program.Path));
         var report = RunAsync(plan, casting, assembly, scratch).GetAwaiter().GetResult();
         if (!context.Cancel.IsCancellationRequested)
             report = report with { Advice = Optimizing.BatchingAdvice.Of(plan, report) };

@@ -18,6 +18,9 @@ namespace KeyValueStore.Protocol;
 public sealed class PbftProgram : NodeProgram
 {
     /// <inheritdoc/>
+    public override int CodeVersion => 1;
+
+    /// <inheritdoc/>
     public override string Name => "Pbft";
 
     /// <inheritdoc/>
@@ -66,9 +69,6 @@ public sealed class PbftProgram : NodeProgram
     /// <inheritdoc/>
     public override IReadOnlyList<(string Set, string RecordType)> CitedTypes { get; } =
         [("R", "Request"), ("R", "PrePrepare"), ("R", "Prepare"), ("R", "Checkpoint"), ("R", "ViewChange")];
-
-    /// <inheritdoc/>
-    public override bool EvaluatesUntil => true;
 
     /// <inheritdoc/>
     public override IReadOnlyList<(string Name, IReadOnlyList<string> Constants)> OpaqueTypes =>

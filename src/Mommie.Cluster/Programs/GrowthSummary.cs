@@ -7,13 +7,12 @@ internal static class GrowthSummary
 {
     private const int MaxNames = 3;
 
-    /// <summary>Null if the code was generated without the analysis.</summary>
+    /// <summary>The line for a program.</summary>
     /// <param name="program">The generated code.</param>
     /// <param name="file">The file that it was generated from, if that is known.</param>
-    internal static string? Of(NodeProgram program, string file = "PROGRAM") =>
+    internal static string Of(NodeProgram program, string file = "PROGRAM") =>
         program.MayGrow switch
         {
-            null => null,
             [] => $"memory is bounded; `mommie generate {file} --explain` shows the bounds",
             var names => $"memory may grow: {Listed(names)}; `mommie generate {file} --explain` says why",
         };

@@ -1,4 +1,5 @@
 using System.Reflection;
+using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Nodes;
 
 namespace Mommie.Cluster.Programs;
@@ -21,7 +22,7 @@ internal sealed class LoadedProgram
     /// <summary>Loads an assembly.</summary>
     /// <param name="path">Its file.</param>
     /// <param name="hasApplication">Whether it must hold an application; otherwise the program's stand-in plays it.</param>
-    /// <exception cref="SettingException">There is no program in it, or not one application.</exception>
+    /// <exception cref="SettingException">There is no program of this release in it, or not one application.</exception>
     internal static LoadedProgram Load(string path, bool hasApplication)
     {
         var types = TypesOf(path);
@@ -33,6 +34,8 @@ internal sealed class LoadedProgram
                     : $"the assembly contains the programs {string.Join(", ", programs.Select(p => p.FullName))}, but must contain exactly one"
             );
         var program = (NodeProgram)Activator.CreateInstance(programs[0])!;
+        if (NodeSetup.ObjectionToCode(program) is { } objection)
+            throw new SettingException(objection);
         return new(program, hasApplication ? ApplicationOf(program.Name, types) : null);
     }
 

@@ -39,8 +39,8 @@ internal sealed class NodeService(ServiceEnvironment environment, ServiceOptions
             var logger = new NodeLog(environment.Error, ServiceManager.HasJournal(environment));
             // The log is locked first, so a second process touches nothing of the first.
             await using var node = await CreateAsync(loaded, logger);
-            if (GrowthSummary.Of(loaded.Program) is { } growth)
-                ServiceLog.Growth(logger, node.Self, growth);
+            var growth = GrowthSummary.Of(loaded.Program);
+            ServiceLog.Growth(logger, node.Self, growth);
             return (await ServeAsync(node, logger) ? ExitCode.Ok : ExitCode.Refuted, null);
         }
         catch (OperationCanceledException) when (cancel.IsCancellationRequested)

@@ -18,6 +18,9 @@ namespace Mommie.Replication.Generated.Pbft;
 internal sealed class PbftServiceProgram : NodeProgram
 {
     /// <inheritdoc/>
+    public override int CodeVersion => 1;
+
+    /// <inheritdoc/>
     public override string Name => "PbftService";
 
     /// <inheritdoc/>

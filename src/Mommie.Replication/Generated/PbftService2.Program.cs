@@ -18,6 +18,9 @@ namespace Mommie.Replication.Generated.Pbft2;
 internal sealed class PbftService2Program : NodeProgram
 {
     /// <inheritdoc/>
+    public override int CodeVersion => 1;
+
+    /// <inheritdoc/>
     public override string Name => "PbftService2";
 
     /// <inheritdoc/>

@@ -18,6 +18,9 @@ namespace Mommie.Replication.Generated.Raft;
 internal sealed class RaftServiceProgram : NodeProgram
 {
     /// <inheritdoc/>
+    public override int CodeVersion => 1;
+
+    /// <inheritdoc/>
     public override string Name => "RaftService";
 
     /// <inheritdoc/>

@@ -18,6 +18,9 @@ namespace Mommie.Replication.Generated.Raft2;
 internal sealed class RaftService2Program : NodeProgram
 {
     /// <inheritdoc/>
+    public override int CodeVersion => 1;
+
+    /// <inheritdoc/>
     public override string Name => "RaftService2";
 
     /// <inheritdoc/>

@@ -41,18 +41,10 @@ internal sealed class ChunkHost : IDisposable
     private bool isTicking;
 
     /// <summary>Makes the host of a node whose core has been created.</summary>
-    /// <exception cref="SettingException">The generated code cannot chunk, or a node with a log has no place for chunks.</exception>
+    /// <exception cref="SettingException">A node with a log has no place for chunks.</exception>
     public ChunkHost(NodeSetup setup, ILoop loop, Node node, INodeCore core, DurableCore? durable, Courier courier)
     {
         (this.setup, this.loop, this.node, content) = (setup, loop, node, setup.Content!);
-        if (content.Store.Unbound.Count > 0 && setup.Program.Roles.Any(role => role.Name == core.Role))
-        {
-            throw new SettingException(
-                $"{setup.Plan.Deployment} chunks {string.Join(", ", content.Store.Unbound)}, but the generated code of "
-                    + $"{setup.Plan.Program} does not support that: generate it again with this version of mommie"
-            );
-        }
-
         outboxes = courier.Outboxes.ToDictionary(outbox => outbox.Verifier);
         log = new(setup.Logger, setup.Self, loop);
         (ledger, backpressure) = (setup.LedgerOf(core), courier.Backpressure);

@@ -123,7 +123,7 @@ internal sealed class QuotaOracle(
     // An upper bound: a statement is charged once more in each view of it, and equal chunks only once.
     private long CostOf(NodeCore core, WireStatement statement)
     {
-        var views = system.Program.DerivesViews ? system.Program.RecordTypes.Count(type => type.Contains("_or_")) : 0;
+        var views = system.Program.RecordTypes.Count(type => type.Contains("_or_"));
         var content = core.Chunks?.RootsOf(statement).Sum(root => root.Id.Cost()) ?? 0;
         return ((1 + views) * (StatementOverhead + (long)statement.Record.Length)) + content;
     }

@@ -24,19 +24,13 @@ internal sealed class SimulatedProgram(
     public override IReadOnlyList<NodeRole> Roles => program.Roles;
 
     /// <inheritdoc/>
-    public override IReadOnlyList<string> RelayedTypes => program.RelayedTypes;
+    public override int CodeVersion => program.CodeVersion;
 
     /// <inheritdoc/>
-    public override IReadOnlyList<(string Set, string RecordType)>? CitedTypes => program.CitedTypes;
+    public override IReadOnlyList<(string Set, string RecordType)> CitedTypes => program.CitedTypes;
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> DeadlineDurations => program.DeadlineDurations;
-
-    /// <inheritdoc/>
-    public override bool EvaluatesUntil => program.EvaluatesUntil;
-
-    /// <inheritdoc/>
-    public override bool DerivesViews => program.DerivesViews;
 
     /// <inheritdoc/>
     public override IReadOnlyList<string> RestartingRoles => program.RestartingRoles;

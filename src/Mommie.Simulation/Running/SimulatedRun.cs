@@ -204,7 +204,7 @@ internal sealed class SimulatedRun
     /// <summary>The transitions of honest nodes, as <c>Role.Name</c>.</summary>
     internal IEnumerable<string> Transitions =>
         from core in honest
-        from part in ((NodeCore)core).DeclaredState?.Transitions ?? []
+        from part in ((NodeCore)core).DeclaredState.Transitions
         select $"{core.Role}.{part.Transition.Name}";
 
     /// <summary>Those that have fired.</summary>

@@ -16,6 +16,8 @@ internal sealed class EchoProgram : NodeProgram
     private static readonly NodePort Ask = new("ask", ["number"]);
     private static readonly NodePort Answer = new("answer", ["number"]);
 
+    public override int CodeVersion => SupportedCodeVersion;
+
     public override string Name => "Echo";
 
     public override string Hash => "e5c0";

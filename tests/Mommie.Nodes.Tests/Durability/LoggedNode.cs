@@ -193,6 +193,8 @@ internal sealed class LoggedNode : INodeCore, INodeHost
 
     private sealed class Made(Func<INodeHost, INodeCore> make) : NodeProgram
     {
+        public override int CodeVersion => SupportedCodeVersion;
+
         public override string Name => "";
 
         public override string Hash => "";

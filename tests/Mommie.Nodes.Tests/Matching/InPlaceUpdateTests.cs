@@ -206,7 +206,7 @@ public sealed class InPlaceUpdateTests
                     break;
                 case 16:
                     var changed = seen.Except(model).Concat(model.Except(seen)).Select(entry => entry.Key);
-                    Assert.True(!changes.TryCollect() || !changed.Except(changes.Keys.ToArray()).Any());
+                    Assert.True(!changes.AreKnown || !changed.Except(changes.Keys.ToArray()).Any());
                     changes.Clear();
                     seen = model;
                     break;

@@ -123,63 +123,6 @@ public sealed class ViewTests
         Assert.Equal("reached(1)", Assert.Single(cluster.Peers.Outputs).Call.ToString());
     }
 
-    [Theory]
-    [Integration]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Code_without_views_needs_keys_with_companions(bool hasCompanions)
-    {
-        // Release 0.5.0 generated no such member.
-        var files = NodeGenerator
-            .Generate(new SourceText("test.mommie", Text), null, [])
-            .Files.Select(f => new EmittedFile(
-                f.Name,
-                f.Text.Replace("DerivesViews => true", "DerivesViews => false")
-            ));
-        var old = Generated.OfFiles([.. files], "N=a b c", "", "d").Program;
-        var root = Directory.CreateTempSubdirectory("mommie-test-").FullName;
-        try
-        {
-            var keys = Path.Combine(root, "keys");
-            Assert.Null(KeyDirectories.Create(PlanOf(hasCompanions), keys));
-            var options = new NodeHostOptions
-            {
-                Directory = keys,
-                Self = "a",
-                LogMode = LogMode.Group,
-            };
-            var before = Contents(keys);
-            if (hasCompanions)
-            {
-                var setup = NodeSetup.Open(old, options);
-                setup.Log!.Dispose();
-                setup.Directory!.Dispose();
-                Assert.NotEqual(before, Contents(keys));
-            }
-            else
-            {
-                Assert.Contains(
-                    "--companions",
-                    Assert.Throws<SettingException>(() => NodeSetup.Open(old, options)).Message
-                );
-                Assert.Equal(before, Contents(keys));
-            }
-        }
-        finally
-        {
-            Directory.Delete(root, recursive: true);
-        }
-    }
-
-    private static List<(string Path, long Length)> Contents(string directory) =>
-        [
-            .. Directory
-                .GetFiles(directory, "*", SearchOption.AllDirectories)
-                .Select(path => (path, new FileInfo(path).Length))
-                .Where(file => file.Length > 0)
-                .Order(),
-        ];
-
     private static void Link(StoredCluster cluster, string one, string other)
     {
         cluster.Start(one);

@@ -114,6 +114,8 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) (hasHandWrit
         Head = "public sealed class " + cx.ProgramType + " : " + cx.Runtime "NodeProgram"
         Members =
             [
+                // The runtime's NodeProgram.SupportedCodeVersion.
+                Arrow([ "<inheritdoc/>" ], "public override int CodeVersion", Word "1")
                 Arrow([ "<inheritdoc/>" ], "public override string Name", Word(quote p.Name))
                 Arrow([ "<inheritdoc/>" ], "public override string Hash", Word(quote hash))
                 Plain(
@@ -133,10 +135,6 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) (hasHandWrit
                     + ";"
                 )
                 Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " MayGrow", texts mayGrow)
-                match p.Records |> List.map _.Name |> List.filter (CoreMembers.isRelayed cx) with
-                | [] -> ()
-                | relayed ->
-                    Arrow([ "<inheritdoc/>" ], "public override " + list "string" + " RelayedTypes", texts relayed)
                 Plain(
                     [ "<inheritdoc/>" ],
                     "public override "
@@ -153,10 +151,6 @@ let declaration (cx: Context) (hash: string) (mayGrow: string list) (hasHandWrit
                         "public override " + list "string" + " DeadlineDurations",
                         texts durations
                     )
-                if p.Records |> List.exists _.Origin.IsCompanion then
-                    Plain([ "<inheritdoc/>" ], "public override bool DerivesViews => true;")
-                if Mommie.Core.Semantics.Untils.existsIn p then
-                    Plain([ "<inheritdoc/>" ], "public override bool EvaluatesUntil => true;")
                 match
                     p.Nodes
                     |> List.map _.Role

@@ -13,11 +13,11 @@ public abstract partial class NodeCore : IRestartable
     /// The restart step, also of an exempt node, whose log may have it from an earlier release. An application that cannot be
     /// saved cannot be emptied either.
     /// </summary>
-    internal IRestartable? RestartStep => state?.Restarts is not null && CanSnapshot ? this : null;
+    internal IRestartable? RestartStep => state.Restarts is not null && CanSnapshot ? this : null;
 
     IRestartable? INodeCore.Restartable => state is { IsExempt: false } ? RestartStep : null;
 
-    IReadOnlyList<string> IRestartable.StableVariables => state!.Restarts!.Stable;
+    IReadOnlyList<string> IRestartable.StableVariables => state.Restarts!.Stable;
 
     long IRestartable.StableChanges => stableChanges;
 
@@ -27,11 +27,11 @@ public abstract partial class NodeCore : IRestartable
         set => firingLimit = value;
     }
 
-    void IRestartable.Prepare(Action? reset) => resetApplication = reset ?? state!.Application.CaptureReset(Principals);
+    void IRestartable.Prepare(Action? reset) => resetApplication = reset ?? state.Application.CaptureReset(Principals);
 
     bool IRestartable.Restart()
     {
-        var declared = state!;
+        var declared = state;
         var before = Witness is not null && isInitialised ? Values() : null;
         var wasInitialised = isInitialised;
         HeldInOrder().ForEach(held => Release(held.Wire));

@@ -268,7 +268,7 @@ public sealed class UntilSite<TRecord, TCaptured> : IUntilSite
         }
 
         held ??= core.Table<TRecord>()?.IndexBy(statement => keyOfRecord(statement.Record));
-        return held?[key].Select(statement => (statement.Said, statement.Wire.Record)) ?? [];
+        return held?.Find(key).ToArray().Select(statement => (statement.Said, statement.Wire.Record)) ?? [];
     }
 
     private bool Offer(SortedSet<Open> candidates, Said<TRecord> said, ReadOnlyMemory<byte> bytes)

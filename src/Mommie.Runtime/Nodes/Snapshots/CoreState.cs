@@ -35,7 +35,7 @@ public sealed class CoreState
     public static void Attach(NodeCore core, object? application)
     {
         ArgumentNullException.ThrowIfNull(core);
-        core.DeclaredState?.SetHandWritten(application as ISnapshotable);
+        core.DeclaredState.SetHandWritten(application as ISnapshotable);
     }
 
     /// <summary>Declares that the node may take the restart step.</summary>

@@ -15,7 +15,6 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
     private readonly WeakIndex<IChunk> chunks = new(isSimulated || keepsAll);
     private readonly WeakIndex<Content> contents = new(isSimulated || keepsAll);
     private readonly Dictionary<int, Scanner> scanners = [];
-    private readonly HashSet<string> unbound = [.. types];
 
     private delegate bool Scanner(ReadOnlySpan<byte> record, List<RootReference> roots);
 
@@ -37,20 +36,13 @@ internal sealed class ChunkStore(IReadOnlyCollection<string> types, bool isSimul
     /// <summary>Finds pages that another node of this process holds, so that they are neither fetched nor held twice.</summary>
     public Func<ChunkId, Page?>? SharedPages { get; set; }
 
-    /// <summary>The chunked TYPEs for which no core has asked for a format.</summary>
-    public IReadOnlyCollection<string> Unbound => unbound;
-
     /// <summary>False if the bytes certainly contain no root.</summary>
     public static bool MayContainRoot(ReadOnlySpan<byte> bytes) =>
         bytes.Contains(RootTag[0]) && bytes.IndexOf(RootTag) >= 0;
 
     /// <summary>The format of a TYPE under the deployment.</summary>
     public Format<T> FormatOf<T>(string type, Format<T> plain)
-        where T : class
-    {
-        unbound.Remove(type);
-        return types.Contains(type) ? new ChunkedFormat<T>(type, plain, this) : plain;
-    }
+        where T : class => types.Contains(type) ? new ChunkedFormat<T>(type, plain, this) : plain;
 
     /// <summary>Registers a record type that the node receives or publishes.</summary>
     public void Register<TRecord>(int recordType, Format<TRecord> format, PrincipalTable principals)

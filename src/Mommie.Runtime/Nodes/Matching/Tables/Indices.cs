@@ -36,11 +36,6 @@ public sealed class Index<TElement, TKey>(NodeCore core, Func<TElement, TKey> ke
     /// <summary>Which of <see cref="MatchElement.IndexPositions"/> its elements reserve for it, if any.</summary>
     internal int Number { get; init; } = IndexPositions.Length;
 
-    /// <summary>A copy of <see cref="Find"/>, for C# that an older version generated.</summary>
-    /// <param name="value">The value.</param>
-    /// <returns>The elements, in the order in which they came.</returns>
-    public IReadOnlyList<TElement> this[TKey value] => Find(value).ToArray();
-
     /// <summary>The elements with a value.</summary>
     /// <param name="value">The value.</param>
     /// <returns>The elements, in the order in which they came.</returns>

@@ -6,35 +6,17 @@ internal sealed class EntryChanges<TKey>
     where TKey : notnull
 {
     private readonly List<int> positions = [];
-    private readonly Func<ValueMap<TKey, long>>? read;
-    private ValueMap<TKey, long>? seen;
     private bool areKnown;
     private TKey[] keys = new TKey[1];
     private int count;
-
-    /// <summary>Compares the versions of an immutable map.</summary>
-    internal EntryChanges(Func<ValueMap<TKey, long>> read) => this.read = read;
 
     /// <summary>Is told of each change by a variable.</summary>
     internal EntryChanges(MapVariable<TKey, long> variable) => variable.Watch(this);
 
     internal ReadOnlySpan<TKey> Keys => new(keys, 0, count);
 
-    /// <summary>Brings <see cref="Keys"/> up to date.</summary>
-    /// <returns>False if any entry may have changed.</returns>
-    internal bool TryCollect()
-    {
-        if (read is not null)
-        {
-            (var before, seen) = (seen, read());
-            if (before is not null)
-            {
-                Note(before, seen);
-            }
-        }
-
-        return areKnown;
-    }
+    /// <summary>False if any entry may have changed, not only those of <see cref="Keys"/>.</summary>
+    internal bool AreKnown => areKnown;
 
     /// <summary>Notes one key. Beyond a limit it is cheaper to examine all.</summary>
     internal void Note(TKey key, int limit)
@@ -76,5 +58,5 @@ internal sealed class EntryChanges<TKey>
     }
 
     /// <summary>Returns to the state of a new one.</summary>
-    internal void Reset() => (seen, areKnown) = (null, false);
+    internal void Reset() => areKnown = false;
 }

@@ -43,39 +43,7 @@ public sealed class Thresholds<TKey> : Waiting
         }
     }
 
-    /// <summary>Waits for the entries of a map: a change of one entry costs the same however many there are.</summary>
-    /// <param name="core">The node.</param>
-    /// <param name="bounds">The map.</param>
-    /// <param name="holds">The condition, on a match's number and its entry.</param>
-    /// <param name="isLargestFirst">Whether the condition holds of larger numbers first.</param>
-    /// <param name="changes">Says that the map has changed.</param>
-    public Thresholds(
-        NodeCore core,
-        Func<ValueMap<TKey, long>> bounds,
-        Func<long, long, bool> holds,
-        bool isLargestFirst,
-        params ReadOnlySpan<Waits> changes
-    )
-        : this(core, bounds, key => bounds()[key], holds, isLargestFirst, changes) { }
-
-    /// <summary>The same for a bound that is computed from one entry of a map, in C# that an older version generated.</summary>
-    /// <param name="core">The node.</param>
-    /// <param name="bounds">The map.</param>
-    /// <param name="bound">The bound. Of the node's state it reads only the map's entry for its key.</param>
-    /// <param name="holds">The condition, on a match's number and the bound.</param>
-    /// <param name="isLargestFirst">Whether the condition holds of larger numbers first.</param>
-    /// <param name="changes">Says that the map has changed.</param>
-    public Thresholds(
-        NodeCore core,
-        Func<ValueMap<TKey, long>> bounds,
-        Func<TKey, long> bound,
-        Func<long, long, bool> holds,
-        bool isLargestFirst,
-        params ReadOnlySpan<Waits> changes
-    )
-        : this(core, bound, holds, isLargestFirst, changes) => entries = new(bounds);
-
-    /// <summary>The same for a variable that is updated in place.</summary>
+    /// <summary>Waits for the entries of a map variable: a change of one entry costs the same however many there are.</summary>
     /// <param name="core">The node.</param>
     /// <param name="bounds">The variable.</param>
     /// <param name="bound">The bound. Of the node's state it reads only the variable's entry for its key.</param>
@@ -149,7 +117,7 @@ public sealed class Thresholds<TKey> : Waiting
     private protected override void WakeAll()
     {
         // In old logs several keys are woken in the order of the table.
-        if (entries?.TryCollect() == true && (entries.Keys.Length == 1 || Core.Rules.KeepsArrivalOrder))
+        if (entries is { AreKnown: true } && (entries.Keys.Length == 1 || Core.Rules.KeepsArrivalOrder))
         {
             foreach (var key in entries.Keys)
             {
