@@ -323,7 +323,7 @@ type Planner =
                             view.Span
                             "with these keys, this pattern matches companion statements as in release 0.5.0, which no MODEL checks"
                         |> Diagnostic.withMend
-                            "When you can, run `mommie generate` again and make new keys without --companions."
+                            "When you can, start a cluster with new keys."
             ]
 
         { loaded with

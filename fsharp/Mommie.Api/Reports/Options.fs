@@ -183,7 +183,7 @@ type PlanOptions() =
     /// Whether a deployment that is not proved gets a plan.
     member val AllowUnproved = false with get, set
 
-    /// Whether nodes send companions for patterns over several types, as under the plans of release 0.5.0. C# that it generated needs this.
+    /// Whether nodes send companions for patterns over several types, as under the plans of release 0.5.0. Only an update of such keys sets it.
     member val Companions = false with get, set
 
     /// Whether the plan is for simulated nodes: their tokens are what a MECHANISM of the deployment describes.

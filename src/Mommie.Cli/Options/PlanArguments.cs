@@ -68,14 +68,6 @@ internal sealed class PlanArguments
     internal Option<bool> AllowUnproved { get; } =
         new("--allow-unproved") { Description = "Continue even if the deployment is refuted or undecided" };
 
-    /// <summary><c>--companions</c>.</summary>
-    internal Option<bool> Companions { get; } =
-        new("--companions")
-        {
-            Description =
-                "Send companion statements for (A | B) patterns, as older generated C# does (see docs/upgrading.md)",
-        };
-
     /// <summary><c>--solver</c>.</summary>
     internal Option<string?> Solver { get; } = Arguments.Solver();
 
@@ -94,10 +86,7 @@ internal sealed class PlanArguments
         if (withAddresses)
             command.Add(Addresses);
         if (withUnproved)
-        {
             command.Add(AllowUnproved);
-            command.Add(Companions);
-        }
         command.Add(Mechanisms);
         command.Add(Solver);
     }
@@ -116,7 +105,6 @@ internal sealed class PlanArguments
                     .ToDictionary(g => g.Key, g => g.Last()),
                 Timeouts = ReadTimeouts(parse),
                 AllowUnproved = parse.GetValue(AllowUnproved),
-                Companions = parse.GetValue(Companions),
                 Solver = parse.GetValue(Solver) ?? "",
             },
             Mechanisms = parse.GetValue(Mechanisms),

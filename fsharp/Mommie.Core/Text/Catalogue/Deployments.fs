@@ -252,16 +252,16 @@ let entries: CatalogueEntry list =
             "MOM3041"
             "line for a pattern over several types"
             "`(A | B)` matches the statements of A and B, which follow their own lines. Release 0.5.0 also sent a record \
-             `A_or_B`. A line for that record applies only under keys of that release, or with `--companions`."
+             `A_or_B`. A line for that record applies only under keys that have such companions."
             "[Authentication]\nR -> R : Ed25519 FOR Skip_or_Vote"
             "upgrading.md, Patterns over several types"
         entry
             "MOM3042"
             "nodes send companion statements"
-            "With keys from release 0.5.0, or with `--companions`, each statement of a type in `(A | B)` is followed \
+            "With keys from release 0.5.0, each statement of a type in `(A | B)` is followed \
              by a second statement, its companion, and the pattern matches only companions. A node can then hold one \
              without the other, which no MODEL checks. Only new keys change this behaviour."
-            "mommie keys P.mommie P.deploy --companions"
+            "mommie keys P.mommie --deployment P.deploy --update -o keys"
             "upgrading.md, Patterns over several types"
         entry
             "MOM3043"

@@ -117,10 +117,7 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
         };
 
     private static Group Deployment() =>
-        new(
-            "Deployment",
-            "--deployment --members --timeout --addresses --allow-unproved --companions --mechanisms --solver"
-        );
+        new("Deployment", "--deployment --members --timeout --addresses --allow-unproved --mechanisms --solver");
 
     /// <summary>Options under one heading.</summary>
     /// <param name="Heading">What they are about.</param>

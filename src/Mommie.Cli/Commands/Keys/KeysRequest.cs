@@ -52,7 +52,7 @@ internal sealed record KeysRequest(
     internal KeysRequest WithDefaultSizes(Dictionary<string, int> sizes) =>
         With(Options.Plan.Members.UnionBy(sizes, size => size.Key).ToDictionary(), Options.Plan.Companions);
 
-    /// <summary>The same request with <c>--companions</c>.</summary>
+    /// <summary>The same request for stored keys whose nodes send companions.</summary>
     internal KeysRequest WithCompanions() => With(Options.Plan.Members, companions: true);
 
     /// <summary>Applies <see cref="Limits"/> to those of a plan; null if none is left.</summary>

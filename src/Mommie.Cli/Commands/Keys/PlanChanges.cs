@@ -29,7 +29,6 @@ internal static class PlanChanges
                     "constants" => Detailed("[Constants]", before.Constants, after.Constants),
                     "timeouts" => Detailed("a DURATION of a DEADLINE or an ASSUME", Agreed(before), Agreed(after)),
                     "clocks" => "[Clocks] changed",
-                    "views" => "these keys were made without --companions",
                     "channels" => "[Channels] changed",
                     "authentication" => "[Authentication] changed",
                     "nonRepudiation" => "[Non-repudiation] changed",

@@ -1,3 +1,7 @@
+using Mommie.Api;
+using Mommie.Cluster;
+using Mommie.Runtime.Modules.Keys;
+using Mommie.Runtime.Modules.Plans;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Commands.Running;
@@ -27,52 +31,16 @@ public sealed class CompanionTests : IDisposable
     public void Dispose() => scratch.Dispose();
 
     [Theory]
-    [Long]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void Tendermint_signs_companions_only_if_asked(bool asked)
-    {
-        var program = Repository.PathOf("specs", "Tendermint", "Tendermint.mommie");
-        var deployment = Repository.PathOf("specs", "Tendermint", "signed.deploy");
-        var traces = scratch.PathOf("traces");
-        string[] patient = ["--timeout", "timeoutPropose=600s,timeoutPrevote=600s,timeoutPrecommit=600s"];
-        var run = Tool.Run([
-            "run",
-            program,
-            "--deployment",
-            deployment,
-            "--trace",
-            traces,
-            .. patient,
-            .. Option(asked),
-        ]);
-        Assert.True(run.Code == ExitCode.Ok, run.Output + run.Error);
-
-        var text = string.Concat(Directory.GetFiles(traces).Select(File.ReadAllText));
-        Assert.Contains("\"record\":\"Precommit\",\"value\"", text);
-        Assert.Equal(asked, text.Contains("_or_Proposal\",\"value\"", StringComparison.Ordinal));
-    }
-
-    [Theory]
     [InlineData(false)]
     [InlineData(true)]
     public void An_update_keeps_the_meaning_of_the_keys(bool hasCompanions)
     {
-        Assert.Equal(ExitCode.Ok, Keys(Program, Deployment, Option(hasCompanions)).Code);
+        StoreKeys(Program, hasCompanions);
         var update = Keys(Program, Deployment, "--update", "--limit", "IssuerBytes=1G");
         Assert.True(update.Code == ExitCode.Ok, update.Output + update.Error);
         Assert.Equal(hasCompanions, (update.Output + update.Error).Contains("MOM3042", StringComparison.Ordinal));
         var plan = File.ReadAllText(scratch.PathOf("keys", "a", "plan.json"));
         Assert.Equal(!hasCompanions, plan.Contains("\"views\": true", StringComparison.Ordinal));
-    }
-
-    [Fact]
-    public void An_update_cannot_add_companions()
-    {
-        Keys(Program, Deployment);
-        var update = Keys(Program, Deployment, "--update", "--companions");
-        Assert.Equal(ExitCode.Input, update.Code);
-        Assert.Contains("without --companions", update.Output + update.Error);
     }
 
     [Theory]
@@ -81,7 +49,7 @@ public sealed class CompanionTests : IDisposable
     public void A_line_for_the_companion_is_proved_only_if_that_is_sent(bool hasCompanions)
     {
         var weak = Deployment.Replace("V <-> V", "Ack_or_Vote: V <-> V : Plain; V <-> V", StringComparison.Ordinal);
-        Assert.Equal(hasCompanions ? ExitCode.Refuted : ExitCode.Ok, Keys(Program, weak, Option(hasCompanions)).Code);
+        Assert.Equal(hasCompanions, PlanOf(Program, weak, hasCompanions) is not { Verdict: "proved" });
     }
 
     [Fact]
@@ -91,7 +59,7 @@ public sealed class CompanionTests : IDisposable
         var refused = Keys(positional, Deployment);
         Assert.Equal(ExitCode.Input, refused.Code);
         Assert.Contains("MOM2317", refused.Output + refused.Error);
-        Assert.Equal(ExitCode.Ok, Keys(positional, Deployment, "--companions").Code);
+        StoreKeys(positional, hasCompanions: true);
         Assert.Equal(ExitCode.Ok, Keys(positional, Deployment, "--update", "--limit", "IssuerBytes=1G").Code);
     }
 
@@ -116,7 +84,24 @@ public sealed class CompanionTests : IDisposable
         Assert.True(replay.Code == ExitCode.Ok, replay.Output + replay.Error);
     }
 
-    private static string[] Option(bool hasCompanions) => hasCompanions ? ["--companions"] : [];
+    private static Plan? PlanOf(string program, string deployment, bool hasCompanions) =>
+        Preparation
+            .Prepare(
+                new("Voting.mommie", program),
+                new("voting.deploy", deployment),
+                new()
+                {
+                    FirstAddress = null,
+                    Plan = new() { Companions = hasCompanions },
+                },
+                new Progress<Progress>(),
+                CancellationToken.None
+            )
+            .Plan;
+
+    // No command makes new keys with companions.
+    private void StoreKeys(string program, bool hasCompanions) =>
+        Assert.Null(KeyDirectories.Create(PlanOf(program, Deployment, hasCompanions)!, scratch.PathOf("keys")));
 
     private Outcome Keys(string program, string deployment, params string[] options) =>
         Tool.Run([
