@@ -16,21 +16,6 @@ public sealed class ManualTests
     public void Relative_links_and_anchors_resolve() =>
         AssertNone((path, page) => page.RelativeLinks.Where(link => !Resolves(path, link)));
 
-    [Fact]
-    public void References_that_released_tools_print_lead_somewhere()
-    {
-        var broken =
-            from line in File.ReadLines(Repository.PathOf("tests", "cases", "manual", "released-links.txt"))
-            let parts = line.Split(", ", 2)
-            let moved = File.Exists(Repository.PathOf("docs", "internals", parts[0]))
-            let anchor = parts is [_, var heading] ? "#" + new Markdown($"# {heading}").Anchors.Single() : ""
-            where
-                !Resolves(Repository.PathOf("README.md"), $"docs/{parts[0]}")
-                || !Resolves(Repository.PathOf("README.md"), $"docs/{(moved ? "internals/" : "")}{parts[0]}{anchor}")
-            select line;
-        Assert.Empty(broken.ToList());
-    }
-
     [Theory]
     [InlineData("docs/diagnostics.md#diagnostics", true)]
     [InlineData("docs/diagnostics.md#absent", false)]

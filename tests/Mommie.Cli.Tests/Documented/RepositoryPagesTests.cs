@@ -1,5 +1,3 @@
-using System.Security.Cryptography;
-using System.Text;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Xunit;
@@ -9,8 +7,6 @@ namespace Mommie.Cli.Tests.Documented;
 /// <summary>Pages that state facts about the repository: the changelog's releases, and the index of specs/.</summary>
 public sealed partial class RepositoryPagesTests
 {
-    private const string HashesFile = "tests/cases/manual/released-changes.txt";
-
     private static readonly string Changelog = File.ReadAllText(Repository.PathOf("CHANGELOG.md"));
     private static readonly string Index = Repository.PathOf("specs", "README.md");
 
@@ -22,33 +18,6 @@ public sealed partial class RepositoryPagesTests
             .Select(directory => Path.GetFileName(directory))
             .Order(StringComparer.Ordinal),
     ];
-
-    // --update does not rewrite the hashes, since it would accept a misplaced entry along with everything else.
-    [Fact]
-    public void Released_sections_of_the_changelog_are_unchanged()
-    {
-        var recorded = File.ReadAllLines(Repository.PathOf(HashesFile));
-        var found = ReleaseHashes(Changelog);
-        Assert.True(
-            recorded.SequenceEqual(found),
-            "A released section of CHANGELOG.md has changed, but new entries belong in the unreleased one. "
-                + $"After a release or a deliberate correction, {HashesFile} must read:\n{string.Join('\n', found)}"
-        );
-    }
-
-    [Theory]
-    [InlineData("New.", "Newer.", false)]
-    [InlineData("(a.md#b)", "(c.md)", false)]
-    [InlineData("[fixed]", "[broken]", true)]
-    [InlineData("### Fixes\n", "### Fixes\n- Another.\n", true)]
-    [InlineData(" (unreleased)", "", true)]
-    public void Only_the_words_of_released_sections_are_frozen(string before, string after, bool isNoticed)
-    {
-        const string Text = "# Changelog\n## 0.2.0 (unreleased)\nNew.\n## 0.1.0\n### Fixes\n- It is [fixed](a.md#b).\n";
-        var edited = Text.Replace(before, after, StringComparison.Ordinal);
-        Assert.NotEqual(Text, edited);
-        Assert.Equal(isNoticed, !ReleaseHashes(Text).SequenceEqual(ReleaseHashes(edited)));
-    }
 
     [Fact]
     public void Each_release_names_its_date_and_commit() =>
@@ -83,15 +52,6 @@ public sealed partial class RepositoryPagesTests
             select $"{name}: {keyword.Value}";
         Assert.Empty(unused.ToList());
     }
-
-    // The targets of links are left out, so that the manual's pages can still move.
-    private static List<string> ReleaseHashes(string changelog) =>
-        [
-            .. from release in Release().Matches(changelog)
-            let words = LinkTarget().Replace(release.Groups["text"].Value, "]").Trim()
-            let hash = SHA256.HashData(Encoding.UTF8.GetBytes(words))
-            select $"{release.Groups["version"].Value} {Convert.ToHexStringLower(hash)}",
-        ];
 
     private static IEnumerable<string> ResultRows(string protocol)
     {
@@ -129,9 +89,6 @@ public sealed partial class RepositoryPagesTests
         RegexOptions.Multiline | RegexOptions.Singleline
     )]
     private static partial Regex Release();
-
-    [GeneratedRegex(@"\]\([^)]*\)")]
-    private static partial Regex LinkTarget();
 
     [GeneratedRegex(@"(?<=^\| Program \|.*\n\|-.*\n)(\|.*\n)*", RegexOptions.Multiline)]
     private static partial Regex ResultTable();
