@@ -144,8 +144,8 @@ step dotnet test
 says 'Passed:     3'
 cd ../Sums
 sed -i '/^namespace Sums/,$d' Program.cs
-step dotnet build
-says 'warning MOM5106: Server.Take ('
+step sh -c '! dotnet build'
+says 'error MOM5106: Server.Take ('
 cd ..
 
 step dotnet new mommie-protocol -n Notes

@@ -22,7 +22,7 @@ public sealed partial class AssertionsPageTests : IDisposable
 
     [Fact]
     [Long]
-    public void Its_variants_write_a_trace_and_warn_of_unwritten_bodies()
+    public void Its_variants_write_a_trace_and_fail_on_unwritten_bodies()
     {
         BuildAndRunTheNode();
 
@@ -45,11 +45,13 @@ public sealed partial class AssertionsPageTests : IDisposable
         Assert.True(replayed.Code == ExitCode.Ok, replayed.Output);
         Assert.Contains("4 steps of MODEL live, all valid", replayed.Output);
 
-        // The page shows the warning, too.
+        // The page shows the error, too.
         scratch.Write("Program.cs", program[..program.IndexOf("namespace Sums", StringComparison.Ordinal)]);
         var unwritten = Run("build", "--no-restore", "--nologo", "-tl:off", "-nodeReuse:false", "-o", "out");
-        Assert.True(unwritten.Code == 0, unwritten.Output);
-        Assert.Contains(Warning().Match(Page).Value, unwritten.Output);
+        Assert.True(unwritten.Code == 1, unwritten.Output);
+        Assert.Contains(Assert.Single(MissingBody().Matches(Page)).Value, unwritten.Output);
+        var allowed = Run("build", "--no-restore", "--nologo", "-nodeReuse:false", "-p:MommieUnwrittenBodies=none");
+        Assert.True(allowed.Code == 0, allowed.Output);
 
         var wrong = Run("build", "--no-restore", "--nologo", "-nodeReuse:false", "-p:MommieUnwrittenBodies=eror");
         Assert.Equal(1, wrong.Code);
@@ -111,6 +113,6 @@ public sealed partial class AssertionsPageTests : IDisposable
         return (process.ExitCode, output);
     }
 
-    [GeneratedRegex("(?m)^warning MOM5106.*$")]
-    private static partial Regex Warning();
+    [GeneratedRegex("(?m)^error MOM5106.*$")]
+    private static partial Regex MissingBody();
 }

@@ -67,9 +67,8 @@ let entries: CatalogueEntry list =
             "transition body not implemented"
             "C# silently skips unimplemented partial methods, so the Mommie.Runtime analyzer reports them. Add the \
              body shown, even if empty, to the named class. NODEs you do not implement and transitions whose `Check` \
-             you call are exempt. This stays a warning under warnings-as-errors; promote it with \
-             MommieUnwrittenBodies or .editorconfig."
-            "<MommieUnwrittenBodies>error</MommieUnwrittenBodies>"
+             you call are exempt. To build without a body, set MommieUnwrittenBodies to warning or none."
+            "<MommieUnwrittenBodies>warning</MommieUnwrittenBodies>"
             "assertions.md, Writing a body"
         entry
             "MOM5107"
