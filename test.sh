@@ -141,7 +141,7 @@ build_projects() {
     elif [ -n "$only" ]; then
         projects=$(test_projects "$only")
     else
-        step Build build Mommie.sln scripts/build-all.sh
+        step Build build Mommie.sln dotnet build Mommie.sln
         return
     fi
     for project in $projects; do

@@ -58,6 +58,29 @@ public sealed partial class AssertionsPageTests : IDisposable
         Assert.Contains("MommieUnwrittenBodies is 'eror': write error, warning or none", wrong.Output);
     }
 
+    [Theory]
+    [InlineData("Mommie.Build/build/Mommie.Build.targets")]
+    [InlineData("Mommie.Runtime/buildTransitive/Mommie.Runtime.targets")]
+    public void A_project_for_an_older_framework_gets_one_error(string targets)
+    {
+        scratch.Write(
+            "Old.csproj",
+            $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup><TargetFramework>net8.0</TargetFramework></PropertyGroup>
+              <Import Project="{Repository.PathOf("src", targets)}" />
+            </Project>
+            """
+        );
+
+        // This step of the build needs no restore, and so no reference assemblies of that framework.
+        var built = Run("msbuild", "-t:PrepareForBuild", "-nologo", "-tl:off", "-nodeReuse:false");
+        Assert.Contains(
+            "error MOM5120: MOMMIE's packages need .NET 11",
+            Assert.Single(built.Output.Trim().Split('\n'))
+        );
+    }
+
     private void BuildAndRunTheNode()
     {
         // As NuGet lays the packages out.

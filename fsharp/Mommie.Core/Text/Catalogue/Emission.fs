@@ -120,6 +120,12 @@ let entries: CatalogueEntry list =
             "accounts[key].Balance += 100;"
             "replication.md, The state machine"
         entry
+            "MOM5120"
+            "project targets an older .NET"
+            "Generated C# and the libraries that it runs on need .NET 11. Set the project's TargetFramework to net11.0."
+            "<TargetFramework>net8.0</TargetFramework>"
+            "installing.md, Packages"
+        entry
             "MOM5201"
             "tla2tools.jar not found"
             "The tool tries --tla2tools, MOMMIE_TLA2TOOLS and ~/.mommie/tla2tools.jar. The TLA+ project publishes the \
