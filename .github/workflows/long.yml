@@ -35,7 +35,7 @@ jobs:
     steps:
       - uses: actions/checkout@v6
         with:
-          # The upgrade tests build earlier releases from the history.
+          # The upgrade tests build the previous release from the history.
           fetch-depth: 0
       - uses: ./.github/actions/setup
       # Without --seed it takes a fresh one, and prints it.

@@ -17,9 +17,8 @@ internal static class Cluster
             StoreKeys.Create(line);
         }
 
-        var replicas = StoreKeys.Read(line) is { IsTextbook: true } keys
-            ? keys.Present("R")
-            : ServiceKeys.ReplicasIn(line.Keys);
+        StoreKeys.Check(line);
+        var replicas = ServiceKeys.ReplicasIn(line.Keys);
         var signalled = new TaskCompletionSource();
         using var interrupt = PosixSignalRegistration.Create(PosixSignal.SIGINT, OnSignal);
         using var terminate = PosixSignalRegistration.Create(PosixSignal.SIGTERM, OnSignal);

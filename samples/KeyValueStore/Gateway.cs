@@ -15,7 +15,7 @@ using Service1;
 namespace KeyValueStore;
 
 /// <summary>Translates HTTP requests into commands.</summary>
-internal sealed class Gateway(IStoreClient client, string? token)
+internal sealed class Gateway(ReplicatedClient<Command, Lookup> client, string? token)
 {
     private const int MaxKeyBytes = 4 << 10;
     private const int MaxValueBytes = 1 << 20;
@@ -39,7 +39,7 @@ internal sealed class Gateway(IStoreClient client, string? token)
 
     public static async Task<int> RunAsync(Line line)
     {
-        var keys = StoreKeys.Read(line);
+        StoreKeys.Check(line);
         var builder = WebApplication.CreateSlimBuilder();
         builder.UseStoreDefaults(line);
 
@@ -51,10 +51,8 @@ internal sealed class Gateway(IStoreClient client, string? token)
 
         // While this category is on at any level, every request starts an Activity.
         builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
-        AddClient(
-            builder.Services,
-            keys,
-            new()
+        builder.Services.AddReplicatedClient<Command, Lookup>(
+            new ReplicationOptions
             {
                 Keys = line.Keys,
                 Clients = line.Clients,
@@ -62,7 +60,7 @@ internal sealed class Gateway(IStoreClient client, string? token)
             }
         );
         await using var app = builder.Build();
-        var client = app.Services.GetRequiredService<IStoreClient>();
+        var client = app.Services.GetRequiredService<ReplicatedClient<Command, Lookup>>();
         var gateway = new Gateway(client, line.Token);
 
         app.Urls.Add(line.Http);
@@ -77,21 +75,6 @@ internal sealed class Gateway(IStoreClient client, string? token)
 
         await app.WaitForShutdownAsync();
         return Environment.ExitCode;
-    }
-
-    private static void AddClient(IServiceCollection services, StoreKeys keys, ReplicationOptions options)
-    {
-        if (keys.IsTextbook)
-        {
-            services.AddSingleton<IStoreClient>(s =>
-                ActivatorUtilities.CreateInstance<TextbookClient>(s, keys, options)
-            );
-            services.AddHostedService(s => (TextbookClient)s.GetRequiredService<IStoreClient>());
-        }
-        else
-        {
-            services.AddReplicatedClient<Command, Lookup>(options).AddSingleton<IStoreClient, StoreClient>();
-        }
     }
 
     // Route values are decoded except for %2F, so the keys a/b and a%2Fb would be one. The raw target is decoded once instead.
@@ -127,7 +110,7 @@ internal sealed class Gateway(IStoreClient client, string? token)
         {
             try
             {
-                await client.InvokeAsync(new(""), stopping);
+                await client.QueryAsync(new(""), stopping);
                 return true;
             }
             catch (Exception e) when (e is OutcomeUnknownException or OperationCanceledException)
@@ -180,7 +163,8 @@ internal sealed class Gateway(IStoreClient client, string? token)
 
         try
         {
-            var found = await client.InvokeAsync(new(Encoding.UTF8.GetString(key), value), CancellationToken.None);
+            var command = new Command(Encoding.UTF8.GetString(key), value);
+            var found = await (value is null ? client.QueryAsync(command) : client.InvokeAsync(command));
             return value is not null ? Stored
                 : found.Value is null ? Say(StatusCodes.Status404NotFound, "there is nothing under this key")
                 : new(StatusCodes.Status200OK, found.Value);

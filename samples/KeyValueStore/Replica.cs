@@ -1,7 +1,5 @@
-using KeyValueStore.Protocol;
 using Microsoft.Extensions.Hosting;
 using Mommie.Replication;
-using Mommie.Runtime.Hosting;
 
 namespace KeyValueStore;
 
@@ -12,21 +10,8 @@ internal static class Replica
     {
         var builder = Host.CreateEmptyApplicationBuilder(new());
         builder.UseStoreDefaults(line);
-        if (StoreKeys.Read(line).IsTextbook)
-        {
-            var options = new NodeHostOptions
-            {
-                Directory = line.Keys,
-                Self = name,
-                LogMode = LogMode.Group,
-            };
-            builder.Services.AddMommieNode<PbftProgram>(options, _ => new Store());
-        }
-        else
-        {
-            builder.Services.AddReplica<KeyValueMachine, Command, Lookup>(new() { Keys = line.Keys, Replica = name });
-        }
-
+        StoreKeys.Check(line);
+        builder.Services.AddReplica<KeyValueMachine, Command, Lookup>(new() { Keys = line.Keys, Replica = name });
         using var host = builder.Build();
         await host.StartAsync();
         Console.WriteLine($"{name} is ready");

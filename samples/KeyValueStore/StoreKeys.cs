@@ -4,16 +4,10 @@ using Mommie.Runtime.Nodes;
 
 namespace KeyValueStore;
 
-/// <summary>The store's key directory, and its first plan, which is gone once the store has been reconfigured.</summary>
-internal sealed record StoreKeys(string Root, Plan? Plan)
+/// <summary>The store's key directory.</summary>
+internal static class StoreKeys
 {
     private const string Chain = "service.json";
-
-    /// <summary>Whether the keys are for specs/Pbft/Pbft.mommie, which runs without Mommie.Replication.</summary>
-    public bool IsTextbook => Plan?.Program == "Pbft";
-
-    public ReplicationProtocol Protocol =>
-        Plan?.Program is "RaftService" or "RaftService2" ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft;
 
     public static int Create(Line line)
     {
@@ -25,35 +19,43 @@ internal sealed record StoreKeys(string Root, Plan? Plan)
 
     public static bool Exist(string root) => Find(root, "plan.json") is not null || Find(root, Chain) is not null;
 
-    public static StoreKeys Read(Line line)
+    /// <summary>Throws unless the keys exist, and fit the command line.</summary>
+    public static void Check(Line line)
     {
-        var file = Find(line.Keys, "plan.json");
-        if (file is null)
+        if (!Exist(line.Keys))
         {
-            return Exist(line.Keys)
-                ? new(line.Keys, null)
-                : throw new SettingException($"there are no keys in {line.Keys}: `store keys` makes them");
+            throw new SettingException($"there are no keys in {line.Keys}: `store keys` makes them");
         }
 
-        var keys = PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error)
-            ? new StoreKeys(line.Keys, plan)
-            : throw new SettingException($"{file} is not a plan: {error}");
-        return line.Protocol is { } wanted && wanted != keys.Protocol
-            ? throw new SettingException(
-                $"the keys in {line.Keys} are for {keys.Protocol}. For a new store on {wanted}, name another directory with "
+        // The first plan is gone once the store has been reconfigured.
+        if (Find(line.Keys, "plan.json") is not { } file)
+        {
+            return;
+        }
+
+        if (!PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error))
+        {
+            throw new SettingException($"{file} is not a plan: {error}");
+        }
+
+        if (plan.Program == "Pbft")
+        {
+            throw new SettingException(
+                $"the keys in {line.Keys} are for the textbook PBFT: samples/KeyValueStore.Textbook/README.md shows how to run them"
+            );
+        }
+
+        var protocol = plan.Program.StartsWith("Raft", StringComparison.Ordinal)
+            ? ReplicationProtocol.Raft
+            : ReplicationProtocol.Pbft;
+        if (line.Protocol is { } wanted && wanted != protocol)
+        {
+            throw new SettingException(
+                $"the keys in {line.Keys} are for {protocol}. For a new store on {wanted}, name another directory with "
                     + "--keys; to move this one's data, use `mommie reconfigure --protocol`"
-            )
-            : keys;
+            );
+        }
     }
-
-    public IReadOnlyList<string> Members(string set) =>
-        Plan?.Roles.FirstOrDefault(role => role.Set == set)?.Members ?? [];
-
-    /// <summary>The members of a role whose directories are on this machine.</summary>
-    public IReadOnlyList<string> Present(string set) =>
-        Members(set).Where(name => Directory.Exists(Path.Combine(Root, name))).ToList() is { Count: > 0 } names
-            ? names
-            : throw new SettingException($"{Root} holds none of the directories {string.Join(", ", Members(set))}");
 
     private static string? Find(string root, string file) =>
         Directory.Exists(root)

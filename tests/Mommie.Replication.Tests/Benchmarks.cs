@@ -17,7 +17,6 @@ internal static class Benchmarks
     [
         new("latency", "raft", _ => SlowDiskTests.WriteAndReadAsync(Console.WriteLine)),
         new("leader-stop", "raft", _ => StopLeadersAsync()),
-        new("textbook-failover", "pbft", _ => KillTextbookReplicasAsync()),
         new("large-store", null, FailOverInLargeStoreAsync),
         new("large-handover", null, ReplaceInLargeStoreAsync),
         new("large-backup", "raft", _ => MoveLargeBackupAsync()),
@@ -73,24 +72,6 @@ internal static class Benchmarks
         await client;
         Console.WriteLine($"{workload.TimedOut} calls timed out");
         Assert.Equal(0, workload.Failed);
-    }
-
-    // r4 is a backup. r1 is the first primary, which the others replace after the deployment's requestTimeout, 2 s.
-    private static async Task KillTextbookReplicasAsync()
-    {
-        var load = new WriteLoad(Connections: 1, Window: TimeSpan.FromSeconds(2));
-        foreach (var victim in (string[])["r4", "r1"])
-        {
-            await using var store = new RunningStore();
-            await store.MakeTextbookKeysAsync();
-            await store.StartAsync();
-            var (_, usual) = await load.RunAsync(store.Http, Task.Delay(load.Window));
-            store.Kill(victim);
-            var (_, gap) = await load.RunAsync(store.Http, Task.Delay(load.Window));
-            Console.WriteLine(
-                $"killing {victim}: longest call {gap.TotalMilliseconds:F0} ms, and {usual.TotalMilliseconds:F0} ms before"
-            );
-        }
     }
 
     private static Task FailOverInLargeStoreAsync(string protocol) =>

@@ -6,25 +6,6 @@ namespace KeyValueStore.Tests;
 public sealed class GeneratedTests
 {
     [Fact]
-    public async Task The_committed_protocol_is_what_the_tool_writes()
-    {
-        var directory = Directory.CreateTempSubdirectory("mommie-store-").FullName;
-        try
-        {
-            var program = Path.Combine("specs", "Pbft", "Pbft.mommie");
-            await Tool.MommieAsync("generate", program, "-o", directory, "--namespace", "KeyValueStore.Protocol");
-            Assert.Equal(
-                Read(directory),
-                Read(Path.Combine(Repository.Root, "samples", "KeyValueStore.Textbook", "Generated"))
-            );
-        }
-        finally
-        {
-            Directory.Delete(directory, true);
-        }
-    }
-
-    [Fact]
     [Integration]
     public async Task The_librarys_code_and_plans_are_what_generate_services_writes()
     {

@@ -43,17 +43,7 @@ public sealed class StoreTests
         Assert.Equal(1 << 20, (await GetAsync(store.Http, "long")).Text.Length);
     }
 
-    [Fact]
-    [Long]
-    public async Task Keys_of_the_textbook_Pbft_still_work()
-    {
-        await using var store = new RunningStore();
-        await store.MakeTextbookKeysAsync();
-        await store.StartAsync();
-        await AssertRoutesAsync(store.Http, largest: 4090);
-    }
-
-    // The textbook's first primary is r1.
+    // The first primary is r1.
     [Theory]
     [Long]
     [InlineData("r4")]
@@ -61,8 +51,7 @@ public sealed class StoreTests
     public async Task A_store_answers_until_two_of_four_replicas_are_gone(string killed)
     {
         await using var store = new RunningStore();
-        await store.MakeTextbookKeysAsync();
-        await store.StartAsync();
+        await store.StartAsync("--protocol", "pbft", "--addresses", Scratch.FreeAddress());
 
         await PutUntilStoredAsync(store.Http, "colour", "red");
         store.Kill(killed);

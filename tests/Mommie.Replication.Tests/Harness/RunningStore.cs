@@ -23,7 +23,7 @@ internal sealed partial class RunningStore : IAsyncDisposable
 
     public string? Token { get; set; }
 
-    private string Keys => scratch["keys"];
+    public string Keys => scratch["keys"];
 
     public Task MakeTextbookKeysAsync() =>
         Tool.MommieAsync(

@@ -23,48 +23,15 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         New,
     }
 
-    // Four consecutive seeds make each change, and eight make it under each protocol.
+    // Two consecutive seeds make each change, and four make it under each protocol.
     [Fact]
     [Campaign(Campaigns.Soak)]
     public Task A_rolling_change_refuses_no_call_and_keeps_the_data() => Seeded.EachAsync(4, seed =>
         {
-            var protocol = (seed + (seed / 4)) % 2 == 1 ? "raft" : "pbft";
+            var protocol = seed / 2 % 2 == 1 ? "raft" : "pbft";
             expected = Behaviour.Old;
-            return (seed % 4) switch
-            {
-                0 => ChangeTimeoutAndVersionAsync(protocol),
-                1 => ReplacePreviousReleaseAsync(protocol),
-                2 => MoveToFormat5Async(protocol, PreviousRelease.Format4Commit),
-                _ => MoveToFormat5Async(protocol, PreviousRelease.Format3Commit),
-            };
+            return seed % 2 == 0 ? ChangeTimeoutAndVersionAsync(protocol) : ReplacePreviousReleaseAsync(protocol);
         });
-
-    [Fact]
-    public async Task A_store_that_the_previous_release_wrote_on_the_textbook_Pbft_keeps_its_data()
-    {
-        // More than the 128 requests between checkpoints, so that the replicas have one, and a log after it.
-        const int Values = 150;
-        await using var store = new RunningStore();
-        var present = store.Assembly;
-        store.Assembly = await PreviousRelease.StoreAsync(PreviousRelease.Commit);
-        await store.MakeTextbookKeysAsync();
-        await store.StartAsync();
-        for (var i = 0; i < Values; i++)
-        {
-            await store.Http.WriteAsync($"key{i}", $"value{i}");
-        }
-
-        await store.KillAllAsync();
-        store.Assembly = present;
-        await store.StartAsync();
-        for (var i = 0; i < Values; i++)
-        {
-            Assert.Equal($"value{i}", await store.Http.ReadAsync($"key{i}"));
-        }
-
-        await store.Http.WriteAsync("key0", "newer");
-        Assert.Equal("newer", await store.Http.ReadAsync("key0"));
-    }
 
     private async Task ChangeTimeoutAndVersionAsync(string protocol)
     {
@@ -79,55 +46,10 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
     // It has the present service format, so the restarts that end every change are the whole upgrade.
     private async Task ReplacePreviousReleaseAsync(string protocol)
     {
-        var release = await PreviousRelease.StoreAsync(PreviousRelease.Commit);
+        var release = await PreviousRelease.StoreAsync();
         using var store = new StoreProcesses(protocol, canPartition: false, release: release);
         store.ReplicaAssembly = "KeyValueStore.dll";
         await UnderLoadAsync(store, protocol, () => Task.CompletedTask);
-    }
-
-    private async Task MoveToFormat5Async(string protocol, string commit)
-    {
-        using var scratch = new Scratch();
-        using var store = new StoreProcesses(
-            protocol,
-            canPartition: false,
-            release: await PreviousRelease.StoreAsync(commit)
-        );
-        var remote = scratch.CopyOf(Path.Combine(store.Keys, "c5"));
-        await UnderLoadAsync(store, protocol, async () =>
-        {
-            await OperateOldReplicasAsync(store, commit);
-            string[] raise = ["upgrade", "--keys", remote, "--service-format", "5"];
-            var refusal =
-                commit == PreviousRelease.Format4Commit
-                    ? "format 5 is not installed"
-                    : "unknown whether format 5 is installed";
-            store.ReplicaAssembly = "KeyValueStore.dll";
-            foreach (var replica in store.Replicas)
-            {
-                Assert.Contains($"{refusal} on {replica}", await Tool.RefusalAsync(raise));
-                await RestartAsync(store, replica);
-            }
-
-            Assert.Equal("the service runs format 5", (await Tool.MommieAsync(raise)).Trim());
-        });
-        await Tool.MommieAsync("backup", "--keys", remote, "-o", scratch["backup"]);
-        Assert.Equal(5, Mommie.Replication.Directories.BackupFile.Read(scratch["backup"]).Header.Format);
-    }
-
-    // Old replicas report no application version, so the tool reads their directories.
-    private static async Task OperateOldReplicasAsync(StoreProcesses store, string commit)
-    {
-        string[] upgrade = ["upgrade", "--keys", store.Keys, "--to"];
-        Assert.Contains("the service runs version 1", await Tool.MommieAsync([.. upgrade, "1"]));
-        Assert.Contains("version 2 is not installed on r1", await Tool.RefusalAsync([.. upgrade, "2"]));
-        var (_, status, _) = await Tool.OutcomeAsync("status", "--service", store.Keys);
-        Assert.Contains(
-            commit == PreviousRelease.Format4Commit
-                ? "service format 4"
-                : $"not counted: {store.Replicas.Count} running members",
-            status
-        );
     }
 
     private async Task UnderLoadAsync(StoreProcesses store, string protocol, Func<Task> change)

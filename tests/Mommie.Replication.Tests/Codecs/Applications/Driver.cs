@@ -2,18 +2,14 @@ using System.Reflection;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
-#if RELEASE_0_4
-using Mommie.Replication.Replicas;
-#else
-using Mommie.Replication.Execution;
-#endif
 
 namespace Mommie.Replication.Tests.Applications;
 
 /// <summary>
-/// The program of an <see cref="ApplicationProcess"/>. <see cref="ApplicationBuilds"/> compiles this file against each release. An application
+/// The program of an <see cref="ApplicationProcess"/>. <see cref="ApplicationBuilds"/> compiles this file against the previous release too. An application
 /// has a namespace for each service, with a <c>Machine</c>, and a <c>Caller</c> that has the static methods <c>Make</c> and <c>Show</c>.
 /// </summary>
 internal static class Driver
@@ -57,7 +53,7 @@ internal static class Driver
 
         private ReplicatedState replica = null!;
         private IStateMachine<TCommand, TResult>? model;
-#if !RELEASE_0_4 && !RELEASE_0_5 && !RELEASE_0_6
+#if !PREVIOUS
         private Replicas.TypeGuard? guard;
 #endif
 
@@ -87,7 +83,6 @@ internal static class Driver
                 case ("model", [var n, var build]):
                     machine.Assembly.GetType("World")!.GetMethod("Model")!.Invoke(null, [request.Text, build]);
                     return [Show((model ??= NewMachine()).Apply(Make(n)))];
-#if !RELEASE_0_4 && !RELEASE_0_5
                 case ("inspect", []):
                     var (obstacles, notes, statics) = replica.Machine.Inspect(
                         ServiceFormat.Portable,
@@ -103,8 +98,7 @@ internal static class Driver
                 case ("raise", []):
                     replica.Machine.RaiseFormat(ServiceFormat.Portable, StaticTable.Decode(request.Parts[0]));
                     return [];
-#endif
-#if !RELEASE_0_4 && !RELEASE_0_5 && !RELEASE_0_6
+#if !PREVIOUS
                 case ("admit", []):
                     guard = new("r1", Directories.TypeFile.In(request.Text), acceptsChanges: false, log);
                     guard.Admit(replica.Machine, hasData: true);
@@ -127,10 +121,8 @@ internal static class Driver
         private CommandExecutor<TCommand, TResult> NewExecutor()
         {
             var executor = new CommandExecutor<TCommand, TResult>(NewMachine(), null, null, "r1", log);
-#if !RELEASE_0_4 && !RELEASE_0_5 && !RELEASE_0_6
             using var claim = new State.DictionaryClaim("r1");
             claim.Take(() => executor.Snapshot());
-#endif
             return executor;
         }
 
@@ -141,14 +133,10 @@ internal static class Driver
 
         private T AsCaller<T>(int format, Func<T> code)
         {
-#if RELEASE_0_4 || RELEASE_0_5
-            var context = new CodecContext(format, log.Add);
-#else
             var context = new CodecContext(format, log.Add) { Observer = new(_ => { }, log.Add) }.ForCall(
                 format,
                 isInput: false
             );
-#endif
             using var scope = context.Enter();
             return code();
         }
