@@ -14,6 +14,21 @@ internal static class JsonText
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
+    private static readonly JsonSerializerOptions Serializing = new(JsonSerializerOptions.Default)
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        WriteIndented = Options.Indented,
+        NewLine = Options.NewLine,
+        Encoder = Options.Encoder,
+    };
+
+    /// <summary>The text of a record, ended by a line end. Its properties are the keys, in camel case.</summary>
+    internal static string Of(object record) => JsonSerializer.Serialize(record, Serializing) + "\n";
+
+    /// <summary>One object with the members of several records or objects, in order. A null part adds none.</summary>
+    internal static object Merge(params IEnumerable<object?> parts) =>
+        new OrderedDictionary<string, object?>(parts.OfType<object>().SelectMany(MembersOf));
+
     /// <summary>The text of one object, ended by a line end.</summary>
     internal static string Object(Action<Utf8JsonWriter> body)
     {
@@ -27,4 +42,8 @@ internal static class JsonText
 
         return Encoding.UTF8.GetString(buffer.GetBuffer(), 0, (int)buffer.Length) + "\n";
     }
+
+    private static IEnumerable<KeyValuePair<string, object?>> MembersOf(object part) =>
+        part as IEnumerable<KeyValuePair<string, object?>>
+        ?? Serializing.GetTypeInfo(part.GetType()).Properties.Select(p => KeyValuePair.Create(p.Name, p.Get!(part)));
 }

@@ -58,7 +58,7 @@ internal static class MechanismsCommand
             .Mechanisms.SelectMany(m => m.Properties)
             .SelectMany(p => p.Proofs)
             .Select(p => p.File)
-            .Append(new EmittedFile("mechanisms.json", JsonText.Object(json => JsonRenderer.Proofs(json, table))));
+            .Append(new EmittedFile("mechanisms.json", JsonText.Of(JsonRenderer.Proofs(table))));
         foreach (var emitted in files)
         {
             var path = Path.Combine(root, emitted.Name);

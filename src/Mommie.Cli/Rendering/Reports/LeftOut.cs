@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Api;
 
 namespace Mommie.Cli.Rendering;
@@ -18,15 +17,6 @@ internal static class LeftOut
 
     internal static string Text(Shortfall shortfall) =>
         shortfall.Option.Length == 0 ? shortfall.What : $"{shortfall.What}; try {shortfall.Option}";
-
-    internal static void Write(Utf8JsonWriter json, IReadOnlyList<Shortfall> shortfalls) =>
-        JsonRenderer.List(json, "leftOut", shortfalls, s =>
-        {
-            json.WriteString("budget", s.Budget);
-            json.WriteString("what", s.What);
-            json.WriteNumber("count", s.Count);
-            json.WriteString("option", s.Option);
-        });
 
     /// <summary>A verification's findings, for the formats that have only diagnostics.</summary>
     internal static List<Finding> WithFindings(VerifyReport report, bool verbose) =>

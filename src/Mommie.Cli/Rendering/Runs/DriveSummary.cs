@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Cluster.Driving;
 
 namespace Mommie.Cli.Rendering;
@@ -22,39 +21,34 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
             .. GapList.Lines,
         ];
 
-    private GapList GapList => new(Report.Gaps, Report.Stated, Report.Code);
-
-    internal void Write(Utf8JsonWriter json)
-    {
-        json.WriteString("model", Report.Model);
-        json.WriteNumber("runs", Report.Runs);
-        json.WriteNumber("undecidedRuns", Report.UndecidedRuns);
-        json.WriteNumber("events", Report.Events);
-        json.WriteStartObject("coverage");
-        foreach (var (transition, runs) in Report.Coverage)
-            json.WriteNumber(transition, runs);
-        json.WriteEndObject();
-        JsonRenderer.Strings(json, "unexercised", Report.Unexercised);
-        JsonRenderer.Strings(json, "holding", Report.Holding);
-        JsonRenderer.Strings(json, "withoutRecord", Report.Unrecorded);
-        LeftOut.Write(json, Report.LeftOut);
-        GapList.Write(json);
-        json.WriteString("log", Log);
-        json.WriteString("schedule", ScheduleFile);
-        json.WriteString("repeat", Repeat);
-        if (Report.Shown is not { Failure: not null } failed)
+    internal object Json =>
+        new
         {
-            json.WriteNull("failure");
-            return;
-        }
+            Report.Model,
+            Report.Runs,
+            Report.UndecidedRuns,
+            Report.Events,
+            Coverage = Report.Coverage.ToDictionary(),
+            Report.Unexercised,
+            Report.Holding,
+            WithoutRecord = Report.Unrecorded,
+            LeftOut = Report.LeftOut.Select(CommonJson.Of),
+            Gaps = GapList.Json,
+            Log,
+            Schedule = ScheduleFile,
+            Repeat,
+            Failure = Report.Shown is { Failure: not null, Run: var run }
+                ? new
+                {
+                    run.Schedule.Seed,
+                    Report.OriginalMoves,
+                    Moves = run.Schedule.Moves.Select(Schedule.JsonOf),
+                    StandardError = run.Mishap?.LastErrors ?? [],
+                }
+                : null,
+        };
 
-        json.WriteStartObject("failure");
-        json.WriteNumber("seed", failed.Run.Schedule.Seed);
-        json.WriteNumber("originalMoves", Report.OriginalMoves);
-        JsonRenderer.List(json, "moves", failed.Run.Schedule.Moves, move => Schedule.Write(json, move));
-        JsonRenderer.Strings(json, "standardError", failed.Run.Mishap?.LastErrors ?? []);
-        json.WriteEndObject();
-    }
+    private GapList GapList => new(Report.Gaps, Report.Stated, Report.Code);
 
     private IEnumerable<string> OfFailure(JudgedRun failed)
     {

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Api;
 
 namespace Mommie.Cli.Rendering;
@@ -25,12 +24,13 @@ internal sealed record GapList(IReadOnlyList<RunGap> All, UncheckedSection State
         }
     }
 
-    internal void Write(Utf8JsonWriter json) =>
-        JsonRenderer.List(json, "gaps", [.. All.DistinctBy(gap => gap.Key)], gap =>
-        {
-            json.WriteString("key", gap.Key);
-            json.WriteString("message", gap.Warning.Message);
-            json.WriteBoolean("stated", Stated.Has(gap));
-            json.WriteString("line", UncheckedSection.LineFor(gap));
-        });
+    internal IEnumerable<object> Json =>
+        All.DistinctBy(gap => gap.Key)
+            .Select(gap => new
+            {
+                gap.Key,
+                gap.Warning.Message,
+                Stated = Stated.Has(gap),
+                Line = UncheckedSection.LineFor(gap),
+            });
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Cluster.Optimizing;
 using Mommie.Simulation.Costing;
 
@@ -7,73 +6,61 @@ namespace Mommie.Cli.Rendering;
 /// <summary>The report of <c>optimize</c>, as JSON.</summary>
 internal static class OptimizationJson
 {
-    /// <summary>Writes the members of the object but its verdict and diagnostics.</summary>
-    internal static void Write(Utf8JsonWriter json, OptimizationReport report, string file)
-    {
-        json.WriteString("program", report.Program);
-        json.WriteString("output", report.Text is null ? null : file);
-        json.WriteString("objective", report.Objective.ToString().ToLowerInvariant());
-        if (report.Clients is { } clients)
-            json.WriteNumber("clients", clients);
-        else
-            json.WriteNull("clients");
-        JsonRenderer.List(json, "decisions", report.Decisions, decision =>
+    /// <summary>All members but the verdict and the diagnostics.</summary>
+    internal static object Of(OptimizationReport report, string file) =>
+        new
         {
-            Write(json, decision.Line);
-            json.WriteString("reason", decision.Reason);
-        });
-        JsonRenderer.List(json, "alternatives", report.Alternatives, alternative => Write(json, alternative));
-        Write(json, report.Prices);
-    }
+            report.Program,
+            Output = report.Text is null ? null : file,
+            Objective = report.Objective.ToString().ToLowerInvariant(),
+            report.Clients,
+            Decisions = report.Decisions.Select(d => JsonText.Merge(Of(d.Line), new { d.Reason })),
+            Alternatives = report.Alternatives.Select(Of),
+            Prices = Of(report.Prices),
+        };
 
-    private static void Write(Utf8JsonWriter json, Change line)
-    {
-        json.WriteString("section", line.Section);
-        json.WriteString("subject", line.Subject);
-        json.WriteString("value", line.Value);
-    }
-
-    private static void Write(Utf8JsonWriter json, Alternative alternative)
-    {
-        json.WriteBoolean("chosen", alternative.Changes.Count == 0);
-        json.WriteBoolean("start", alternative.IsBaseline);
-        JsonRenderer.List(json, "changes", alternative.Changes, change => Write(json, change));
-        Write(json, "simulated", alternative.Estimated);
-        Write(json, "measured", alternative.Measured);
-        json.WriteString("obstacle", alternative.Obstacle);
-    }
-
-    private static void Write(Utf8JsonWriter json, string name, Figures? figures)
-    {
-        if (figures is null)
+    private static object Of(Change line) =>
+        new
         {
-            json.WriteNull(name);
-            return;
-        }
+            line.Section,
+            line.Subject,
+            line.Value,
+        };
 
-        json.WriteStartObject(name);
-        json.WriteNumber("cpuMicroseconds", Math.Round(figures.Cpu, 1));
-        json.WriteNumber("bytes", Math.Round(figures.Bytes, 1));
-        json.WriteNumber("messages", Math.Round(figures.Messages, 2));
-        json.WriteNumber("latencyMilliseconds", Math.Round(figures.Latency, 3));
-        json.WriteNumber("throughput", Math.Round(figures.Throughput, 1));
-        json.WriteEndObject();
-    }
-
-    private static void Write(Utf8JsonWriter json, Prices prices)
-    {
-        json.WriteStartObject("prices");
-        JsonRenderer.List(json, "tokens", [.. prices.Tokens], token =>
+    private static object Of(Alternative alternative) =>
+        new
         {
-            json.WriteString("mechanism", token.Key);
-            json.WriteNumber("seal", Math.Round(token.Value.Seal, 2));
-            json.WriteNumber("open", Math.Round(token.Value.Open, 2));
-        });
-        json.WriteNumber("message", Math.Round(prices.Message, 2));
-        json.WriteNumber("byte", Math.Round(prices.Byte, 6));
-        json.WriteNumber("hashedByte", Math.Round(prices.HashedByte, 6));
-        json.WriteNumber("step", Math.Round(prices.Step, 2));
-        json.WriteNumber("cores", prices.Cores);
-        json.WriteEndObject();
-    }
+            Chosen = alternative.Changes.Count == 0,
+            Start = alternative.IsBaseline,
+            Changes = alternative.Changes.Select(Of),
+            Simulated = alternative.Estimated is { } estimated ? Of(estimated) : null,
+            Measured = alternative.Measured is { } measured ? Of(measured) : null,
+            alternative.Obstacle,
+        };
+
+    private static object Of(Figures figures) =>
+        new
+        {
+            CpuMicroseconds = Math.Round(figures.Cpu, 1),
+            Bytes = Math.Round(figures.Bytes, 1),
+            Messages = Math.Round(figures.Messages, 2),
+            LatencyMilliseconds = Math.Round(figures.Latency, 3),
+            Throughput = Math.Round(figures.Throughput, 1),
+        };
+
+    private static object Of(Prices prices) =>
+        new
+        {
+            Tokens = prices.Tokens.Select(t => new
+            {
+                Mechanism = t.Key,
+                Seal = Math.Round(t.Value.Seal, 2),
+                Open = Math.Round(t.Value.Open, 2),
+            }),
+            Message = Math.Round(prices.Message, 2),
+            Byte = Math.Round(prices.Byte, 6),
+            HashedByte = Math.Round(prices.HashedByte, 6),
+            Step = Math.Round(prices.Step, 2),
+            prices.Cores,
+        };
 }

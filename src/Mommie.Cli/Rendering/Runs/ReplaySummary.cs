@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Api;
 
 namespace Mommie.Cli.Rendering;
@@ -28,25 +27,31 @@ internal sealed record ReplaySummary(ReplayReport Report, IReadOnlyList<string> 
     internal IEnumerable<string> Lines =>
         [.. Report.Accepted ? OfValid() : [], .. LeftOut.Lines(Report.LeftOut), .. GapList.Lines];
 
-    private GapList GapList => new(Gaps, Stated, Code);
+    internal object Json =>
+        JsonText.Merge(
+            new
+            {
+                Files = Paths,
+                Plain = IsPlain,
+                Report.Model,
+            },
+            CommonJson.Changes(Report.ModelChanges),
+            new
+            {
+                Valid = Report.Accepted,
+                Report.Steps,
+                Report.Covered,
+                Report.Trusted,
+                Report.Holding,
+                Report.Unexercised,
+                IgnoredFields = Report.Ignored,
+                Report.SkippedLines,
+                LeftOut = Report.LeftOut.Select(CommonJson.Of),
+                Gaps = GapList.Json,
+            }
+        );
 
-    internal void Write(Utf8JsonWriter json)
-    {
-        JsonRenderer.Strings(json, "files", Paths);
-        json.WriteBoolean("plain", IsPlain);
-        json.WriteString("model", Report.Model);
-        JsonRenderer.Changes(json, Report.ModelChanges);
-        json.WriteBoolean("valid", Report.Accepted);
-        json.WriteNumber("steps", Report.Steps);
-        JsonRenderer.Strings(json, "covered", Report.Covered);
-        JsonRenderer.Strings(json, "trusted", Report.Trusted);
-        JsonRenderer.Strings(json, "holding", Report.Holding);
-        JsonRenderer.Strings(json, "unexercised", Report.Unexercised);
-        JsonRenderer.Strings(json, "ignoredFields", Report.Ignored);
-        json.WriteNumber("skippedLines", Report.SkippedLines);
-        LeftOut.Write(json, Report.LeftOut);
-        GapList.Write(json);
-    }
+    private GapList GapList => new(Gaps, Stated, Code);
 
     private IEnumerable<string> OfValid()
     {

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Cluster.Simulating;
 
 namespace Mommie.Cli.Rendering;
@@ -6,48 +5,44 @@ namespace Mommie.Cli.Rendering;
 /// <summary>What simulated runs have shown, as JSON.</summary>
 internal static class SimulationJson
 {
-    /// <summary>Writes the members of the object but the run and the diagnostics.</summary>
-    internal static void Write(Utf8JsonWriter json, SimulationReport report)
-    {
-        json.WriteString("program", report.Program);
-        json.WriteString("deployment", report.Deployment);
-        json.WriteString("proof", report.Proof);
-        json.WriteStartObject("members");
-        foreach (var (set, count) in report.Members)
-            json.WriteNumber(set, count);
-        json.WriteEndObject();
-        json.WriteNumber("seed", report.Seed);
-        json.WriteNumber("runs", report.Result.Runs);
-        json.WriteNumber("steps", report.Result.Steps);
-        json.WriteNumber("settlingSteps", report.Result.SettlingSteps);
-        json.WriteNumber("settlingRuns", report.Result.Settling);
-        json.WriteNumber("judgedRuns", report.Result.Judged);
-        json.WriteNumber("runsWithoutFastTimers", report.Result.WithoutTimers.Sum(series => series.Runs));
-        json.WriteNumber("weightedRuns", report.Result.Weighted);
-        json.WriteNumber("firings", report.Result.Firings);
-        json.WriteNumber("restarts", report.Result.Restarts);
-        json.WriteNumber("snapshots", report.Result.Snapshots);
-        json.WriteNumber("calls", report.Result.Calls);
-        json.WriteNumber("answered", report.Result.Answered);
-        json.WriteNumber("stalledRuns", report.Result.Stalled);
-        JsonRenderer.Strings(json, "checked", report.Checked);
-        JsonRenderer.Strings(json, "notChecked", report.NotChecked);
-        LeftOut.Write(json, report.LeftOut);
-        if (report.Result.Failure is not { } failure)
+    /// <summary>All members but the verdict, the run and the diagnostics.</summary>
+    internal static object Of(SimulationReport report) =>
+        new
         {
-            json.WriteNull("failure");
-            return;
-        }
-
-        json.WriteStartObject("failure");
-        json.WriteNumber("seed", failure.Seed);
-        json.WriteNumber("step", failure.Step);
-        json.WriteString("kind", failure.Violation.Kind);
-        json.WriteString("invariant", failure.Violation.Name);
-        json.WriteString("message", failure.Violation.Message);
-        if (failure.Violation.Attack.Count > 0)
-            JsonRenderer.Strings(json, "attack", failure.Violation.Attack);
-        JsonRenderer.Strings(json, "liars", [.. failure.Liars.Select(p => p.Name)]);
-        json.WriteEndObject();
-    }
+            report.Program,
+            report.Deployment,
+            report.Proof,
+            Members = report.Members.ToDictionary(),
+            report.Seed,
+            report.Result.Runs,
+            report.Result.Steps,
+            report.Result.SettlingSteps,
+            SettlingRuns = report.Result.Settling,
+            JudgedRuns = report.Result.Judged,
+            RunsWithoutFastTimers = report.Result.WithoutTimers.Sum(series => series.Runs),
+            WeightedRuns = report.Result.Weighted,
+            report.Result.Firings,
+            report.Result.Restarts,
+            report.Result.Snapshots,
+            report.Result.Calls,
+            report.Result.Answered,
+            StalledRuns = report.Result.Stalled,
+            report.Checked,
+            report.NotChecked,
+            LeftOut = report.LeftOut.Select(CommonJson.Of),
+            Failure = report.Result.Failure is { Violation: var violation } failure
+                ? JsonText.Merge(
+                    new
+                    {
+                        failure.Seed,
+                        failure.Step,
+                        violation.Kind,
+                        Invariant = violation.Name,
+                        violation.Message,
+                    },
+                    violation.Attack.Count > 0 ? new { violation.Attack } : null,
+                    new { Liars = failure.Liars.Select(p => p.Name) }
+                )
+                : null,
+        };
 }

@@ -1,4 +1,3 @@
-using System.Text.Json;
 using Mommie.Cli.Commands;
 using Mommie.Replication.Operating;
 
@@ -7,63 +6,42 @@ namespace Mommie.Cli.Rendering;
 /// <summary>The JSON of <c>mommie status --service</c>. What no member has said is null.</summary>
 internal static class ServiceDocument
 {
-    internal static void Write(Utf8JsonWriter json, ServiceStatus status)
+    internal static object Of(ServiceStatus status)
     {
         var (epoch, latest) = (status.Survey.Chain.Head, status.Survey.Latest);
-        json.WriteStartObject("service");
-        json.WriteNumber("epoch", epoch.Number);
-        json.WriteString("program", epoch.Configuration.Program);
-        Number(json, "format", latest?.Format);
-        json.WriteString("leader", status.Survey.Leader?.Member.Name);
-        json.WriteNumber("spare", status.Spare);
-        JsonRenderer.List(json, "members", status.Survey.Members, found => WriteMember(json, found));
-        Names(json, "operators", epoch.Configuration.Operators.Select(known => known.Name));
-        Names(json, "credentials", latest?.Callers);
-        if (latest?.Handover is { } handover)
+        return new
         {
-            json.WriteStartObject("handover");
-            json.WriteString("phase", ServiceText.StepOf(handover));
-            json.WriteNumber("step", handover.Step);
-            Names(json, "members", handover.Members);
-            Names(json, "waiting", handover.Waiting);
-            json.WriteEndObject();
-        }
-        else
-            json.WriteNull("handover");
-        json.WriteEndObject();
+            Epoch = epoch.Number,
+            epoch.Configuration.Program,
+            latest?.Format,
+            Leader = status.Survey.Leader?.Member.Name,
+            status.Spare,
+            Members = status.Survey.Members.Select(Of),
+            Operators = epoch.Configuration.Operators.Select(known => known.Name),
+            Credentials = latest?.Callers,
+            Handover = latest?.Handover is { } h
+                ? new
+                {
+                    Phase = ServiceText.StepOf(h),
+                    h.Step,
+                    h.Members,
+                    h.Waiting,
+                }
+                : null,
+        };
     }
 
-    private static void WriteMember(Utf8JsonWriter json, MemberFinding found)
-    {
-        json.WriteString("name", found.Member.Name);
-        json.WriteString("state", ServiceText.StateOf(found));
-        json.WriteString("address", found.Address);
-        json.WriteString("leader", found.Report?.Leader);
-        Number(json, "position", found.Report?.Position);
-        Names(json, "peers", found.Report?.Peers);
-        Number(json, "skewMilliseconds", found.Report is null ? null : (long)found.Skew.TotalMilliseconds);
-        Number(json, "stateBytes", found.Report?.StateBytes);
-        Number(json, "freeBytes", found.Report?.FreeBytes is { } free and < long.MaxValue ? free : null);
-    }
-
-    private static void Number(Utf8JsonWriter json, string name, long? value)
-    {
-        if (value is { } number)
-            json.WriteNumber(name, number);
-        else
-            json.WriteNull(name);
-    }
-
-    private static void Names(Utf8JsonWriter json, string name, IEnumerable<string>? names)
-    {
-        if (names is null)
+    private static object Of(MemberFinding found) =>
+        new
         {
-            json.WriteNull(name);
-            return;
-        }
-
-        json.WriteStartArray(name);
-        names.ToList().ForEach(json.WriteStringValue);
-        json.WriteEndArray();
-    }
+            found.Member.Name,
+            State = ServiceText.StateOf(found),
+            found.Address,
+            found.Report?.Leader,
+            found.Report?.Position,
+            found.Report?.Peers,
+            SkewMilliseconds = found.Report is null ? null : (long?)found.Skew.TotalMilliseconds,
+            found.Report?.StateBytes,
+            FreeBytes = found.Report?.FreeBytes is { } free and < long.MaxValue ? (long?)free : null,
+        };
 }

@@ -76,8 +76,10 @@ internal sealed record Schedule(int Seed, IReadOnlyList<Move> Moves)
             ]);
     }
 
-    /// <summary>Writes the fields of a move.</summary>
-    internal static void Write(Utf8JsonWriter json, Move move)
+    /// <summary>A move as its line in the file has it.</summary>
+    internal static JsonElement JsonOf(Move move) => JsonElement.Parse(Protocol.Line(json => Write(json, move)));
+
+    private static void Write(Utf8JsonWriter json, Move move)
     {
         json.WriteString("node", move.Node);
         json.WriteString("move", JsonNamingPolicy.CamelCase.ConvertName(move.Kind.ToString()));

@@ -137,14 +137,19 @@ internal sealed class SarifRenderer(TextWriter output) : IRenderer
     {
         if (diagnostics.Count == 0)
             return;
-        JsonRenderer.List(json, "toolExecutionNotifications", diagnostics, d =>
+        json.WriteStartArray("toolExecutionNotifications");
+        foreach (var d in diagnostics)
         {
+            json.WriteStartObject();
             json.WriteStartObject("associatedRule");
             json.WriteString("id", d.Code);
             json.WriteEndObject();
             json.WriteString("level", LevelOf(d));
             Message(json, "message", Words.WithMend(d));
-        });
+            json.WriteEndObject();
+        }
+
+        json.WriteEndArray();
     }
 
     private static void WriteResult(Utf8JsonWriter json, Finding finding, IReadOnlyList<Explanation> rules)
