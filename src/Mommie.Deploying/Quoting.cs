@@ -6,7 +6,7 @@ namespace Mommie.Deploying;
 /// <summary>Texts of users as the formats of targets write them.</summary>
 internal static class Quoting
 {
-    /// <summary>A string in double quotes, as YAML, C# and systemd read it.</summary>
+    /// <summary>A string in double quotes, as C# and systemd read it.</summary>
     internal static string Quoted(string text)
     {
         var quoted = new StringBuilder("\"");

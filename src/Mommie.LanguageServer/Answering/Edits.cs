@@ -1,3 +1,5 @@
+using DiffPlex;
+using DiffPlex.Chunkers;
 using Mommie.Api;
 using Mommie.LanguageServer.Documents;
 using Mommie.LanguageServer.Protocol;
@@ -26,26 +28,22 @@ internal static class Edits
     /// <summary>What turns one text into another: the lines that differ, so that a cursor elsewhere stays where it is.</summary>
     internal static IReadOnlyList<TextEdit> Between(Document document, string text)
     {
-        var (old, wanted) = (Lines(document.Text), Lines(text));
-        return LineChanges
-            .Between(old, wanted)
-            .Select(c => new TextEdit(
-                new(Place(document, old, c.Start), Place(document, old, c.End)),
-                string.Concat(wanted[c.NewStart..c.NewEnd])
-            ))
-            .ToList();
-    }
+        var diff = Differ.Instance.CreateDiffs(
+            document.Text,
+            text,
+            ignoreWhiteSpace: false,
+            ignoreCase: false,
+            LineEndingsPreservingChunker.Instance
+        );
+        return
+        [
+            .. diff.DiffBlocks.Select(block => new TextEdit(
+                new(Place(block.DeleteStartA), Place(block.DeleteStartA + block.DeleteCountA)),
+                string.Concat(diff.PiecesNew.Skip(block.InsertStartB).Take(block.InsertCountB))
+            )),
+        ];
 
-    // Lines with their ends; the last one has none.
-    private static string[] Lines(string text)
-    {
-        var lines = new TextLines(text);
-        return Enumerable
-            .Range(0, lines.Count)
-            .Select(i => text[lines.Offset(new(i, 0))..lines.Offset(new(i + 1, 0))])
-            .ToArray();
+        Position Place(int line) =>
+            line < diff.PiecesOld.Count ? new(line, 0) : document.Lines.PlaceOf(document.Text.Length);
     }
-
-    private static Position Place(Document document, string[] lines, int line) =>
-        line < lines.Length ? new(line, 0) : document.Lines.PlaceOf(document.Text.Length);
 }

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using k8s;
 using k8s.Models;
 using Xunit;
@@ -107,7 +108,10 @@ public sealed class EmittedStateTests : IDisposable
             "--mechanisms-at",
             "/opt/Own.dll"
         );
-        var commands = Read(file)
+
+        // YAML has a line for each word of a command.
+        var commands = Regex
+            .Replace(Read(file), "\n +- ", " ")
             .Split('\n')
             .Where(line => line.Contains("--self") || line.Contains("--deployment"))
             .ToList();
@@ -146,7 +150,7 @@ public sealed class EmittedStateTests : IDisposable
     public void Monitoring_can_be_turned_on_and_off(string target, string file)
     {
         Emit(target, "--monitor-port", "9000");
-        Assert.Matches("--monitor[\", ]+[^ ]+:900", Read(file));
+        Assert.Matches(@"--monitor["",\s-]+\S+:900", Read(file));
         Emit(target, "--monitor-port", "0");
         Assert.DoesNotMatch("monitor|/health/|prometheus", Read(file));
     }
