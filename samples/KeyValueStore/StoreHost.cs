@@ -38,7 +38,7 @@ internal static class StoreHost
         }
     }
 
-    // .NET cannot send SIGTERM, so `start` requests an orderly stop by closing a pipe.
+    // Windows has no SIGTERM, so `start` requests an orderly stop by closing a pipe.
     private sealed class StopAtEndOfInput(IHostApplicationLifetime lifetime) : IHostedService
     {
         public Task StartAsync(CancellationToken cancellationToken)

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
+using System.Text;
 using Mommie.Api;
 
 namespace Mommie.Gate;
@@ -94,50 +95,29 @@ internal static class SecondOpinion
             ?? [];
     }
 
-    private static void Stop(Process process)
-    {
-        try
-        {
-            process.Kill();
-        }
-        catch (Exception e) when (e is InvalidOperationException or Win32Exception)
-        {
-            // It has ended by itself.
-        }
-    }
-
+    // The program's output; null if it cannot be started, and empty if it takes too long.
     private static string? Start(string program, string[] arguments, string input, CancellationToken interrupted)
     {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(interrupted);
+        patience.CancelAfter(Patience);
+        using var file = File.OpenHandle(
+            Path.GetTempFileName(),
+            access: FileAccess.ReadWrite,
+            options: FileOptions.DeleteOnClose
+        );
+        RandomAccess.Write(file, Encoding.UTF8.GetBytes(input), fileOffset: 0);
+        var start = new ProcessStartInfo(program, arguments)
+        {
+            StandardInputHandle = file,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
         try
         {
-            var start = new ProcessStartInfo(program)
-            {
-                RedirectStandardInput = true,
-                RedirectStandardOutput = true,
-                RedirectStandardError = true,
-            };
-            foreach (var argument in arguments)
-                start.ArgumentList.Add(argument);
-            using var process = Process.Start(start);
-            if (process is null)
-                return null;
-            var output = process.StandardOutput.ReadToEndAsync();
-            process.ErrorDataReceived += (_, _) => { };
-            process.BeginErrorReadLine();
-            try
-            {
-                process.StandardInput.Write(input);
-                process.StandardInput.Close();
-            }
-            catch (IOException)
-            {
-                // It stopped before it had read everything; what it said counts.
-            }
-
-            using var stop = interrupted.Register(() => Stop(process));
-            if (process.WaitForExit(Patience))
-                return output.Result;
-            process.Kill(entireProcessTree: true);
+            return Process.RunAndCaptureTextAsync(start, patience.Token).GetAwaiter().GetResult().StandardOutput;
+        }
+        catch (OperationCanceledException)
+        {
             return "";
         }
         catch (Win32Exception)

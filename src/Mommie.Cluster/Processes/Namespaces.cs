@@ -67,14 +67,10 @@ internal sealed class Namespaces : IDisposable
 
     private static void Run(string script)
     {
-        using var shell = Process.Start(
-            new ProcessStartInfo("sh") { ArgumentList = { "-ec", script }, RedirectStandardError = true }
-        )!;
-        var errors = shell.StandardError.ReadToEnd();
-        shell.WaitForExit();
-        if (shell.ExitCode != 0)
+        var shell = Process.RunAndCaptureText("sh", ["-ec", script]);
+        if (shell.ExitStatus.ExitCode != 0)
             throw Refusal(
-                errors.Trim().ReplaceLineEndings(" "),
+                shell.StandardError.Trim().ReplaceLineEndings(" "),
                 "--netns needs the programs ip and tc (iproute2); --delay and --loss need the kernel's module sch_netem."
             );
     }

@@ -73,27 +73,12 @@ internal static partial class Probe
     {
         try
         {
-            using var process = Process.Start(
-                new ProcessStartInfo(program, argument) { RedirectStandardOutput = true, RedirectStandardError = true }
-            );
-            if (process is null)
-                return null;
-            var error = process.StandardError.ReadToEndAsync();
-            var output = process.StandardOutput.ReadToEndAsync();
-            if (!process.WaitForExit(10_000))
-            {
-                process.Kill(entireProcessTree: true);
-                return null;
-            }
-
-            var said = output.Result + error.Result;
-            return process.ExitCode == 0
-                ? Number().Match(said) is { Success: true } v
-                    ? v.Value
-                    : "found"
-                : null;
+            var said = Process.RunAndCaptureText(program, [argument], TimeSpan.FromSeconds(10));
+            return said.ExitStatus.ExitCode != 0 ? null
+                : Number().Match(said.StandardOutput + said.StandardError) is { Success: true } version ? version.Value
+                : "found";
         }
-        catch (Win32Exception)
+        catch (Exception e) when (e is Win32Exception or TimeoutException)
         {
             return null;
         }

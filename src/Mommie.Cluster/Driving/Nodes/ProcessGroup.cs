@@ -1,7 +1,9 @@
+using System.ComponentModel;
 using System.Diagnostics;
 using System.IO.Pipes;
 using System.Runtime.InteropServices;
 using System.Text;
+using Microsoft.Win32.SafeHandles;
 
 namespace Mommie.Cluster.Driving;
 
@@ -17,6 +19,7 @@ internal sealed class ProcessGroup : INodeChannel
     private const int ErrorBytesKept = 8 << 10;
     private const int ErrorLinesShown = 40;
     private const int PollMilliseconds = 50;
+    private const int SignalledExitCode = 128;
     private static readonly TimeSpan LastWords = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan LongestDeath = TimeSpan.FromSeconds(10);
 
@@ -30,7 +33,7 @@ internal sealed class ProcessGroup : INodeChannel
     private readonly List<byte> errors = [];
     private readonly TimeSpan timeout;
     private readonly CancellationToken cancel;
-    private readonly int process;
+    private readonly Process process;
 
     // The output from `start` to `end` is unread, and has no line feed before `scanned`.
     private byte[] buffer = new byte[16 << 10];
@@ -51,21 +54,39 @@ internal sealed class ProcessGroup : INodeChannel
     {
         this.timeout = timeout;
         this.cancel = cancel;
-        int[] streams = [.. Pipes.Select(pipe => Descriptor(pipe.ClientSafePipeHandle))];
-        var failure = Posix.Spawn(command, streams, out process);
-        foreach (var pipe in Pipes)
-            pipe.DisposeLocalCopyOfClientHandle();
-        if (failure == 0)
-            return;
-        isReaped = true;
-        Dispose();
-        throw new NodeException(
-            Misbehaviour.Protocol,
-            $"cannot be started: {command[0]}: {Marshal.GetPInvokeErrorMessage(failure)}",
-            command[0].Contains(' ', StringComparison.Ordinal)
-                ? "After --, give a program and its arguments as separate words. No shell reads them."
-                : "Check the program's path, that it is executable, and the #! line of a script. A name without a / is sought in PATH."
-        );
+        process = new()
+        {
+            StartInfo = new(command[0], command.Skip(1))
+            {
+                StartDetached = true,
+                StandardInputHandle = ChildEnd(input),
+                StandardOutputHandle = ChildEnd(output),
+                StandardErrorHandle = ChildEnd(error),
+            },
+        };
+        if (OperatingSystem.IsLinux())
+            process.StartInfo.KillOnParentExit = true;
+        try
+        {
+            process.Start();
+        }
+        catch (Win32Exception e)
+        {
+            isReaped = true;
+            Dispose();
+            throw new NodeException(
+                Misbehaviour.Protocol,
+                $"cannot be started: {command[0]}: {(e.NativeErrorCode == 0 ? e.Message : Marshal.GetPInvokeErrorMessage(e.NativeErrorCode))}",
+                command[0].Contains(' ', StringComparison.Ordinal)
+                    ? "After --, give a program and its arguments as separate words. No shell reads them."
+                    : "Check the program's path, that it is executable, and the #! line of a script. A name without a / is sought in PATH."
+            );
+        }
+        finally
+        {
+            foreach (var pipe in Pipes)
+                pipe.DisposeLocalCopyOfClientHandle();
+        }
     }
 
     /// <inheritdoc/>
@@ -134,7 +155,7 @@ internal sealed class ProcessGroup : INodeChannel
         for (var quiet = 0; quiet < 2 && end <= MostStepBytes && Stopwatch.GetElapsedTime(began) < LastWords; )
         {
             cancel.ThrowIfCancellationRequested();
-            quiet = Posix.IsGroupBusy(process) ? 0 : quiet + 1;
+            quiet = Posix.IsGroupBusy(process.Id) ? 0 : quiet + 1;
             Poll(isWriting: false, milliseconds: quiet == 0 ? 1 : 0);
         }
 
@@ -145,11 +166,15 @@ internal sealed class ProcessGroup : INodeChannel
     public void Dispose()
     {
         Kill();
+        process.Dispose();
         foreach (var pipe in Pipes)
             pipe.Dispose();
     }
 
     private static int Descriptor(SafeHandle handle) => (int)handle.DangerousGetHandle();
+
+    private static SafeFileHandle ChildEnd(AnonymousPipeServerStream pipe) =>
+        new(pipe.ClientSafePipeHandle.DangerousGetHandle(), ownsHandle: false);
 
     private void ExpectNothing()
     {
@@ -238,13 +263,14 @@ internal sealed class ProcessGroup : INodeChannel
     private NodeException? Exit(bool isOursIfKilled = true)
     {
         var status = Kill();
-        var signal = status & 0x7F;
-        if (isOursIfKilled && signal is null or Posix.KillSignal)
+        if (isOursIfKilled && status is null or { Signal: not null, ExitCode: SignalledExitCode + Posix.KillSignal })
             return null;
-        var how =
-            signal is null ? "exited"
-            : signal == 0 ? $"exited with code {(status >> 8) & 0xFF}"
-            : $"was ended by signal {signal}";
+        var how = status switch
+        {
+            null => "exited",
+            { Signal: null } => $"exited with code {status.ExitCode}",
+            _ => $"was ended by signal {status.ExitCode - SignalledExitCode}",
+        };
         return new(
             Misbehaviour.Exit,
             how + Unfinished(),
@@ -252,17 +278,15 @@ internal sealed class ProcessGroup : INodeChannel
         );
     }
 
-    // The leader is reaped only after the signal. Until then its id, which is the group's, cannot pass to another process.
-    private int? Kill()
+    private ProcessExitStatus? Kill()
     {
         if (isReaped)
             return null;
         isReaped = true;
-        _ = Posix.Kill(-process, Posix.KillSignal);
-        _ = Posix.Kill(process, Posix.KillSignal);
-        var status = Posix.Reap(process);
+        _ = Posix.Kill(-process.Id, Posix.KillSignal);
+        var status = process.WaitForExitStatus();
         // The other members hold their locks and files until they have ended, and a restarted node needs those.
-        SpinWait.SpinUntil(() => !Posix.IsGroupRunning(process), LongestDeath);
+        SpinWait.SpinUntil(() => !Posix.IsGroupRunning(process.Id), LongestDeath);
         return status;
     }
 }
