@@ -66,9 +66,15 @@ fi
 name=$(fingerprint .)
 [ ! -f "$builds/$name/mommie.dll" ] || exit 0
 if ! [ -f "$builds/$name-plain/mommie.dll" ]; then
+    if ! has_libz3 && ! command -v z3 >/dev/null; then
+        missing="mommie: proofs need Z3, which is missing. On Debian or Ubuntu, run this in another terminal: sudo apt-get install libz3-4"
+        if [ "$(id -u)" = 0 ]; then
+            install_debian libz3-4 || echo "$missing" >&2 &
+        else
+            echo "$missing" >&2
+        fi
+    fi
     echo "mommie: building (first use, or changed sources); this takes about 3 minutes on two cores" >&2
-    has_libz3 || install_debian libz3-4 ||
-        echo "mommie: deployments cannot be proved in-process without Z3's library; this installs it: apt-get install -y libz3-4" >&2 &
     scripts/with-packages.sh scripts/build-tool.sh --locked
     wait
 fi

@@ -11,10 +11,11 @@ permissions:
 
 jobs:
   check:
-    runs-on: ubuntu-24.04
+    # The manual's workflows run on this image, and so with its Z3. The long tier covers the older Z3 of 24.04.
+    runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - run: .ci/run
 
@@ -22,8 +23,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 20
     steps:
-      - uses: actions/checkout@v6
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
       - run: scripts/build-site.sh

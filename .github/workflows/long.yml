@@ -16,7 +16,7 @@ jobs:
     outputs:
       campaigns: ${{ steps.list.outputs.campaigns }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - id: list
         # Naming the shell turns on pipefail.
         shell: bash
@@ -33,7 +33,7 @@ jobs:
       matrix:
         campaign: ${{ fromJSON(needs.list.outputs.campaigns) }}
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The upgrade tests build the previous release from the history.
           fetch-depth: 0
@@ -47,7 +47,7 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           fetch-depth: 0
       - uses: ./.github/actions/setup
@@ -57,6 +57,6 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
       - uses: ./.github/actions/setup
       - run: ./mommie gate specs --long

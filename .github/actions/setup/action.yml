@@ -4,10 +4,10 @@ description: Installs the SDK, and the solvers and TLC, without which their test
 runs:
   using: composite
   steps:
-    - uses: actions/setup-dotnet@v5
+    - uses: actions/setup-dotnet@v6
       with:
         dotnet-version: 11.0.x
-    - uses: actions/setup-node@v6
+    - uses: actions/setup-node@v7
       with:
         node-version: 26
     # The scripts install these themselves only as root.
