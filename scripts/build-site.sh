@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Builds the manual and the C# API reference into artifacts/site, and fails on a broken link.
-# build-site.sh --no-build: reads the libraries' Release builds as they are.
+# build-site.sh --no-build: reads the Release builds of the libraries and of Mommie.Core.Tests as they are.
 set -euo pipefail
 cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.."
 . scripts/environment.sh
@@ -31,6 +31,11 @@ for library in "${libraries[@]}"; do
 done
 cp -r docs/site/docfx.json docs/site/template "$source"
 python3 docs/site/stage.py "$source"
+# This test can read the features' answers, which are internal to Mommie.Core.
+tables=$PWD/$source/features.tmp
+MOMMIE_FEATURE_TABLES=$tables ./test.sh "$@" Core --filter-method '*have tables for the site*'
+cat "$tables" >>"$source/docs/internals/features.md"
+rm "$tables"
 
 # docfx.json excuses unresolved references: a library's build does not copy NSec, and no public signature uses it.
 short_lived "$tools/docfx" metadata "$source/docfx.json" --warningsAsErrors --logLevel warning

@@ -63,9 +63,6 @@ let private generatedPart () : string =
     @ List.collect reasons BackEnds.all
     |> String.concat "\n"
 
-let private marker: string =
-    "<!-- ./test.sh --update Core writes the rest of this page from the answers in the source. -->\n"
-
 let private source (node: string) (faults: string) (model: string) : string =
     $"""PROGRAM T
 ROLE Peer P;
@@ -192,17 +189,13 @@ let tests: Test =
                 Expect.equal cases.Length (all.Length * (reductions @ BackEnds.all).Length) "one case for each pair"
             }
 
-            test "are in the manual as they are answered" {
-                let path = Path.Combine(Cases.root, "docs", "internals", "features.md")
-                let page = File.ReadAllText path
-                Expect.stringContains page marker "the start of the generated part"
+            // scripts/build-site.sh appends the tables to the site's page.
+            test "have tables for the site" {
+                let tables = generatedPart ()
+                Expect.stringContains tables "| negative reads |" "a feature's row"
 
-                let expected =
-                    page.Substring(0, page.IndexOf marker + marker.Length) + generatedPart ()
-
-                if Tier.isUpdating then
-                    File.WriteAllText(path, expected)
-                else
-                    Expect.equal page expected "./test.sh --update Core rewrites the page"
+                match System.Environment.GetEnvironmentVariable "MOMMIE_FEATURE_TABLES" with
+                | null -> ()
+                | path -> File.WriteAllText(path, tables)
             }
         ]
