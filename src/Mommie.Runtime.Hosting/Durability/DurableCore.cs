@@ -57,8 +57,8 @@ internal sealed class DurableCore : INodeCore
         core = setup.CreateCore(outbound);
         calls = new(core);
         snapshot = new(setup, core, outbound, Guard, calls, parts);
-        parts.Add(new QuorumPruning(this));
-        parts.Add(new BodySpecRule(this));
+        parts.Add(LoggedFlag.QuorumPruning(this));
+        parts.Add(LoggedFlag.BodySpecs(this));
         parts.Add(Accounts = new(setup, this));
         if (setup.HasRestartStep(setup.Self))
         {

@@ -145,7 +145,7 @@ public sealed class Assertions
         {
             AssertionMode.Off => false,
             AssertionMode.On => true,
-            _ => Mix(seed + ((ulong)Interlocked.Increment(ref draws) * 0x9E3779B97F4A7C15UL)) < threshold,
+            _ => SplitMix64.Mix(seed + ((ulong)Interlocked.Increment(ref draws) * SplitMix64.Step)) < threshold,
         };
 
     /// <summary>Holds what a body did against its body spec.</summary>
@@ -272,13 +272,5 @@ public sealed class Assertions
             );
             return ([.. run.Violations, undefined], false);
         }
-    }
-
-    // The finaliser of splitmix64: neighbouring inputs give unrelated outputs.
-    private static ulong Mix(ulong x)
-    {
-        x = (x ^ (x >> 30)) * 0xBF58476D1CE4E5B9UL;
-        x = (x ^ (x >> 27)) * 0x94D049BB133111EBUL;
-        return x ^ (x >> 31);
     }
 }

@@ -1,3 +1,5 @@
+using static Mommie.Runtime.SplitMix64;
+
 namespace Mommie.Simulation;
 
 /// <summary>
@@ -6,8 +8,6 @@ namespace Mommie.Simulation;
 /// </summary>
 internal sealed class Dice(ulong seed)
 {
-    private const ulong Step = 0x9E3779B97F4A7C15;
-
     private readonly ulong origin = seed;
     private ulong state = seed;
 
@@ -49,15 +49,5 @@ internal sealed class Dice(ulong seed)
         }
 
         return left;
-    }
-
-    private static ulong Mix(ulong value)
-    {
-        unchecked
-        {
-            value = (value ^ (value >> 30)) * 0xBF58476D1CE4E5B9;
-            value = (value ^ (value >> 27)) * 0x94D049BB133111EB;
-            return value ^ (value >> 31);
-        }
     }
 }

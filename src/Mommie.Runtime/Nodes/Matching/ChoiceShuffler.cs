@@ -35,15 +35,6 @@ internal sealed class ChoiceShuffler(ulong seed)
         return shuffled;
     }
 
-    // SplitMix64, which gives the same numbers on every machine.
-    private static ulong Mix(ulong state, long input)
-    {
-        unchecked
-        {
-            state += 0x9E3779B97F4A7C15 * (ulong)(input + 1);
-            state = (state ^ (state >> 30)) * 0xBF58476D1CE4E5B9;
-            state = (state ^ (state >> 27)) * 0x94D049BB133111EB;
-            return state ^ (state >> 31);
-        }
-    }
+    private static ulong Mix(ulong state, long input) =>
+        SplitMix64.Mix(unchecked(state + (SplitMix64.Step * (ulong)(input + 1))));
 }
