@@ -2,7 +2,7 @@
 # Searches MODELs of specs/ beside TLC as they are, smaller and larger (docs/benchmarks.md): `mommie bench check` on copies with more MODELs.
 # Usage: bench-growth.sh [PROGRAM] [OPTION...]. Options go to `mommie bench check`, for example --tlc-limit 240.
 set -eu
-root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
+root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 

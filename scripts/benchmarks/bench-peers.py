@@ -147,7 +147,7 @@ class HttpSystem:
             connections = len(range(i, CONNECTIONS, len(self.ports)))
             command = [
                 require("wrk"), "-t1", f"-c{connections}", f"-d{seconds}s", "--timeout", "60s",
-                "-s", str(ROOT / "scripts/bench-peers.lua"), f"http://{HOST}:{port}",
+                "-s", str(ROOT / "scripts/benchmarks/bench-peers.lua"), f"http://{HOST}:{port}",
                 "--", str(self.requests), str(random.getrandbits(30)), *script_arguments,
             ]
             loaders.append(subprocess.Popen(command, stdout=subprocess.PIPE, text=True))

@@ -68,7 +68,7 @@ def main() -> None:
     parser.add_argument("--walks", default="1h", help="the argument of --simulate; give a count for releases before 0.7.0")
     parser.add_argument("--tlc", action="store_true", help="use TLC's simulation mode on the emitted TLA+")
     options = parser.parse_args()
-    halves = tomllib.loads((ROOT / "scripts/deep-bugs.toml").read_text())
+    halves = tomllib.loads((ROOT / "scripts/benchmarks/deep-bugs.toml").read_text())
     with tempfile.TemporaryDirectory() as scratch:
         specs = shutil.copytree(ROOT / "specs", Path(scratch) / "specs", ignore=shutil.ignore_patterns("*.deploy"))
         for half, bugs in halves.items():

@@ -12,7 +12,7 @@ from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Any, NoReturn
 
-ROOT = Path(__file__).resolve().parent.parent
+ROOT = Path(__file__).resolve().parents[2]
 MOMMIE = os.environ.get("MOMMIE", str(ROOT / "mommie"))
 HOST = "127.0.0.1"
 

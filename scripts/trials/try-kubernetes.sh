@@ -4,7 +4,7 @@
 # pod's command and reports its outcome. It needs etcd, kube-apiserver, kube-controller-manager, kubectl and openssl on
 # the PATH. MOMMIE names the tool.
 set -euo pipefail
-root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
+root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.." && pwd)
 
 missing=''
 for program in etcd kube-apiserver kube-controller-manager kubectl openssl "${MOMMIE:=$root/mommie}"; do

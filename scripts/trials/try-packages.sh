@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Installs what scripts/pack.sh made as a user does, into an empty home, and uses each package. Each step is one command.
 set -euo pipefail
-root=$(dirname "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")")
+root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.." && pwd)
 . "$root/scripts/environment.sh"
 nuget_source
 compilers=$(dotnet msbuild "$root/src/Mommie.Templates" -getProperty:RoslynTargetsPath)/bincore

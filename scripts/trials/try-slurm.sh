@@ -3,11 +3,11 @@
 # is killed and requeued, with one that is lost, and with an option for sbatch and a merge that is cancelled. It needs
 # root, and Debian's slurmctld, slurmd, slurm-client and iproute2. MOMMIE names the tool.
 set -euo pipefail
-root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/.." && pwd)
+root=$(cd "$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")/../.." && pwd)
 
 # The daemons authenticate nobody, so they get a network without an interface. The PID namespace ends them with us.
 if [ "${1:-}" != --inside ]; then
-    exec unshare --net --uts --pid --fork --kill-child --mount-proc "$root/scripts/try-slurm.sh" --inside
+    exec unshare --net --uts --pid --fork --kill-child --mount-proc "$root/scripts/trials/try-slurm.sh" --inside
 fi
 
 scratch=$(mktemp -d)

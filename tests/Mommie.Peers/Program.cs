@@ -14,7 +14,7 @@ switch (args)
         await Driver.ServeAsync(await DotNextNode.StartAsync(directory, Number(index), Number(port), Number(log)));
         return 0;
     default:
-        await Console.Error.WriteLineAsync("scripts/bench-dotnext.py starts this program");
+        await Console.Error.WriteLineAsync("scripts/benchmarks/bench-dotnext.py starts this program");
         return 2;
 }
 

@@ -7,7 +7,7 @@ using Xunit;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>How the service template reads a request. scripts/try-packages.sh runs the whole template.</summary>
+/// <summary>How the service template reads a request. scripts/trials/try-packages.sh runs the whole template.</summary>
 public sealed class TemplateRouteTests
 {
     [Theory]

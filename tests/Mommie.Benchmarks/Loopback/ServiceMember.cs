@@ -8,7 +8,7 @@ using Mommie.Runtime.Hosting;
 
 namespace Mommie.Benchmarks.Loopback;
 
-/// <summary>The processes of a service on Mommie.Replication, as scripts/bench-peers.py starts them.</summary>
+/// <summary>The processes of a service on Mommie.Replication, as scripts/benchmarks/bench-peers.py starts them.</summary>
 internal static class ServiceMember
 {
     /// <summary>The clients' arguments are the number of client objects, then the open calls of each.</summary>

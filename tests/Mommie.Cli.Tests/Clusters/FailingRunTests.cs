@@ -4,7 +4,7 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Clusters;
 
-/// <summary>What must hold while something fails. scripts/bench-failover.py measures what a failure costs.</summary>
+/// <summary>What must hold while something fails. scripts/benchmarks/bench-failover.py measures what a failure costs.</summary>
 [Collection("alone")]
 [Long]
 public sealed partial class FailingRunTests

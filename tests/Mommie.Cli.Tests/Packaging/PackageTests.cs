@@ -55,7 +55,7 @@ public sealed class PackageTests : IDisposable
     {
         var packed = Run(Repository.PathOf("scripts", "pack.sh"));
         Assert.True(packed.Code == 0, packed.Output);
-        var used = Run(Repository.PathOf("scripts", "try-packages.sh"));
+        var used = Run(Repository.PathOf("scripts", "trials", "try-packages.sh"));
         Assert.True(used.Code == 0, used.Output);
     }
 
