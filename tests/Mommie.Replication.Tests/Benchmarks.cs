@@ -21,6 +21,7 @@ internal static class Benchmarks
         new("large-handover", null, ReplaceInLargeStoreAsync),
         new("large-backup", "raft", _ => MoveLargeBackupAsync()),
         new("changes", null, protocol => HandoverProcessTests.ChangeEverythingAsync(protocol, Console.WriteLine)),
+        new("rejections", null, Atomic.RejectionBenchmark.RunAsync),
         new("callers", null, ChurnCallersAsync),
     ];
 

@@ -225,7 +225,8 @@ internal sealed class CallLedger(World world, Lineage lineage)
         var answered = operations.Where(o => seen[(int)o.Id] is not null).ToLookup(o => seen[(int)o.Id]);
         foreach (var step in prefixes)
         {
-            Stage StageOf(Operation operation) => operation.Result?.Stage ?? undone.GetValueOrDefault(operation.Id, step).Stage;
+            Stage StageOf(Operation operation) =>
+                operation.Result?.Stage ?? undone.GetValueOrDefault(operation.Id, step).Stage;
             var applied = step.Parent is null ? default : reference.Apply(this[step.Call].Payload, step.Stage);
             foreach (var operation in answered[step.Length].OrderBy(o => (StageOf(o).Encoding, StageOf(o).Version)))
             {

@@ -36,7 +36,12 @@ internal sealed class CopyWatch
 
     /// <summary>Notes that all of a store's contents were replaced.</summary>
     public void Replaced(ICopySource source) =>
-        accesses.AddRange([.. accesses.Where(one => one.Source == source).Distinct().Select(one => one with { Value = null, IsWrite = true })]);
+        accesses.AddRange([
+            .. accesses
+                .Where(one => one.Source == source)
+                .Distinct()
+                .Select(one => one with { Value = null, IsWrite = true }),
+        ]);
 
     public void Clear()
     {
@@ -71,16 +76,32 @@ internal sealed class CopyWatch
                 nextWrites[access] = i;
             }
 
-            var rival = next?.Value is { } other && other != access.Value && origins.TryGetValue(other, out var read) && accesses[read].Equals(access) ? read : -1;
+            var rival =
+                next?.Value is { } other
+                && other != access.Value
+                && origins.TryGetValue(other, out var read)
+                && accesses[read].Equals(access)
+                    ? read
+                    : -1;
             if (access.Value is null || (next is not null && rival < 0))
             {
                 continue;
             }
 
             // Two copies were changed side by side, as in a transfer from an account to itself.
-            if (access.IsWrite && rival >= 0 && rival < i && Differ(access, accesses[rival]) && Differ(next!.Value, accesses[rival]))
+            if (
+                access.IsWrite
+                && rival >= 0
+                && rival < i
+                && Differ(access, accesses[rival])
+                && Differ(next!.Value, accesses[rival])
+            )
             {
-                throw Loss(access, "changed two copies of one", "so the second overwrites the first: read the entry once, or handle equal keys apart");
+                throw Loss(
+                    access,
+                    "changed two copies of one",
+                    "so the second overwrites the first: read the entry once, or handle equal keys apart"
+                );
             }
 
             if (OriginalIfChanged(access) is not { } original)
@@ -91,7 +112,11 @@ internal sealed class CopyWatch
             stored ??= new(ReferenceEqualityComparer.Instance);
             for (; surveyed > i + 1; surveyed--)
             {
-                stored.UnionWith(accesses[surveyed - 1] is { IsWrite: true, Value: { } later } write ? [later, .. PartsIn(() => write.Source.Encode(later))] : []);
+                stored.UnionWith(
+                    accesses[surveyed - 1] is { IsWrite: true, Value: { } later } write
+                        ? [later, .. PartsIn(() => write.Source.Encode(later))]
+                        : []
+                );
             }
 
             if (!hasState && IsLost(access.Value, original, stored))
@@ -102,7 +127,11 @@ internal sealed class CopyWatch
 
             if (IsLost(access.Value, original, stored))
             {
-                throw Loss(access, "changed a copy of a", "so the change would be lost: assign the value after the change, as in `values[key] = value`");
+                throw Loss(
+                    access,
+                    "changed a copy of a",
+                    "so the change would be lost: assign the value after the change, as in `values[key] = value`"
+                );
             }
         }
     }
@@ -116,7 +145,8 @@ internal sealed class CopyWatch
     private static object? OriginalIfChanged(Access access)
     {
         var present = (byte[]?)HeldObjects.ValueOf(() => access.Source.Encode(access.Value!));
-        return (present is null || !access.Bytes.Span.SequenceEqual(present))
+        return
+            (present is null || !access.Bytes.Span.SequenceEqual(present))
             && HeldObjects.ValueOf(() => access.Source.Decode(access.Bytes)) is { } original
             && HeldObjects.ValueOf(() => access.Source.Encode(original)) is byte[] unchanged
             && (present is null || !unchanged.AsSpan().SequenceEqual(present))
@@ -127,7 +157,11 @@ internal sealed class CopyWatch
     // The copy is known to have changed. Only stored objects in it can explain that.
     private static bool IsLost(object copy, object original, HashSet<object> stored) =>
         !stored.Contains(copy)
-        && HeldObjects.ValueOf(() => SurveyOf(copy).Objects.Exists(stored.Contains) && !DiffersOutside(copy, original, new(stored, stored.Comparer))) is not true;
+        && HeldObjects.ValueOf(() =>
+            SurveyOf(copy).Objects.Exists(stored.Contains)
+            && !DiffersOutside(copy, original, new(stored, stored.Comparer))
+        )
+            is not true;
 
     private static bool DiffersOutside(object? copy, object? original, HashSet<object> excused)
     {
@@ -136,7 +170,10 @@ internal sealed class CopyWatch
             return copy is null ? original is not null : !excused.Contains(copy);
         }
 
-        if (SurveyOf(copy) is var (bytes, objects) && (copy.GetType() != original.GetType() || !objects.Exists(excused.Contains)))
+        if (
+            SurveyOf(copy) is var (bytes, objects)
+            && (copy.GetType() != original.GetType() || !objects.Exists(excused.Contains))
+        )
         {
             return copy.GetType() != original.GetType() || !bytes.AsSpan().SequenceEqual(SurveyOf(original).Bytes);
         }
@@ -145,15 +182,24 @@ internal sealed class CopyWatch
         excused.Add(copy);
         var (parts, others) = (copy, original) switch
         {
-            (IDictionary map, IDictionary other) => ([map.Count, .. map.Values.Cast<object?>()], [other.Count, .. map.Keys.Cast<object>().Select(key => other.Contains(key) ? other[key] : null)]),
+            (IDictionary map, IDictionary other) => (
+                [map.Count, .. map.Values.Cast<object?>()],
+                [other.Count, .. map.Keys.Cast<object>().Select(key => other.Contains(key) ? other[key] : null)]
+            ),
             (IEnumerable items, IEnumerable other) => (items.Cast<object?>().ToList(), other.Cast<object?>().ToList()),
             _ => (FieldsOf(copy), FieldsOf(original)),
         };
-        return parts.Count != others.Count || parts.Zip(others).Any(pair => DiffersOutside(pair.First, pair.Second, excused));
+        return parts.Count != others.Count
+            || parts.Zip(others).Any(pair => DiffersOutside(pair.First, pair.Second, excused));
     }
 
     private static List<object?> FieldsOf(object value) =>
-        [.. StoredMember.Of(value.GetType()).Where(member => !member.IsIgnored).Select(member => member.Field!.GetValue(value))];
+        [
+            .. StoredMember
+                .Of(value.GetType())
+                .Where(member => !member.IsIgnored)
+                .Select(member => member.Field!.GetValue(value)),
+        ];
 
     private static (byte[] Bytes, List<object> Objects) SurveyOf(object value)
     {
@@ -178,7 +224,13 @@ internal sealed class CopyWatch
     }
 
     /// <summary>Two accesses are equal if they have the same key in the same store.</summary>
-    private readonly record struct Access(ICopySource Source, ReadOnlyMemory<byte> Key, object? Value, ReadOnlyMemory<byte> Bytes, bool IsWrite)
+    private readonly record struct Access(
+        ICopySource Source,
+        ReadOnlyMemory<byte> Key,
+        object? Value,
+        ReadOnlyMemory<byte> Bytes,
+        bool IsWrite
+    )
     {
         public bool Equals(Access other) => Source == other.Source && Key.Span.SequenceEqual(other.Key.Span);
 

@@ -26,7 +26,10 @@ internal sealed record BuildReport(string Member, int Format, int FirstVersion, 
             .ToList();
         return (
             valid.Count == epoch.Configuration.Seated.Count() ? valid.Min(report => report.Format) : 0,
-            valid.Select(report => Math.Max(1, report.FirstVersion)).OrderDescending().ElementAtOrDefault(epoch.Quorum - 1)
+            valid
+                .Select(report => Math.Max(1, report.FirstVersion))
+                .OrderDescending()
+                .ElementAtOrDefault(epoch.Quorum - 1)
         );
     }
 

@@ -37,7 +37,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     private static bool IsAtomic => CodecContext.Current is { Settled.Rules.IsAtomic: true };
 
-    private static string Outcome => IsAtomic ? "the command has no effect, because " : "the command was executed, but ";
+    private static string Outcome =>
+        IsAtomic ? "the command has no effect, because " : "the command was executed, but ";
 
     public OutOfMemoryException? TakeOutOfMemory() => Interlocked.Exchange(ref outOfMemory, null);
 
@@ -46,7 +47,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
     public Answer Query(Call query) => Run(query, isQuery: true);
 
     // The application may return a list that it goes on changing.
-    public IReadOnlyList<Page> Snapshot() => machine.Snapshot() is var pages && pages is DeferredPages ? pages : [.. pages];
+    public IReadOnlyList<Page> Snapshot() =>
+        machine.Snapshot() is var pages && pages is DeferredPages ? pages : [.. pages];
 
     public void Restore(IReadOnlyList<Page> pages)
     {

@@ -43,8 +43,10 @@ internal sealed class MachineRunner
         Roots = observer.EndDeclarations(WarnOfLateRoot);
         journal = NewJournal();
         lost = DropLaterMembers() ?? lost;
-        InitialLoss = lost is not null ? $"a value for {lost.LaterMember}"
-            : Rules.IsAtomic && LatestVersion > 1 && DropsEntries([.. seeded.Values]) ? "the entries of a PagedDictionary"
+        InitialLoss =
+            lost is not null ? $"a value for {lost.LaterMember}"
+            : Rules.IsAtomic && LatestVersion > 1 && DropsEntries([.. seeded.Values])
+                ? "the entries of a PagedDictionary"
             : null;
     }
 

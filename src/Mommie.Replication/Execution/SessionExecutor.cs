@@ -73,7 +73,8 @@ internal sealed class SessionExecutor(
             (CallKind.Enrol or CallKind.Adopt, _) when Configuration.HasClientLanes => Enrol(call),
 
             // One that has no effect is answered like an unknown kind, so that no forged report parts this release from 0.7.0.
-            (CallKind.Switch, _) when With<IReadOnlyList<BuildReport?>>(call, Switch) is { Status: AnswerStatus.Ok } done => done,
+            (CallKind.Switch, _)
+                when With<IReadOnlyList<BuildReport?>>(call, Switch) is { Status: AnswerStatus.Ok } done => done,
             _ => new(AnswerStatus.Outdated, default),
         };
 

@@ -73,7 +73,9 @@ internal sealed class EpochReplica : IAsyncDisposable
         };
         state.Begin(initial);
         firstVersion =
-            directory.Plan.Backup is null && application.Options.StartsInLatestVersion ? state.Machine.LatestVersion : 1;
+            directory.Plan.Backup is null && application.Options.StartsInLatestVersion
+                ? state.Machine.LatestVersion
+                : 1;
         var setup = ReplicaSetup.Open(
             directory,
             name,

@@ -57,7 +57,8 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
     public ReadOnlyMemory<byte> Prose { get; private init; }
 
     /// <summary>Whether it is an error whose message the caller has to ask for.</summary>
-    public bool IsWithheld => Status is AnswerStatus.Rejected or AnswerStatus.Failed && Payload.Span.SequenceEqual(Placeholder);
+    public bool IsWithheld =>
+        Status is AnswerStatus.Rejected or AnswerStatus.Failed && Payload.Span.SequenceEqual(Placeholder);
 
     public int Size => 1 + sizeof(int) + Payload.Length;
 

@@ -69,7 +69,8 @@ internal static class Prose
             {
                 if (
                     answers[withheld[rank]] is { IsWithheld: true } answer
-                    && replies.Count(other => rank < other.Count && other[rank].Span.SequenceEqual(text.Span)) >= witnesses
+                    && replies.Count(other => rank < other.Count && other[rank].Span.SequenceEqual(text.Span))
+                        >= witnesses
                 )
                 {
                     answers[withheld[rank]] = answer with { Payload = text };

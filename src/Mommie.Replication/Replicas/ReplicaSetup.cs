@@ -80,7 +80,9 @@ internal static class ReplicaSetup
         {
             if (setup.Plan.Backup is null && options.StartsInLatestVersion && state.Machine.InitialLoss is { } loss)
             {
-                throw new UnsupportedValueException($"a new service passes through application version 1, which would lose {loss} in its initial state: set that by a command, or in the member's initialiser");
+                throw new UnsupportedValueException(
+                    $"a new service passes through application version 1, which would lose {loss} in its initial state: set that by a command, or in the member's initialiser"
+                );
             }
 
             state.LoadOrigin();

@@ -44,7 +44,12 @@ internal sealed class ReplicaSupervisor(
     private static readonly TimeSpan SilenceTime = TimeSpan.FromMilliseconds(1500);
 
     private readonly ReplicaFiles files = new(keys.DirectoryOf(name));
-    private readonly DigestQuorum digests = new(name, keys.Replicas, keys.Protocol.Witnesses(keys.Replicas.Count), keys.Protocol.MaxByzantine(keys.Replicas.Count));
+    private readonly DigestQuorum digests = new(
+        name,
+        keys.Replicas,
+        keys.Protocol.Witnesses(keys.Replicas.Count),
+        keys.Protocol.MaxByzantine(keys.Replicas.Count)
+    );
     private readonly HashSet<Principal> peers = [.. keys.Replicas.Where(r => r != name).Select(r => new Principal(r))];
     private readonly IReadOnlyList<string> replicas = keys.Replicas;
     private readonly LogLimiter limiter = new();

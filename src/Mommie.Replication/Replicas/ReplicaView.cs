@@ -22,7 +22,15 @@ internal sealed record EpochView(
 {
     public static EpochView? Of(ReplicatedState state) =>
         state.Epoch is { } epoch
-            ? new(epoch.Record, epoch.Pinned, epoch.Staged, state.Sessions.Callers, state.Sessions.Rules, state.Format, state.IsNew)
+            ? new(
+                epoch.Record,
+                epoch.Pinned,
+                epoch.Staged,
+                state.Sessions.Callers,
+                state.Sessions.Rules,
+                state.Format,
+                state.IsNew
+            )
             : null;
 
     public bool IsSameAs(EpochView? other) =>

@@ -21,7 +21,8 @@ internal interface IResettable
 /// </remarks>
 internal sealed class InitialFields
 {
-    private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+    private const BindingFlags Declared =
+        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
     private readonly List<Action> resets = [];
     private List<(object Owner, FieldInfo Field, object? Value)> fields = [];
@@ -33,8 +34,15 @@ internal sealed class InitialFields
     public InitialFields(object machine)
     {
         var types = OwnTypes(machine).ToList();
-        made = [.. UsedBy(types.SelectMany(type => type.GetConstructors(Declared))).OfType<ConstructorInfo>().Select(one => NameOf(one.DeclaringType!))];
-        var switches = types.SelectMany(type => type.GetMethods(Declared)).Where(method => method.Name.EndsWith("UseVersion", StringComparison.Ordinal));
+        made =
+        [
+            .. UsedBy(types.SelectMany(type => type.GetConstructors(Declared)))
+                .OfType<ConstructorInfo>()
+                .Select(one => NameOf(one.DeclaringType!)),
+        ];
+        var switches = types
+            .SelectMany(type => type.GetMethods(Declared))
+            .Where(method => method.Name.EndsWith("UseVersion", StringComparison.Ordinal));
         versioned = [.. UsedBy(switches).OfType<FieldInfo>().Select(NameOf)];
         Capture(machine);
     }
@@ -54,18 +62,26 @@ internal sealed class InitialFields
     }
 
     private static IEnumerable<Type> OwnTypes(object value) =>
-        ApplicationTypes.Bases(value.GetType()).Where(type => ApplicationTypes.IsOwned(type) && type.Assembly != typeof(InitialFields).Assembly);
+        ApplicationTypes
+            .Bases(value.GetType())
+            .Where(type => ApplicationTypes.IsOwned(type) && type.Assembly != typeof(InitialFields).Assembly);
 
-    private static IEnumerable<MemberInfo> UsedBy(IEnumerable<MethodBase> methods) => methods.SelectMany(MethodBodies.UsedBy);
+    private static IEnumerable<MemberInfo> UsedBy(IEnumerable<MethodBase> methods) =>
+        methods.SelectMany(MethodBodies.UsedBy);
 
     private static string NameOf(Type type) => type.ToString();
 
     private static string NameOf(FieldInfo field) => $"{field.DeclaringType}.{field.Name}";
 
-    private static bool IsCollection(Type type) => type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true;
+    private static bool IsCollection(Type type) =>
+        type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true;
 
     private static bool IsData(Type type) =>
-        type.IsValueType || type == typeof(string) || type.IsArray || IsCollection(type) || type.Namespace == "System.Linq"
+        type.IsValueType
+        || type == typeof(string)
+        || type.IsArray
+        || IsCollection(type)
+        || type.Namespace == "System.Linq"
         || (ApplicationTypes.IsOwned(type) && !type.IsInterface && !type.IsAssignableTo(typeof(Delegate)));
 
     private void Capture(object owner)
@@ -100,7 +116,11 @@ internal sealed class InitialFields
         }
         else if (IsCollection(type))
         {
-            if (type.GetProperty(nameof(ICollection.Count))?.GetValue(value) is 0 && type.GetMethod(nameof(IList.Clear), []) is { } clear && clear.ReturnType == typeof(void))
+            if (
+                type.GetProperty(nameof(ICollection.Count))?.GetValue(value) is 0
+                && type.GetMethod(nameof(IList.Clear), []) is { } clear
+                && clear.ReturnType == typeof(void)
+            )
             {
                 resets.Add(clear.CreateDelegate<Action>(value));
             }

@@ -172,9 +172,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     /// <inheritdoc/>
     public IEnumerator<KeyValuePair<TKey, TValue>> GetEnumerator() =>
-        Entries()
-            .Select(entry => KeyValuePair.Create(Decode(keys, entry.Key), Read(entry, entry.Key)))
-            .GetEnumerator();
+        Entries().Select(entry => KeyValuePair.Create(Decode(keys, entry.Key), Read(entry, entry.Key))).GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 

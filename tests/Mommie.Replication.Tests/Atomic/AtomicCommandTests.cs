@@ -31,7 +31,8 @@ public sealed class AtomicCommandTests
             bank.Accounts["ann"] = account;
             account.Balance = 1;
         },
-        ["change, and store only a part"] = bank => bank.History[0] = [new() { Notes = Changed(bank.Accounts["ann"]).Notes }],
+        ["change, and store only a part"] = bank =>
+            bank.History[0] = [new() { Notes = Changed(bank.Accounts["ann"]).Notes }],
         ["change one copy, and assign another"] = bank =>
         {
             Changed(bank.Accounts["ann"]);
@@ -135,12 +136,17 @@ public sealed class AtomicCommandTests
     [InlineData((int)Habits.None, 0)]
     [InlineData((int)Habits.Fields, 0)]
     [InlineData((int)(Habits.Fields | Habits.Spreads), 1000)]
-    public void A_failure_applies_no_command_again_if_snapshots_are_cheap_and_none_a_third_time(int habits, int mostReplays)
+    public void A_failure_applies_no_command_again_if_snapshots_are_cheap_and_none_a_third_time(
+        int habits,
+        int mostReplays
+    )
     {
         var applied = 0;
         var machine = new PagedMachine((Habits)habits | Habits.CachesTotal, isNextBuild: false, () => applied++);
         var replica = Of(() => machine);
-        var commands = Enumerable.Range(0, 1100).Select(i => (Step[])[new(Verb.Open, i % 50, 1), new(i % 11 == 10 ? Verb.Reject : Verb.Count, 0, 1)]);
+        var commands = Enumerable
+            .Range(0, 1100)
+            .Select(i => (Step[])[new(Verb.Open, i % 50, 1), new(i % 11 == 10 ? Verb.Reject : Verb.Count, 0, 1)]);
         var answers = DirectReplica.Execute(replica, "c1", [.. commands.Select(CallOf)]);
         Assert.Equal((1100, 1000), (answers.Count, machine.Counter));
         Assert.InRange(applied, 1100, 1100 + mostReplays);
@@ -153,7 +159,10 @@ public sealed class AtomicCommandTests
             new Scripted(values =>
             {
                 var isFirst = values.Count == 0;
-                Enumerable.Range(0, 100).ToList().ForEach(i => values["a"] = $"{i}".PadRight(isFirst ? 100_000 : 100_001));
+                Enumerable
+                    .Range(0, 100)
+                    .ToList()
+                    .ForEach(i => values["a"] = $"{i}".PadRight(isFirst ? 100_000 : 100_001));
                 return isFirst ? "" : throw new CommandRejectedException("no");
             })
         );
@@ -166,7 +175,10 @@ public sealed class AtomicCommandTests
     {
         var replica = Of(() => new Appending(new()));
         Assert.StartsWith("Ok", Send(replica, "a"));
-        Assert.Contains("Appending.Restore has not returned", Assert.Throws<InvalidOperationException>(() => Send(replica, "")).Message);
+        Assert.Contains(
+            "Appending.Restore has not returned",
+            Assert.Throws<InvalidOperationException>(() => Send(replica, "")).Message
+        );
     }
 
     [Theory]
@@ -183,7 +195,14 @@ public sealed class AtomicCommandTests
                 _ => (IStateMachine<string, string>)new OwnProfiles(),
             }
         );
-        var answers = DirectReplica.Execute(replica, "c1", CallOf("ann"), CallOf("bob 555"), CallOf("x"), CallOf("eve"));
+        var answers = DirectReplica.Execute(
+            replica,
+            "c1",
+            CallOf("ann"),
+            CallOf("bob 555"),
+            CallOf("x"),
+            CallOf("eve")
+        );
         Assert.Equal(["Ok: \"1\"", "Ok: \"2\""], [TextOf(answers[0]), TextOf(answers[3])]);
         Assert.Contains("Profile.Phone has a value, which application version 1 cannot store", TextOf(answers[1]));
         Enumerable.Range(2, Next - 1).ToList().ForEach(replica.Machine.RaiseVersion);
@@ -194,7 +213,10 @@ public sealed class AtomicCommandTests
     public void A_callers_value_for_such_a_member_is_rejected_unless_the_switch_would_give_it_anyway()
     {
         var replica = Of(() => new Echo());
-        Assert.StartsWith($"Rejected: the replicas cannot decode the command: it needs application version {Next}", Send(replica, new Profile("ann") { Phone = "555" }));
+        Assert.StartsWith(
+            $"Rejected: the replicas cannot decode the command: it needs application version {Next}",
+            Send(replica, new Profile("ann") { Phone = "555" })
+        );
         Assert.StartsWith("Rejected", Send(replica, new Profile("ann") { Initial = 'x' }));
         Assert.StartsWith("Rejected", Send(replica, new Profile("ann") { Initial = ' ' }));
         Assert.Equal("Ok: \"ann\"", Send(replica, new Profile("ann")));
@@ -209,7 +231,20 @@ public sealed class AtomicCommandTests
         var replica = Of(() =>
             new Scripted(_ =>
             {
-                values[0] = (new Profile("ann") with { Name = "bob" }, default(Limit) with { Amount = 1 }, Rate.Usual with { Percent = 2 });
+                values[0] = (
+                    new Profile("ann") with
+                    {
+                        Name = "bob",
+                    },
+                    default(Limit) with
+                    {
+                        Amount = 1,
+                    },
+                    Rate.Usual with
+                    {
+                        Percent = 2,
+                    }
+                );
                 return values[0].Item1.Name;
             })
         );
@@ -260,7 +295,10 @@ public sealed class AtomicCommandTests
     public void The_initial_entries_of_a_later_dictionary_are_noted() =>
         Assert.Equal(
             ("the entries of a PagedDictionary", null),
-            (Of(() => new Roles(isLater: true)).Machine.InitialLoss, Of(() => new Roles(isLater: false)).Machine.InitialLoss)
+            (
+                Of(() => new Roles(isLater: true)).Machine.InitialLoss,
+                Of(() => new Roles(isLater: false)).Machine.InitialLoss
+            )
         );
 
     [Fact]
@@ -280,7 +318,10 @@ public sealed class AtomicCommandTests
     {
         var call = CallOf("ann") with { Kind = (CallKind)kind };
         Assert.Equal(AnswerStatus.Outdated, DirectReplica.Execute(Of(() => new SmallProfiles()), "c1", call)[0].Status);
-        Assert.Equal(AnswerStatus.Ok, DirectReplica.Execute(Of(() => new SmallProfiles(), ServiceFormat.Portable), "c1", call)[0].Status);
+        Assert.Equal(
+            AnswerStatus.Ok,
+            DirectReplica.Execute(Of(() => new SmallProfiles(), ServiceFormat.Portable), "c1", call)[0].Status
+        );
     }
 
     private static Account Changed(Account account)
@@ -295,19 +336,28 @@ public sealed class AtomicCommandTests
         return new(CallKind.PortableCommand, new JsonCodec<T>(Usage.Command).Encode(command));
     }
 
-    private static string TextOf(Messages.Answer answer) => $"{answer.Status}: {Encoding.UTF8.GetString(answer.Payload.Span)}";
+    private static string TextOf(Messages.Answer answer) =>
+        $"{answer.Status}: {Encoding.UTF8.GetString(answer.Payload.Span)}";
 
-    private static string Send<T>(ReplicatedState replica, T command) => TextOf(DirectReplica.Execute(replica, "c1", CallOf(command))[0]);
+    private static string Send<T>(ReplicatedState replica, T command) =>
+        TextOf(DirectReplica.Execute(replica, "c1", CallOf(command))[0]);
 
-    private static Profile ProfileOf(string command) => new(command[..3]) { Phone = command.Length > 3 ? command[4..] : null };
+    private static Profile ProfileOf(string command) =>
+        new(command[..3]) { Phone = command.Length > 3 ? command[4..] : null };
 
-    private ReplicatedState Of<T>(Func<IStateMachine<T, string>> create, int format = ServiceFormat.Atomic) => DirectReplica.Of(create, log, format);
+    private ReplicatedState Of<T>(Func<IStateMachine<T, string>> create, int format = ServiceFormat.Atomic) =>
+        DirectReplica.Of(create, log, format);
 
     private sealed class Bank : IStateMachine<string, string>
     {
         private static readonly ICodec<List<Account>> Lists = Codec.Json<List<Account>>();
 
-        public PagedDictionary<string, Account> Accounts { get; } = new() { ["ann"] = new() { Balance = 100 }, ["bob"] = new() };
+        public PagedDictionary<string, Account> Accounts { get; } =
+            new()
+            {
+                ["ann"] = new() { Balance = 100 },
+                ["bob"] = new(),
+            };
 
         public PagedDictionary<int, List<Account>> History { get; } = new();
 
@@ -319,7 +369,8 @@ public sealed class AtomicCommandTests
             return $"{Accounts.GetValueOrDefault("ann")} {Accounts["bob"]}";
         }
 
-        public IReadOnlyList<Page> Snapshot() => Pages.Combine(Accounts.Snapshot(), History.Snapshot(), [new(Lists.Encode(Recent))]);
+        public IReadOnlyList<Page> Snapshot() =>
+            Pages.Combine(Accounts.Snapshot(), History.Snapshot(), [new(Lists.Encode(Recent))]);
 
         public void Restore(IReadOnlyList<Page> pages)
         {
@@ -343,11 +394,13 @@ public sealed class AtomicCommandTests
 
     private sealed class Appending(StringBuilder text) : IStateMachine<string, string>
     {
-        public string Apply(string command) => $"{text.Append(command.Length > 0 ? command : throw new CommandRejectedException("empty"))}";
+        public string Apply(string command) =>
+            $"{text.Append(command.Length > 0 ? command : throw new CommandRejectedException("empty"))}";
 
         public IReadOnlyList<Page> Snapshot() => [new(Encoding.UTF8.GetBytes($"[{text}]"))];
 
-        public void Restore(IReadOnlyList<Page> pages) => text.Append(Encoding.UTF8.GetString(pages[0].Bytes.Span[1..^1]));
+        public void Restore(IReadOnlyList<Page> pages) =>
+            text.Append(Encoding.UTF8.GetString(pages[0].Bytes.Span[1..^1]));
     }
 
     private sealed record Profile(string Name)
@@ -461,7 +514,9 @@ public sealed class AtomicCommandTests
             public string Apply(string command)
             {
                 lines.Add(new(Encoding.UTF8.GetBytes(command)));
-                return command.EndsWith('!') ? throw new CommandRejectedException("late") : $"{lines.Count} in {version}";
+                return command.EndsWith('!')
+                    ? throw new CommandRejectedException("late")
+                    : $"{lines.Count} in {version}";
             }
 
             public IReadOnlyList<Page> Snapshot() => lines;
@@ -483,7 +538,8 @@ public sealed class AtomicCommandTests
         public override string Apply(Profile command) => command.Name + command.Phone;
     }
 
-    private sealed class SmallProfiles(Profile? first = null) : StateMachine<List<Profile>, string, string>(first is null ? [] : [first])
+    private sealed class SmallProfiles(Profile? first = null)
+        : StateMachine<List<Profile>, string, string>(first is null ? [] : [first])
     {
         public override int LatestVersion => Next;
 

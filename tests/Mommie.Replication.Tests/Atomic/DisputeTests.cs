@@ -44,13 +44,23 @@ public sealed class DisputeTests : IDisposable
     [Fact]
     public void A_message_needs_as_many_hosts_as_an_answer()
     {
-        static byte[] Words(params string[] texts) => Prose.Encode([.. texts.Select(text => CallAnswer.Reject(text).Withheld())]);
-        List<CallAnswer> answers = [CallAnswer.Reject("").Withheld(), CallAnswer.Ok(), CallAnswer.Reject("").Withheld()];
+        static byte[] Words(params string[] texts) =>
+            Prose.Encode([.. texts.Select(text => CallAnswer.Reject(text).Withheld())]);
+        List<CallAnswer> answers =
+        [
+            CallAnswer.Reject("").Withheld(),
+            CallAnswer.Ok(),
+            CallAnswer.Reject("").Withheld(),
+        ];
         var tally = new Prose.Tally(answers, witnesses: 2);
-        Array.ForEach<byte[]>([Words("forged", "forged"), [1, 2, 3], Words("no", "old"), Words("no", "new")], reply => tally.Add(reply));
+        Array.ForEach<byte[]>([Words("forged", "forged"), [1, 2, 3], Words("no", "old"), Words("no", "new")], reply =>
+            tally.Add(reply)
+        );
         Assert.Equal(
             ["no", "the replicas have not given a reason"],
-            new[] { answers[0], answers[2] }.Select(answer => Assert.Throws<CommandRejectedException>(() => answer.PayloadOrThrow()).Message)
+            new[] { answers[0], answers[2] }.Select(answer =>
+                Assert.Throws<CommandRejectedException>(() => answer.PayloadOrThrow()).Message
+            )
         );
     }
 
@@ -60,7 +70,9 @@ public sealed class DisputeTests : IDisposable
     public void A_caller_gets_the_message_of_a_rejection(ReplicationProtocol protocol) =>
         Script.Run(protocol, async cluster =>
         {
-            var call = await cluster.Callers.Probe().CallAsync((Codec.Json<TestCommand>().Encode(new("fly")), IsQuery: false));
+            var call = await cluster
+                .Callers.Probe()
+                .CallAsync((Codec.Json<TestCommand>().Encode(new("fly")), IsQuery: false));
             Assert.Equal("no verb fly", Assert.IsType<CommandRejectedException>(call.Error).Message);
         });
 
@@ -75,12 +87,20 @@ public sealed class DisputeTests : IDisposable
             await byzantine.ShutDownAsync();
             byzantine.Start();
             await Script.SecondsAsync(3);
-            var (caller, honest, reasons) = (cluster.Callers.Probe(), cluster.Members.SkipLast(1).ToList(), new List<string>());
+            var (caller, honest, reasons) = (
+                cluster.Callers.Probe(),
+                cluster.Members.SkipLast(1).ToList(),
+                new List<string>()
+            );
             for (var count = 1; count <= 20; count++)
             {
                 honest.ForEach(host => Forge(host, byzantine.Name));
                 Assert.Equal($"{count}", await caller.SendAsync("count"));
-                reasons.Add((await caller.CallAsync((Codec.Json<TestCommand>().Encode(new("fly")), IsQuery: false))).Error!.Message);
+                reasons.Add(
+                    (await caller.CallAsync((Codec.Json<TestCommand>().Encode(new("fly")), IsQuery: false)))
+                        .Error!
+                        .Message
+                );
                 Assert.All(honest, host => Assert.Equal(0, host.Host!.Current!.View.Disputed));
             }
 

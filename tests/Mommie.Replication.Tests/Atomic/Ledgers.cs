@@ -110,7 +110,8 @@ internal sealed class MutableLedger : ILedger
 
     public Account Get(int key) => Accounts[key];
 
-    public void Put(int key, Account? account) => _ = account is null ? Accounts.Remove(key) : (Accounts[key] = account) is null;
+    public void Put(int key, Account? account) =>
+        _ = account is null ? Accounts.Remove(key) : (Accounts[key] = account) is null;
 
     public void Clear() => Accounts.Clear();
 
@@ -121,7 +122,10 @@ internal sealed class MutableLedger : ILedger
         {
             Counter = Counter,
             Numbers = [.. Numbers],
-            Accounts = Accounts.ToDictionary(one => one.Key, one => new Account { Balance = one.Value.Balance, Notes = [.. one.Value.Notes] }),
+            Accounts = Accounts.ToDictionary(
+                one => one.Key,
+                one => new Account { Balance = one.Value.Balance, Notes = [.. one.Value.Notes] }
+            ),
         };
 }
 
@@ -136,10 +140,15 @@ internal sealed class MutableMachine(bool isNextBuild) : StateMachine<MutableLed
 
 internal sealed record FrozenAccount(int Balance, ImmutableList<string> Notes);
 
-internal sealed record FrozenLedger(int Counter, ImmutableSortedDictionary<int, FrozenAccount> Accounts, ImmutableList<int> Notes);
+internal sealed record FrozenLedger(
+    int Counter,
+    ImmutableSortedDictionary<int, FrozenAccount> Accounts,
+    ImmutableList<int> Notes
+);
 
 internal sealed class ImmutableMachine(bool isNextBuild)
-    : StateMachine<FrozenLedger, Step[], string>(new(0, ImmutableSortedDictionary<int, FrozenAccount>.Empty, [])), ILedger
+    : StateMachine<FrozenLedger, Step[], string>(new(0, ImmutableSortedDictionary<int, FrozenAccount>.Empty, [])),
+        ILedger
 {
     public override int LatestVersion => isNextBuild ? 2 : 1;
 
@@ -159,12 +168,15 @@ internal sealed class ImmutableMachine(bool isNextBuild)
 
     public override string Query(Step[] query) => Ledgers.Show(this);
 
-    public Account Get(int key) => new() { Balance = State.Accounts[key].Balance, Notes = [.. State.Accounts[key].Notes] };
+    public Account Get(int key) =>
+        new() { Balance = State.Accounts[key].Balance, Notes = [.. State.Accounts[key].Notes] };
 
     public void Put(int key, Account? account) =>
         State = State with
         {
-            Accounts = account is null ? State.Accounts.Remove(key) : State.Accounts.SetItem(key, new(account.Balance, [.. account.Notes])),
+            Accounts = account is null
+                ? State.Accounts.Remove(key)
+                : State.Accounts.SetItem(key, new(account.Balance, [.. account.Notes])),
         };
 
     public void Clear() => State = State with { Accounts = State.Accounts.Clear() };
@@ -193,7 +205,9 @@ internal enum Habits
     All = 127,
 }
 
-internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? applied = null) : IStateMachine<Step[], string>, ILedger
+internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? applied = null)
+    : IStateMachine<Step[], string>,
+        ILedger
 {
     private const int CounterKey = -1;
 
@@ -217,7 +231,9 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
     public IEnumerable<int> Keys => accounts.Keys;
 
     public IEnumerable<int> Notes =>
-        Has(Habits.Fields) ? fields.Skip(1) : numbers.Where(one => one.Key >= 0).OrderBy(one => one.Key).Select(one => one.Value);
+        Has(Habits.Fields)
+            ? fields.Skip(1)
+            : numbers.Where(one => one.Key >= 0).OrderBy(one => one.Key).Select(one => one.Value);
 
     public int Total => Has(Habits.CachesTotal) ? total : accounts.Values.Sum(account => account.Balance);
 
@@ -272,7 +288,9 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
         var parts = Pages.Split(cached = pages);
         accounts = Has(Habits.RestoresIntoNew) ? new() : accounts;
         accounts.Restore(parts[0]);
-        total = (Has(Habits.Accumulates) && CodecContext.Current!.Settled.Rules.IsAtomic ? total : 0) + (Has(Habits.CachesTotal) ? accounts.Values.Sum(account => account.Balance) : 0);
+        total =
+            (Has(Habits.Accumulates) && CodecContext.Current!.Settled.Rules.IsAtomic ? total : 0)
+            + (Has(Habits.CachesTotal) ? accounts.Values.Sum(account => account.Balance) : 0);
         if (Has(Habits.Fields))
         {
             fields = Numbers.Decode(parts[1][0].Bytes.Span);

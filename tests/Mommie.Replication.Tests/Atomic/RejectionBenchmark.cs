@@ -24,9 +24,14 @@ internal static class RejectionBenchmark
         where TMachine : class, IStateMachine<Deposit, long>
     {
         using var scratch = new Scratch();
-        await using var service = LocalService.Create(scratch["keys"], Enum.Parse<ReplicationProtocol>(protocol, ignoreCase: true));
+        await using var service = LocalService.Create(
+            scratch["keys"],
+            Enum.Parse<ReplicationProtocol>(protocol, ignoreCase: true)
+        );
         await service.StartAsync((services, options) => services.AddReplica<TMachine, Deposit, long>(options));
-        await using var client = new ReplicatedClient<Deposit, long>(new() { Keys = scratch["keys"], Timeout = TimeSpan.FromMinutes(1) });
+        await using var client = new ReplicatedClient<Deposit, long>(
+            new() { Keys = scratch["keys"], Timeout = TimeSpan.FromMinutes(1) }
+        );
         await Task.WhenAll(Enumerable.Range(0, Accounts).Select(account => client.InvokeAsync(new(account, false))));
         var rates = new List<(double None, double Half)>();
         for (var round = 0; round <= Rounds; round++)
@@ -34,7 +39,8 @@ internal static class RejectionBenchmark
             rates.Add((await RateAsync(client, rejects: false), await RateAsync(client, rejects: true)));
         }
 
-        double Median(Func<(double None, double Half), double> figure) => rates.Skip(1).Select(figure).Order().ElementAt(Rounds / 2);
+        double Median(Func<(double None, double Half), double> figure) =>
+            rates.Skip(1).Select(figure).Order().ElementAt(Rounds / 2);
         Console.WriteLine(
             $"{protocol}, {typeof(TMachine).Name}: {Median(rate => rate.None):N0} calls/s, and {Median(rate => rate.Half):N0} with half rejected ({Median(rate => rate.Half / rate.None):F2})"
         );
@@ -45,22 +51,28 @@ internal static class RejectionBenchmark
     {
         var clock = Stopwatch.StartNew();
         var counts = await Task.WhenAll(
-            Enumerable.Range(0, OpenCalls).Select(async caller =>
-            {
-                var calls = 0;
-                for (; clock.Elapsed < Slice; calls++)
+            Enumerable
+                .Range(0, OpenCalls)
+                .Select(async caller =>
                 {
-                    var isBad = rejects && (caller + calls) % 2 == 0;
-                    Task call = client.InvokeAsync(new((caller + (calls * OpenCalls)) % Accounts, isBad));
-                    await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-                    if (isBad ? call.Exception?.InnerException is not CommandRejectedException { Message: "declined" } : call.IsFaulted)
+                    var calls = 0;
+                    for (; clock.Elapsed < Slice; calls++)
                     {
-                        throw new InvalidOperationException("a call has the wrong outcome", call.Exception);
+                        var isBad = rejects && (caller + calls) % 2 == 0;
+                        Task call = client.InvokeAsync(new((caller + (calls * OpenCalls)) % Accounts, isBad));
+                        await call.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                        if (
+                            isBad
+                                ? call.Exception?.InnerException is not CommandRejectedException { Message: "declined" }
+                                : call.IsFaulted
+                        )
+                        {
+                            throw new InvalidOperationException("a call has the wrong outcome", call.Exception);
+                        }
                     }
-                }
 
-                return calls;
-            })
+                    return calls;
+                })
         );
         return counts.Sum() / clock.Elapsed.TotalSeconds;
     }
@@ -74,7 +86,8 @@ internal static class RejectionBenchmark
     {
         private readonly PagedDictionary<int, long> balances = new();
 
-        public long Apply(Deposit command) => command.Finish(balances[command.Account] = balances.GetValueOrDefault(command.Account) + 1);
+        public long Apply(Deposit command) =>
+            command.Finish(balances[command.Account] = balances.GetValueOrDefault(command.Account) + 1);
 
         public IReadOnlyList<Page> Snapshot() => balances.Snapshot();
 
@@ -84,11 +97,14 @@ internal static class RejectionBenchmark
     private sealed class Immutable() : StateMachine<ImmutableDictionary<int, long>, Deposit, long>([])
     {
         public override long Apply(Deposit command) =>
-            command.Finish((State = State.SetItem(command.Account, State.GetValueOrDefault(command.Account) + 1))[command.Account]);
+            command.Finish(
+                (State = State.SetItem(command.Account, State.GetValueOrDefault(command.Account) + 1))[command.Account]
+            );
     }
 
     private sealed class Mutable() : StateMachine<Dictionary<int, long>, Deposit, long>([])
     {
-        public override long Apply(Deposit command) => command.Finish(State[command.Account] = State.GetValueOrDefault(command.Account) + 1);
+        public override long Apply(Deposit command) =>
+            command.Finish(State[command.Account] = State.GetValueOrDefault(command.Account) + 1);
     }
 }

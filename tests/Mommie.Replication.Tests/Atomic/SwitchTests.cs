@@ -16,7 +16,8 @@ public sealed class SwitchTests : IDisposable
     [Fact]
     public void The_format_rises_only_on_the_signed_reports_of_all_members()
     {
-        DirectEpoch service = new(1, ServiceFormat.Portable), other = new(1, ServiceFormat.Portable);
+        DirectEpoch service = new(1, ServiceFormat.Portable),
+            other = new(1, ServiceFormat.Portable);
         var three = new[] { 0, 1, 2 }.Select(member => service.Report(member, 6, 1)).ToArray();
         var before = service.State.Machine.Snapshot();
         Assert.All(
@@ -56,7 +57,10 @@ public sealed class SwitchTests : IDisposable
     [InlineData(new[] { 2, 2, 2, 2 }, true, 1)]
     public void A_new_service_starts_in_the_version_of_a_quorum(int[] versions, bool hasServed, int expected)
     {
-        var service = new DirectEpoch(DirectReplica.Of(() => new NewerTestMachine(), new()), 1, null, 1) { ChecksRestarts = false };
+        var service = new DirectEpoch(DirectReplica.Of(() => new NewerTestMachine(), new()), 1, null, 1)
+        {
+            ChecksRestarts = false,
+        };
         _ = hasServed ? service.Call(DirectEpoch.Command("count")) : null;
         service.Switch([.. versions.Select((version, member) => service.Report(member, 6, version))]);
         Assert.Equal($"{expected}", service.Call(DirectEpoch.Command("version")));
@@ -67,7 +71,12 @@ public sealed class SwitchTests : IDisposable
     [InlineData(ReplicationProtocol.Pbft)]
     public void The_first_call_finds_the_latest_version_although_a_member_is_down(ReplicationProtocol protocol)
     {
-        var setting = SimulatedService.Setting with { Protocol = protocol, Possible = Troubles.None, StartsInLatestVersion = true };
+        var setting = SimulatedService.Setting with
+        {
+            Protocol = protocol,
+            Possible = Troubles.None,
+            StartsInLatestVersion = true,
+        };
         SimulatedService.Judge(setting, 1, async cluster =>
         {
             await cluster.Members[^1].ShutDownAsync();
@@ -83,7 +92,9 @@ public sealed class SwitchTests : IDisposable
     public async Task Hosts_raise_format_5_once_the_last_member_runs(ReplicationProtocol protocol)
     {
         var keys = scratch["keys"];
-        var addresses = Enumerable.Range(0, protocol == ReplicationProtocol.Raft ? 3 : 4).Select(_ => Scratch.FreeAddress());
+        var addresses = Enumerable
+            .Range(0, protocol == ReplicationProtocol.Raft ? 3 : 4)
+            .Select(_ => Scratch.FreeAddress());
         ServiceKeys.Create(keys, protocol, [.. addresses], ServiceFormat.Portable, isEncrypted: false);
         await using var service = new LocalService(keys);
         await service.StartAsync<TestMachine>([.. service.Replicas.SkipLast(1)]);

@@ -26,7 +26,10 @@ public sealed class UndoCampaignTests
     {
         private readonly Random random;
         private readonly Func<bool, IStateMachine<Step[], string>> create;
-        private readonly SigningKey[] keys = [.. Enumerable.Range(0, 4).Select(_ => new SigningKey(SigningKey.NewSeed()))];
+        private readonly SigningKey[] keys =
+        [
+            .. Enumerable.Range(0, 4).Select(_ => new SigningKey(SigningKey.NewSeed())),
+        ];
         private readonly Epoch epoch;
         private readonly int firstFormat;
         private readonly int keyCount;
@@ -74,19 +77,22 @@ public sealed class UndoCampaignTests
             for (var batch = 0; batch < Batches; batch++)
             {
                 Disturb();
-                var commands = Enumerable.Range(0, 1 + random.Next(random.Next(2) == 0 ? 3 : 30)).Select(_ => Command()).ToList();
+                var commands = Enumerable
+                    .Range(0, 1 + random.Next(random.Next(2) == 0 ? 3 : 30))
+                    .Select(_ => Command())
+                    .ToList();
                 var answers = Order(Enveloped("caller", commands.ConvertAll(Encode)));
-                Assert.Equal(
-                    commands.Select(Expected),
-                    Receipt.Decode(answers.Payload).Answers.Select(TextOf)
+                Assert.Equal(commands.Select(Expected), Receipt.Decode(answers.Payload).Answers.Select(TextOf));
+                Assert.All(replicas, replica =>
+                    Assert.Equal(Ledgers.Show(reference), TextOf(replica.State.Query([Encode([])])[0]))
                 );
-                Assert.All(replicas, replica => Assert.Equal(Ledgers.Show(reference), TextOf(replica.State.Query([Encode([])])[0])));
             }
 
             Assert.Single(replicas.Select(replica => replica.State.Snapshot()).Distinct());
         }
 
-        private static Call Encode(Step[] command) => new(CallKind.PortableCommand, Codec.Json<Step[]>().Encode(command));
+        private static Call Encode(Step[] command) =>
+            new(CallKind.PortableCommand, Codec.Json<Step[]>().Encode(command));
 
         private static string TextOf(CallAnswer answer) =>
             answer.Status == AnswerStatus.Ok ? Codec.Json<string>().Decode(answer.Payload.Span) : $"{answer.Status}";
@@ -118,7 +124,10 @@ public sealed class UndoCampaignTests
                     replicas[index] = Restart(replica, isNextBuild);
                     break;
                 case 3 when !isAtomic:
-                    IReadOnlyList<BuildReport> reports = [.. keys[..3].Select((key, i) => BuildReport.Sign($"r{i}", key, epoch, ServiceFormat.Latest, 1))];
+                    IReadOnlyList<BuildReport> reports =
+                    [
+                        .. keys[..3].Select((key, i) => BuildReport.Sign($"r{i}", key, epoch, ServiceFormat.Latest, 1)),
+                    ];
                     Assert.Equal(AnswerStatus.Ok, Order(new(CallKind.Switch, ServiceJson.Write(reports))).Status);
                     isAtomic = true;
                     break;
@@ -146,12 +155,20 @@ public sealed class UndoCampaignTests
             return replica;
         }
 
-        private Step[] Command() => [.. Enumerable.Range(0, 1 + random.Next(5)).Select(_ => new Step(NextVerb(), random.Next(keyCount), random.Next(80)))];
+        private Step[] Command() =>
+            [
+                .. Enumerable
+                    .Range(0, 1 + random.Next(5))
+                    .Select(_ => new Step(NextVerb(), random.Next(keyCount), random.Next(80))),
+            ];
 
         private Verb NextVerb() =>
             random.NextDouble() < failureShare ? random.GetItems([Verb.Reject, Verb.Crash], 1)[0]
             : random.Next(300) == 0 ? Verb.Clear
-            : random.GetItems([Verb.Open, Verb.Open, Verb.Open, Verb.Deposit, Verb.Annotate, Verb.Close, Verb.Count, Verb.Note], 1)[0];
+            : random.GetItems(
+                [Verb.Open, Verb.Open, Verb.Open, Verb.Deposit, Verb.Annotate, Verb.Close, Verb.Count, Verb.Note],
+                1
+            )[0];
 
         private string Expected(Step[] command)
         {

@@ -241,8 +241,10 @@ internal sealed partial record Recipe(RecipeBuild First, RecipeBuild Next, Func<
 
     // Version 1 drops what a new caller sends, as the old replicas must.
     private static Recipe AddedMember(string types, string make, string member) =>
-        new(Bare, new(types, make, $"version < 2 ? \"\" : \"\" + {member}"), (sent, version) => sent is { Build: 2, Version: 1, Format: >= ServiceFormat.Portable } ? null
- : version == 1 ? ""
+        new(Bare, new(types, make, $"version < 2 ? \"\" : \"\" + {member}"), (sent, version) => sent
+                is { Build: 2, Version: 1, Format: >= ServiceFormat.Portable }
+                ? null
+            : version == 1 ? ""
             : sent is { Build: 2, Version: 2 } ? "7"
             : "100");
 

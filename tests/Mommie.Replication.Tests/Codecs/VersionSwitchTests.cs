@@ -33,7 +33,11 @@ public sealed class VersionSwitchTests
         }
         else
         {
-            Assert.True(Assert.Throws<UnsupportedValueException>(() => Send(new Shipment(shared, null, shared), version)).IsEarly);
+            Assert.True(
+                Assert
+                    .Throws<UnsupportedValueException>(() => Send(new Shipment(shared, null, shared), version))
+                    .IsEarly
+            );
         }
 
         Assert.Equal(shared, Send(new Shipment(null, shared, shared), version).Kept);

@@ -77,7 +77,9 @@ internal sealed class DirectEpoch
     public Call Enveloped(Envelope envelope, SigningKey? key = null, bool namesEpoch = true)
     {
         var kind = DirectReplica.KindOfCommands(state);
-        var calls = envelope.Calls.ConvertAll(call => call.Kind == CallKind.PortableCommand ? call with { Kind = kind } : call);
+        var calls = envelope.Calls.ConvertAll(call =>
+            call.Kind == CallKind.PortableCommand ? call with { Kind = kind } : call
+        );
         var bytes = (envelope with { Calls = calls }).Encode();
         Envelope.Sign(
             bytes,

@@ -43,13 +43,27 @@ public sealed class RollingChangeTests(ITestOutputHelper output)
         });
     }
 
-    // It has the present service format, so the restarts that end every change are the whole upgrade.
+    // The gateway stays on the previous release.
     private async Task ReplacePreviousReleaseAsync(string protocol)
     {
         var release = await PreviousRelease.StoreAsync();
         using var store = new StoreProcesses(protocol, canPartition: false, release: release);
         store.ReplicaAssembly = "KeyValueStore.dll";
-        await UnderLoadAsync(store, protocol, () => Task.CompletedTask);
+        async Task<string> StatusAsync() => (await Tool.OutcomeAsync("status", "--service", store.Keys)).Item2;
+        await UnderLoadAsync(store, protocol, async () =>
+        {
+            foreach (var replica in store.Replicas)
+            {
+                Assert.Contains(", service format 5", await StatusAsync());
+                await RestartAsync(store, replica);
+            }
+
+            using var patience = new CancellationTokenSource(TimeSpan.FromMinutes(1));
+            while (!(await StatusAsync()).Contains(", service format 6", StringComparison.Ordinal))
+            {
+                await Task.Delay(Pause, patience.Token);
+            }
+        });
     }
 
     private async Task UnderLoadAsync(StoreProcesses store, string protocol, Func<Task> change)

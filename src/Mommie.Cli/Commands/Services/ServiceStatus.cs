@@ -125,13 +125,19 @@ internal sealed record ServiceStatus(Survey Survey)
         if (Survey.Reports.Select(report => report.Format).DefaultIfEmpty().Max() != ServiceFormat.Portable)
             yield break;
         var lagging = Survey
-            .Members.Where(found => found.Member.SigningKey is not null && !(found.Report?.LatestFormat >= ServiceFormat.Atomic))
+            .Members.Where(found =>
+                found.Member.SigningKey is not null && !(found.Report?.LatestFormat >= ServiceFormat.Atomic)
+            )
             .Select(found => found.Member.Name)
             .ToList();
         yield return Diagnose(
             Severity.Warning,
             "the service has format 5, in which a command that fails keeps its effects"
-                + (lagging.Count > 0 ? $". Its hosts raise it to 6 once this release runs on {string.Join(", ", lagging)}" : ""),
+                + (
+                    lagging.Count > 0
+                        ? $". Its hosts raise it to 6 once this release runs on {string.Join(", ", lagging)}"
+                        : ""
+                ),
             lagging.Count > 0
                 ? "Upgrade or start those replicas. If one is gone for good, run `mommie upgrade --service-format 6 --force`."
                 : "Its hosts raise it to 6 unless a handover is under way. If they do not, `mommie upgrade --service-format 6` does, or says why not."

@@ -67,8 +67,7 @@ internal sealed class Mover : IDisposable
             }
 
             var isBusy = host.Replicas.Any(r =>
-                r.AwaitsFirstVersion ||
-                r.View.Current?.Record is { Arrival: not null } or { Departure: not null }
+                r.AwaitsFirstVersion || r.View.Current?.Record is { Arrival: not null } or { Departure: not null }
             );
             await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop);
         }
@@ -215,10 +214,14 @@ internal sealed class Mover : IDisposable
         {
             Once(CallKind.Switch, async () =>
             {
-                var answer = await replica.OrderAsync(new(CallKind.Switch, ServiceJson.Write(reports)), stop).NoContext();
+                var answer = await replica
+                    .OrderAsync(new(CallKind.Switch, ServiceJson.Write(reports)), stop)
+                    .NoContext();
 
                 // A refused attempt has cost every replica a snapshot.
-                await Signal.PauseAsync(isOld && answer.Status == AnswerStatus.Outdated ? RefusalPause : default, stop).NoContext();
+                await Signal
+                    .PauseAsync(isOld && answer.Status == AnswerStatus.Outdated ? RefusalPause : default, stop)
+                    .NoContext();
             });
         }
     }

@@ -112,11 +112,12 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
                     )
                     .NoContext(),
                 Request.Explain when isCaller && payload.Length == Prose.RequestBytes => await LookUpAsync(
-                    host.Prose,
-                    Prose.KeyOf((await greeted.Task.NoContext()).Name, payload),
-                    ProseTime,
-                    ended
-                ).NoContext(),
+                        host.Prose,
+                        Prose.KeyOf((await greeted.Task.NoContext()).Name, payload),
+                        ProseTime,
+                        ended
+                    )
+                    .NoContext(),
                 Request.Chunks when successor is not null && successor == Record?.Departure?.Proposal.Epoch.Id =>
                     Chunks(payload),
                 Request.Watch => await WatchAsync(payload, ended).NoContext(),
@@ -298,7 +299,9 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
         try
         {
             var answer = await DeferAsync(ended).NoContext() ?? await replica!.QueryAsync(read, ended).NoContext();
-            return IsRevoked ? Denied : IsSilent ? await HoldAsync(answer, ended).NoContext() : answer;
+            return IsRevoked ? Denied
+                : IsSilent ? await HoldAsync(answer, ended).NoContext()
+                : answer;
         }
         finally
         {
@@ -323,7 +326,12 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
             ? Retry
             : vote;
 
-    private static async Task<Answer> LookUpAsync(AnswerBoard board, byte[] key, TimeSpan patience, CancellationToken ended)
+    private static async Task<Answer> LookUpAsync(
+        AnswerBoard board,
+        byte[] key,
+        TimeSpan patience,
+        CancellationToken ended
+    )
     {
         var answer = board.WaitAsync(key);
         await Signal.WaitAsync(answer, patience, ended);

@@ -48,7 +48,8 @@ internal static class MethodBodies
             var code = Codes[(short)(body[at] == TwoBytePrefix ? (TwoBytePrefix << 8) | body[at + 1] : body[at])];
             at += code.Size;
             int? argument =
-                code.Value >= OpCodes.Ldarg_0.Value && code.Value <= OpCodes.Ldarg_3.Value ? code.Value - OpCodes.Ldarg_0.Value
+                code.Value >= OpCodes.Ldarg_0.Value && code.Value <= OpCodes.Ldarg_3.Value
+                    ? code.Value - OpCodes.Ldarg_0.Value
                 : code == OpCodes.Ldarg_S || code == OpCodes.Ldarga_S ? body[at]
                 : null;
             var isMember = code.OperandType is OperandType.InlineField or OperandType.InlineMethod;

@@ -28,11 +28,18 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
 
     // What `with` and `default` start from, without running an initialiser.
     private List<object> Templates =>
-        field ??= [.. typeof(T).IsValueType ? [default(T)!] : Array.Empty<object>(), .. All.Statics.ValuesOf(typeof(T)).Select(one => one.Value)];
+        field ??= [
+            .. typeof(T).IsValueType ? [default(T)!] : Array.Empty<object>(),
+            .. All.Statics.ValuesOf(typeof(T)).Select(one => one.Value),
+        ];
 
     /// <summary>In a caller's command, the newest member whose value would not come back from the version before it.</summary>
     public StoredMember? FindLost(object instance) =>
-        Array.Find(members, one => (one.IsComputed || !Has(fresh.Value, instance, one.Member)) && IsLost(instance, one.Member)).Member;
+        Array
+            .Find(members, one =>
+                (one.IsComputed || !Has(fresh.Value, instance, one.Member)) && IsLost(instance, one.Member)
+            )
+            .Member;
 
     /// <summary>At a replica, the newest member whose value would be lost, and which the application must have set.</summary>
     /// <remarks>
@@ -53,7 +60,9 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
     private static bool IsComputed(StoredMember member) =>
         member
             .Field!.DeclaringType!.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-            .Where(constructor => constructor.GetParameters() is not [var only] || only.ParameterType != constructor.DeclaringType)
+            .Where(constructor =>
+                constructor.GetParameters() is not [var only] || only.ParameterType != constructor.DeclaringType
+            )
             .Any(constructor => IsComputed(member, constructor));
 
     private static bool IsComputed(StoredMember member, ConstructorInfo constructor)
@@ -65,14 +74,23 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
             hasInputs |=
                 selves > 1
                 || code.Name!.StartsWith("ldloc", StringComparison.Ordinal)
-                || (argument > 0 && !StoredMember.AreAlike(parameters[argument.Value - 1].Name ?? "", member.SourceName));
+                || (
+                    argument > 0 && !StoredMember.AreAlike(parameters[argument.Value - 1].Name ?? "", member.SourceName)
+                );
             var isAssignment = code == OpCodes.Stfld || used?.Name.StartsWith("set_", StringComparison.Ordinal) == true;
-            if (isAssignment && hasInputs && (used?.Name == member.Field!.Name || used?.Name == member.Property?.SetMethod?.Name))
+            if (
+                isAssignment
+                && hasInputs
+                && (used?.Name == member.Field!.Name || used?.Name == member.Property?.SetMethod?.Name)
+            )
             {
                 return true;
             }
 
-            if ((isAssignment && used?.DeclaringType?.IsAssignableFrom(constructor.DeclaringType) == true) || (code == OpCodes.Call && used is ConstructorInfo))
+            if (
+                (isAssignment && used?.DeclaringType?.IsAssignableFrom(constructor.DeclaringType) == true)
+                || (code == OpCodes.Call && used is ConstructorInfo)
+            )
             {
                 (selves, hasInputs) = (0, false);
             }
@@ -82,7 +100,8 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
     }
 
     private bool Has(object? other, object instance, StoredMember member) =>
-        other is not null && MemberConversions.AreAlike(All, member.Field!.GetValue(instance), member.Field.GetValue(other));
+        other is not null
+        && MemberConversions.AreAlike(All, member.Field!.GetValue(instance), member.Field.GetValue(other));
 
     // The switch gives a stored object its initialiser's value, or that of its conversion. Only another one is lost.
     private bool IsLost(object instance, StoredMember member) =>
