@@ -355,6 +355,7 @@ let internal watched
     try
         Refusals.guarded resolved plan (fun started placements ->
             started.World.Left <- options.MaxEffort
+            started.World.SuccessorEffort <- options.SuccessorEffort
             work permitted started placements)
     with
     | RefusedException refusal -> Error refusal

@@ -67,6 +67,8 @@ type Options =
         MaxStates: int64 option
         /// with one worker, cancel a search once it has tried this many matches and lies
         MaxEffort: int64
+        /// what each memoised successor of a safety search counts towards `MaxEffort`, which then also bounds its memory
+        SuccessorEffort: int64
         /// of `Budgets.Verify`
         Amounts: Budgets.Amounts
         /// stop a breadth-first safety search at this depth
@@ -108,6 +110,7 @@ let defaults =
         Reductions = allReductions
         MaxStates = None
         MaxEffort = System.Int64.MaxValue
+        SuccessorEffort = 0L
         Amounts = Map.empty
         MaxDepth = System.Int32.MaxValue
         Manner = Manner.BreadthFirst

@@ -279,6 +279,8 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
         let mutable generated = 0
         let mutable firings = 0
 
+        started.World.Left <- started.World.Left - started.World.SuccessorEffort * int64 all.Length
+
         for o in all do
             match o.Failure with
             | Some f -> failures.Add(struct (o.Id, f))

@@ -115,6 +115,7 @@ let private permuting (started: Started) : Started =
                 }
 
         machine.World.Left <- started.World.Left
+        machine.World.SuccessorEffort <- started.World.SuccessorEffort
         machine
 
 /// The walks taken in the first turn, with four times as many in each next one.

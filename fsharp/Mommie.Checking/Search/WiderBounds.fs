@@ -45,6 +45,10 @@ type Outcome =
 /// The matches and lies of a search, for each state of its budget.
 let private effortPerState: int64 = 50L
 
+/// A successor that the search keeps takes about a kilobyte. Without this charge, an INPUT with thousands of argument lists fills
+/// gigabytes with successors that lead to no new state.
+let private successorEffort: int64 = 9L
+
 /// The budget, in multiples of the first search's states.
 let private proportion: int64 = 4L
 
@@ -239,6 +243,7 @@ type private Trials(options: Options, program: Program, model: Model) =
             Amounts = Map [ Budgets.Verify.warnings.Name, 0L ]
             MaxStates = Some(max 1L states)
             MaxEffort = min states (Int64.MaxValue / effortPerState) * effortPerState
+            SuccessorEffort = successorEffort
             Progress =
                 options.Progress
                 |> Option.map (fun report p -> report { p with Model = $"{p.Model}, wider" })

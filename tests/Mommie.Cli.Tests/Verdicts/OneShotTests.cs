@@ -95,6 +95,9 @@ public sealed class OneShotTests
             """
         );
         Assert.Empty(Assert.Single(report.Diagnostics, d => d.Code == "MOM4018").Fixes);
+
+        // A second call of hum has 64 million successors and few new states, so only their own cost ends the wider search.
+        Assert.Contains(report.Diagnostics, d => d.Code == "MOM4063");
     }
 
     [Theory]

@@ -172,6 +172,8 @@ type World =
         mutable Interrupt: System.Threading.CancellationToken
         /// how many more lies and matches may be tried before the same happens
         mutable Left: int64
+        /// what each successor that a search memoises takes from `Left`
+        mutable SuccessorEffort: int64
         /// how many FOREACH iterations have been repeated in other orders; random walks count them as work
         mutable Reordered: int64
         Instances: Instance[]
@@ -455,6 +457,7 @@ let make (plan: Plan) : World =
         Deepest = plan.Sizes.Deepest.Most
         Interrupt = System.Threading.CancellationToken.None
         Left = System.Int64.MaxValue
+        SuccessorEffort = 0L
         Reordered = 0L
         Instances = instances.ToArray()
         InstanceOf = instanceOf
