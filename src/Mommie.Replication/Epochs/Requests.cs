@@ -118,7 +118,7 @@ internal sealed record Hitch(string Epoch, string Reason, bool IsFinal);
 /// <param name="FreeBytes">The space on its disk.</param>
 /// <param name="Callers">The credentials, but for the operators'.</param>
 /// <param name="Handover">Null if no successor is proposed.</param>
-/// <param name="LatestFormat">The highest service format that it can run. Release 0.5.0 omits this and the next.</param>
+/// <param name="LatestFormat">The highest service format that it can run.</param>
 /// <param name="LatestVersion">The highest application version that it can run.</param>
 /// <param name="Disputed">The position of a digest that it waits to have confirmed, and until then it answers no caller.</param>
 internal sealed record HostReport(
@@ -131,8 +131,8 @@ internal sealed record HostReport(
     long FreeBytes,
     IReadOnlyList<string> Callers,
     HandoverReport? Handover,
-    int LatestFormat = Codecs.ServiceFormat.Verified,
-    long? LatestVersion = null,
+    int LatestFormat,
+    long? LatestVersion,
     long? Disputed = null
 );
 

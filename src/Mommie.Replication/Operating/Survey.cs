@@ -22,7 +22,7 @@ internal sealed record MemberFinding(
     TimeSpan Skew = default
 )
 {
-    /// <summary>Whether its replica runs but refused to report, as one of release 0.4.0 does even if it is healthy.</summary>
+    /// <summary>Whether its replica runs, but does not accept the credential.</summary>
     public bool HasRefused { get; init; }
 
     public bool HasAnswered => Report is not null || HasRefused;
@@ -167,7 +167,7 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
                     : throw new InvalidDataException(
                         answer.Status == AnswerStatus.Retry
                             ? "its replica is unresponsive; a command may be running without end"
-                            : $"it does not accept the credential of {caller.Name}, or runs an older release"
+                            : $"it does not accept the credential of {caller.Name}"
                     );
             const long MaxSkew = 1L << 42;
             var skew = Math.Clamp(

@@ -18,7 +18,7 @@ public sealed class SwitchTests : IDisposable
     {
         DirectEpoch service = new(1, ServiceFormat.Portable),
             other = new(1, ServiceFormat.Portable);
-        var three = new[] { 0, 1, 2 }.Select(member => service.Report(member, 6, 1)).ToArray();
+        var three = Enumerable.Range(0, 3).Select(member => service.Report(member, 6, 1)).ToArray();
         var before = service.State.Machine.Snapshot();
         Assert.All(
             [

@@ -123,7 +123,10 @@ public sealed class RemoteUpgradeTests
         var (caller, owner) = (CallerDirectory.All(scratch["keys"])[0], CallerDirectory.OfOperator(scratch["keys"])!);
         var (epoch, step) = (caller.ReadChain().Head, UpgradeStep.ToVersion(2));
         Assert.NotNull((await MemberInspection.CollectAsync(owner, epoch, step, Cancel))[0].Result);
-        Assert.True((await MemberInspection.CollectAsync(caller, epoch, step, Cancel))[0].HasDenied);
+        Assert.Equal(
+            "it does not accept the credential",
+            (await MemberInspection.CollectAsync(caller, epoch, step, Cancel))[0].Problem
+        );
 
         using var host = await HostConnection.OpenAsync(epoch.Members[0].Address, epoch.Tag, Cancel);
         var hello = Hello.Sign(caller.ReadCredential(), epoch, "r1") with { Name = "r2", IsMember = true };

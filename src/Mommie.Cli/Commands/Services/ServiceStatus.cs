@@ -29,15 +29,10 @@ internal sealed record ServiceStatus(Survey Survey)
                 .Select(Skewed),
             .. Survey.Members.Where(found => found.Report?.Disputed is not null).Select(Silent),
             .. PendingRaise(),
-            .. Survey.Leader is null && Spare >= 0 && !MayBeLedByAnOlderRelease
+            .. Survey.Leader is null && Spare >= 0
                 ? [Diagnose(Severity.Error, "the service has no leader", null)]
                 : Array.Empty<Diagnostic>(),
         ];
-
-    private bool MayBeLedByAnOlderRelease =>
-        Survey.Members.Any(found =>
-            found.HasRefused && Survey.Reports.Any(report => report.Leader == found.Member.Name)
-        );
 
     /// <summary>Whether a directory holds credentials and nothing that runs here, so that only the service can be meant.</summary>
     internal static bool IsOnlyCallers(string root) =>
@@ -104,9 +99,7 @@ internal sealed record ServiceStatus(Survey Survey)
             Severity.Error,
             $"{found.Member.Name} is missing: {found.Problem}",
             found.Member.SigningKey is null
-                    ? $"Stop its host, delete its directory, and run `mommie reconfigure --replace {found.Member.Name}`."
-                : found.HasRefused
-                    ? "A replica of release 0.4.0 cannot report, even if it is healthy. Run `mommie status DIR` on its machine, with its directory."
+                ? $"Stop its host, delete its directory, and run `mommie reconfigure --replace {found.Member.Name}`."
                 : null
         );
 

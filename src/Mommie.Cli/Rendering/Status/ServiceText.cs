@@ -56,8 +56,6 @@ internal static class ServiceText
     private static IEnumerable<string> Summary(ServiceStatus status, Epoch epoch, HostReport? latest)
     {
         yield return status.Spare < 0 ? "no quorum answers" : $"{Words.Count(status.Spare, "failure")} to spare";
-        if (status.Survey.Members.Count(found => found.HasRefused) is > 0 and var refused)
-            yield return $"not counted: {Words.Count(refused, "running member")} that did not report, and may be healthy";
         yield return $"operators: {string.Join(", ", epoch.Configuration.Operators.Select(known => known.Name))}";
         if (latest is not null)
             yield return $"credentials: {string.Join(", ", latest.Callers)}";

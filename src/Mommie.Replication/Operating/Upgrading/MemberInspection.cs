@@ -18,9 +18,6 @@ internal sealed record MemberInspection(string Name, Inspection? Result, string?
     private static readonly TimeSpan GraceTime = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan PollPause = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Whether it denied the request, as a release before 0.6.0 does.</summary>
-    public bool HasDenied { get; init; }
-
     /// <summary>Asks every seated member. Once a quorum has finished, the others get as long again, so none can stall the command.</summary>
     public static async Task<MemberInspection[]> CollectAsync(
         CallerDirectory caller,
@@ -55,10 +52,7 @@ internal sealed record MemberInspection(string Name, Inspection? Result, string?
             && result.Obstacles.Concat(result.Notes).Concat(result.Statics.Values).All(text => text is not null)
                 ? new(name, result)
                 : throw new InvalidDataException("its answer is malformed"),
-            AnswerStatus.Denied => new(name, null, "it runs a release before 0.6.0, or does not accept the credential")
-            {
-                HasDenied = true,
-            },
+            AnswerStatus.Denied => new(name, null, "it does not accept the credential"),
             _ => new(name, null, Encoding.UTF8.GetString(answer.Payload.Span)),
         };
 

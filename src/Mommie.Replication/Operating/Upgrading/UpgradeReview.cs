@@ -62,14 +62,11 @@ internal sealed class UpgradeReview(
 
     // The table replaces names in the stored state for good. Even if forced, it therefore needs quorum - t answers. That many
     // honest members are up in any service that runs, and since it exceeds t, an honest member has vouched for every entry.
-    // For other steps one honest answer is enough, as all have the same state. Older releases cannot inspect at all.
+    // For other steps one honest answer is enough, as all have the same state.
     private void RequireAnswers(bool isForced)
     {
         var least = quorum - maxByzantine;
-        var needed =
-            NeedsTable ? (isForced ? least : members.Count)
-            : members.Any(member => member.HasDenied) ? 0
-            : maxByzantine + 1;
+        var needed = NeedsTable ? (isForced ? least : members.Count) : maxByzantine + 1;
         if (answered.Count < needed)
         {
             var alternative = answered.Count >= least ? ". With --force, the other members' answers are enough" : "";

@@ -8,7 +8,7 @@ namespace Mommie.Replication.Operating;
 
 /// <summary>Checks that every replica's build has a version or format, since the switch stops a replica that lacks it.</summary>
 /// <remarks>
-/// A member's own answer counts. If it gives none, because it is down or runs an older release, the record of its last start
+/// A member's own answer counts. If it gives none, because it is down, the record of its last start
 /// counts, if that is in the key directory. A Byzantine member can lie only about itself.
 /// </remarks>
 internal sealed class UpgradeSupport(string root, UpgradeStep step)
@@ -33,7 +33,7 @@ internal sealed class UpgradeSupport(string root, UpgradeStep step)
         select new Build(
             finding.Member.Name,
             reported ?? Recorded(finding.Member.Name),
-            finding.Problem ?? "it runs a release before 0.6.0"
+            finding.Problem ?? "its report lacks that"
         );
 
     private long? Recorded(string name)
