@@ -64,11 +64,19 @@ internal sealed class CallLedger(World world, Lineage lineage)
         return operations[^1];
     }
 
-    public void End(Operation operation) => operation.Ended = operations.Count - 1;
+    public void End(Operation operation)
+    {
+        operation.Ended = operations.Count - 1;
+        ReportIfUndone(operation, (operation.Error as CommandFailedException)?.Message);
+    }
 
     /// <summary>Compares a replica's answer to a command with the first that any gave after the same history.</summary>
     public void NoteAnswer(string host, History history, Answer answer)
     {
+        ReportIfUndone(
+            this[history.Call],
+            answer.Status == AnswerStatus.Failed ? Encoding.UTF8.GetString(answer.Payload.Span) : null
+        );
         firstAnswers.TryAdd(history, (host, answer));
         var (other, first) = firstAnswers[history];
         var (expected, found) = IsAtomic(history) ? (first.Withheld(), answer.Withheld()) : (first, answer);
@@ -121,6 +129,15 @@ internal sealed class CallLedger(World world, Lineage lineage)
             (AnswerStatus.Failed, _, CommandFailedException) => true,
             _ => false,
         };
+
+    // The library has saved the service from a loss, but no application means its command to end so.
+    private void ReportIfUndone(Operation operation, string? failure)
+    {
+        if (failure?.StartsWith(Answer.Undone, StringComparison.Ordinal) == true)
+        {
+            world.Report("failed", $"{operation} ended with: {failure}");
+        }
+    }
 
     // The length of the history that an answer reflects; null if the call has no answer that shows one.
     private int? PositionOf(Operation operation, List<History> prefixes, Dictionary<long, int> executed)

@@ -73,7 +73,7 @@ public sealed class ServiceSimulationTests
     [Fact]
     public void A_member_that_is_used_before_its_version_fails() =>
         Assert.Contains(
-            "answers differ, in application version 1",
+            "which application version 1 cannot store",
             FailureOf(() => new Growing(_ => { }, countsFrom: 1))
         );
 
