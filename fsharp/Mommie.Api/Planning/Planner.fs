@@ -322,8 +322,7 @@ type Planner =
                             "MOM3042"
                             view.Span
                             "with these keys, this pattern matches companion statements as in release 0.5.0, which no MODEL checks"
-                        |> Diagnostic.withMend
-                            "When you can, start a cluster with new keys."
+                        |> Diagnostic.withMend "When you can, start a cluster with new keys."
             ]
 
         { loaded with

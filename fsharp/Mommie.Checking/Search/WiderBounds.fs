@@ -325,7 +325,7 @@ type private Trials(options: Options, program: Program, model: Model) =
                 widening
 
         found
-        |> List.foldBack (fun bound -> attempt (only ((<>) bound))) (fst found).Bounds
+        |> List.foldBack ((<>) >> only >> attempt) (fst found).Bounds
         |> List.foldBack (withoutInteger >> attempt) (fst found).Integers
 
 let private reasonOf (states: int64) (result: ModelResult) : string =

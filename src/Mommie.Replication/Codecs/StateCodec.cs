@@ -11,8 +11,11 @@ internal sealed class StateCodec<T>(object machine)
     /// <summary>Whether some states of this type are refused, or have to be verified.</summary>
     public static bool NeedsCheck => IsVerifying ? !VerifyingJson<T>.Shape.IsTotal : JsonCodec<T>.MayRefuse;
 
-    /// <summary>Whether no command can change a state in place.</summary>
-    public static bool IsImmutable => VerifyingJson<T>.Shape.IsImmutable;
+    /// <summary>Whether this snapshot can be just a reference: no command changes a state in place, and nobody has to inspect it.</summary>
+    public static bool MayDefer =>
+        CodecContext.Current is { IsCheckpoint: true } context
+        && VerifyingJson<T>.Shape is { IsImmutable: true } shape
+        && (context.Lost is null || !shape.ReachesLaterMembers);
 
     private static bool IsVerifying => CodecContext.CurrentOrLatest.IsVerifying;
 

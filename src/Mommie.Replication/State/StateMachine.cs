@@ -46,9 +46,7 @@ public abstract class StateMachine<TState, TCommand, TResult> : IStateMachine<TC
 
     /// <inheritdoc/>
     public IReadOnlyList<Page> Snapshot() =>
-        CodecContext.Current is { IsCheckpoint: true, Lost: null } && StateCodec<TState>.IsImmutable
-            ? new ImmutablePages<TState>(State, Encode)
-            : Encode(State);
+        StateCodec<TState>.MayDefer ? new ImmutablePages<TState>(State, Encode) : Encode(State);
 
     /// <inheritdoc/>
     public void Restore(IReadOnlyList<Page> pages) =>

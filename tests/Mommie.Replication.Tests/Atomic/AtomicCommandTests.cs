@@ -153,6 +153,17 @@ public sealed class AtomicCommandTests
     }
 
     [Fact]
+    public void An_immutable_state_returns_to_its_reference()
+    {
+        var machine = new ImmutableMachine(isNextBuild: false);
+        var replica = Of(() => machine);
+        Send<Step[]>(replica, [new(Verb.Note, 0, 1)]);
+        var notes = machine.Notes;
+        Assert.StartsWith("Rejected", Send<Step[]>(replica, [new(Verb.Note, 0, 2), new(Verb.Reject, 0, 0)]));
+        Assert.Same(notes, machine.Notes);
+    }
+
+    [Fact]
     public void A_command_that_rewrites_more_than_the_dictionary_holds_is_undone_too()
     {
         var replica = Of(() =>

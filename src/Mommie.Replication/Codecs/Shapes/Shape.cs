@@ -12,6 +12,7 @@ internal abstract class Shape
     private bool? isRecursive;
     private bool? mayHaveCycle;
     private bool? isImmutable;
+    private bool? reachesLaterMembers;
 
     public abstract Type Type { get; }
 
@@ -42,6 +43,12 @@ internal abstract class Shape
 
     /// <summary>Whether <c>Equals</c> and <c>==</c> compare the parts of two instances.</summary>
     public virtual bool ComparesParts => true;
+
+    /// <summary>Whether its type has a member that only a later application version stores, regardless of its parts.</summary>
+    public virtual bool HasLaterMembers => false;
+
+    /// <summary>The same for it or any part.</summary>
+    public bool ReachesLaterMembers => reachesLaterMembers ??= Reaches(shape => shape.HasLaterMembers);
 
     /// <summary>Whether every value can be written as it is.</summary>
     public bool IsTotal => isTotal ??= !Reaches(shape => shape.NeedsVisit);

@@ -35,6 +35,8 @@ internal sealed class ObjectShape<T>(ShapeSet shapes) : Shape<T>, IMemberwiseSha
     public override bool IsMutable =>
         !typeof(T).IsValueType && (Layout.BaseCollection is not null || !TypeTraits.IsReadonly(typeof(T), shapes.View));
 
+    public override bool HasLaterMembers => !Layout.Later.IsEmpty;
+
     public override bool ComparesParts => TypeTraits.HasValueEquality(typeof(T)) && !Layout.HasIgnored;
 
     bool IMemberwiseShape.IsConstant =>
