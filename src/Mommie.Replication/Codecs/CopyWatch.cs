@@ -65,6 +65,27 @@ internal sealed class CopyWatch
     /// <exception cref="UnsupportedValueException">Some change is not harmless.</exception>
     public void RequireStored(Func<object> snapshot)
     {
+        // A lone access is the usual case, and has no rival.
+        if (accesses.Count > 1 || (accesses is [{ Value: not null } only] && !HasItsBytes(only)))
+        {
+            Examine(snapshot);
+        }
+    }
+
+    private static bool HasItsBytes(Access access)
+    {
+        try
+        {
+            return access.Bytes.Span.SequenceEqual(access.Source.Encode(access.Value!));
+        }
+        catch (Exception e) when (!LocalFaults.Includes(e))
+        {
+            return false;
+        }
+    }
+
+    private void Examine(Func<object> snapshot)
+    {
         HashSet<object>? stored = null;
         var (surveyed, hasState) = (accesses.Count, false);
         for (var i = accesses.Count - 1; i >= 0; i--)
@@ -104,7 +125,7 @@ internal sealed class CopyWatch
                 );
             }
 
-            if (OriginalIfChanged(access) is not { } original)
+            if (HasItsBytes(access) || OriginalIfChanged(access) is not { } original)
             {
                 continue;
             }
@@ -146,8 +167,7 @@ internal sealed class CopyWatch
     {
         var present = (byte[]?)HeldObjects.ValueOf(() => access.Source.Encode(access.Value!));
         return
-            (present is null || !access.Bytes.Span.SequenceEqual(present))
-            && HeldObjects.ValueOf(() => access.Source.Decode(access.Bytes)) is { } original
+            HeldObjects.ValueOf(() => access.Source.Decode(access.Bytes)) is { } original
             && HeldObjects.ValueOf(() => access.Source.Encode(original)) is byte[] unchanged
             && (present is null || !unchanged.AsSpan().SequenceEqual(present))
             ? original

@@ -5,9 +5,9 @@ namespace Mommie.Replication.State;
 /// <summary>The encoded entries of a <see cref="PagedDictionary{TKey, TValue}"/>. Its users hold <see cref="Gate"/>.</summary>
 internal sealed class EntryTable
 {
-    // An undo list may exceed the table by this much before its checkpoint is given real pages instead.
+    // The undo log of the latest checkpoint may exceed the table by this much before it ends in real pages.
     private const long SpareUndoBytes = 1 << 20;
-    private const int UndoEntryBytes = 64;
+    private const int FirstUndoBytes = 256;
 
     // One trie per size class, so that a small write never rewrites a large value. These sizes are part of the page format.
     private readonly PageTrie[] tries =
@@ -19,8 +19,12 @@ internal sealed class EntryTable
 
     private readonly HashHints hints = new();
 
-    // The newest checkpoint, which records what each write replaces.
+    // Null while no checkpoint depends on the table.
+    private UndoLog? log;
+
+    // The latest checkpoint, and what has been logged since.
     private Checkpoint? latest;
+    private long loggedBytes;
 
     /// <summary>Reads change the tries too: they index pages and freeze them. So a reader outside the event loop needs it as well.</summary>
     public Lock Gate { get; } = new();
@@ -75,11 +79,10 @@ internal sealed class EntryTable
     /// <summary>A snapshot that takes constant time, and costs each later write a copy of what it replaces.</summary>
     public DeferredPages Defer()
     {
-        if (latest is not { Undo.Count: 0 })
+        if (latest is null || loggedBytes > 0)
         {
-            var next = new Checkpoint(this);
-            latest?.Next = next;
-            latest = next;
+            log ??= new(FirstUndoBytes);
+            (latest, loggedBytes) = (new(this) { Start = (log, log.Length) }, 0);
         }
 
         return latest;
@@ -88,13 +91,15 @@ internal sealed class EntryTable
     /// <summary>Undoes the writes since a snapshot, if that is the latest result of <see cref="Defer"/>.</summary>
     public bool TryReturnTo(IReadOnlyList<Page> pages)
     {
-        if (!ReferenceEquals(pages, latest))
+        if (latest is not { Start: var (segment, offset) } checkpoint || !ReferenceEquals(pages, checkpoint))
         {
             return false;
         }
 
-        Revert(latest);
-        latest.Clear();
+        // These writes are logged like any others, for the sake of older checkpoints.
+        Revert(segment.Since(offset).Writes);
+        log ??= new(FirstUndoBytes);
+        (checkpoint.Start, latest, loggedBytes) = ((log, log.Length), checkpoint, 0);
         return true;
     }
 
@@ -110,32 +115,36 @@ internal sealed class EntryTable
 
     private void Record(ReadOnlyMemory<byte> key)
     {
-        if (latest?.UndoBytes > ByteCount + SpareUndoBytes)
+        if (loggedBytes > ByteCount + SpareUndoBytes)
         {
             Detach();
         }
 
-        latest?.Add(key, Find(key.Span)?.Value.ToArray());
+        if (log is not null)
+        {
+            var found = Find(key.Span);
+            var old = found ?? new(key, default);
+            (log, loggedBytes) = (log.Add(old, existed: found is not null), loggedBytes + old.Size);
+        }
     }
 
     private void Detach()
     {
-        latest?.Pin();
-        latest = null;
+        log?.End = Snapshot();
+        (log, latest, loggedBytes) = (null, null, 0);
     }
 
-    private void Revert(Checkpoint checkpoint)
+    private void Revert(Stack<(PageEntry Old, bool Existed)> writes)
     {
-        for (var i = checkpoint.Undo.Count - 1; i >= 0; i--)
+        foreach (var (old, existed) in writes)
         {
-            if (checkpoint.Undo[i] is (var key, { } value))
+            if (existed)
             {
-                var entry = new PageEntry(key, value);
-                Set(TrieOf(entry), entry);
+                Set(old);
             }
             else
             {
-                Delete(checkpoint.Undo[i].Key.Span);
+                Remove(old.Key);
             }
         }
     }
@@ -196,64 +205,26 @@ internal sealed class EntryTable
         return null;
     }
 
-    /// <summary>
-    /// The contents at some moment, as the difference to the next checkpoint, or to the table if there is none. References lead only
-    /// to newer checkpoints, so an undo list is collected once nobody holds a snapshot that needs it.
-    /// </summary>
+    /// <summary>The contents at some moment, as a position in the undo log.</summary>
     private sealed class Checkpoint(EntryTable table) : DeferredPages
     {
-        private IReadOnlyList<Page>? pinned;
-
-        public Checkpoint? Next { get; set; }
-
-        /// <summary>The key of each later write, and the value that it had, if any.</summary>
-        public List<(ReadOnlyMemory<byte> Key, byte[]? Value)> Undo { get; } = [];
-
-        public long UndoBytes { get; private set; }
-
-        public void Add(ReadOnlyMemory<byte> key, byte[]? value)
-        {
-            Undo.Add((key, value));
-            UndoBytes += UndoEntryBytes + key.Length + (value?.Length ?? 0);
-        }
-
-        public void Clear()
-        {
-            Undo.Clear();
-            UndoBytes = 0;
-        }
-
-        /// <summary>Makes it, and so all older ones, independent of the table.</summary>
-        public void Pin()
-        {
-            pinned = Compute();
-            Clear();
-        }
+        public (UndoLog Segment, int Offset) Start { get; set; }
 
         // The pages of a table depend on its contents alone, so these are the ones that a snapshot at that moment would have had.
         protected override IReadOnlyList<Page> Compute()
         {
             lock (table.Gate)
             {
-                var (newer, last) = (new Stack<Checkpoint>([this]), this);
-                while (last.Next is { } next)
-                {
-                    newer.Push(last = next);
-                }
-
-                var pages = last.pinned ?? table.Snapshot();
-                if (newer.All(checkpoint => checkpoint.Undo.Count == 0))
+                var (writes, last) = Start.Segment.Since(Start.Offset);
+                var pages = last.End ?? table.Snapshot();
+                if (writes.Count == 0)
                 {
                     return pages;
                 }
 
                 var copy = new EntryTable();
                 copy.Restore(pages);
-                foreach (var checkpoint in newer)
-                {
-                    copy.Revert(checkpoint);
-                }
-
+                copy.Revert(writes);
                 return copy.Snapshot();
             }
         }
