@@ -8,6 +8,9 @@ internal interface ICopySource
 {
     byte[] Encode(object value);
 
+    /// <summary>The same bytes, which are only read at once, and so may be the value's own.</summary>
+    ReadOnlySpan<byte> View(object value);
+
     object Decode(ReadOnlyMemory<byte> bytes);
 }
 
@@ -76,7 +79,7 @@ internal sealed class CopyWatch
     {
         try
         {
-            return access.Bytes.Span.SequenceEqual(access.Source.Encode(access.Value!));
+            return access.Bytes.Span.SequenceEqual(access.Source.View(access.Value!));
         }
         catch (Exception e) when (!LocalFaults.Includes(e))
         {

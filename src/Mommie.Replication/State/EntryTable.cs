@@ -25,6 +25,7 @@ internal sealed class EntryTable
     // The latest checkpoint, and what has been logged since.
     private Checkpoint? latest;
     private long loggedBytes;
+    private Action<ReadOnlySpan<byte>>? logReplaced;
 
     /// <summary>Reads change the tries too: they index pages and freeze them. So a reader outside the event loop needs it as well.</summary>
     public Lock Gate { get; } = new();
@@ -54,9 +55,29 @@ internal sealed class EntryTable
     /// <exception cref="ArgumentException">The entry does not fit a page. Nothing was changed.</exception>
     public void Set(PageEntry entry)
     {
+        // A key is in one trie at most, so if its home has it, the others need no change.
         var home = TrieOf(entry);
+        logReplaced ??= old => Log(old, existed: true);
+        if (hints.Guess(entry.Key.Span) is { } guess && home.TryReplace(guess, entry, logReplaced))
+        {
+            return;
+        }
+
         Record(entry.Key);
-        Set(home, entry);
+        var hash = PageTrie.Hash(entry.Key.Span);
+        foreach (var trie in tries)
+        {
+            if (trie == home)
+            {
+                trie.Set(hash, entry);
+            }
+            else if (trie.Count > 0)
+            {
+                trie.Remove(hash, entry.Key.Span);
+            }
+        }
+
+        hints.Note(entry.Key.Span, hash, Count);
     }
 
     public bool Remove(ReadOnlyMemory<byte> key)
@@ -115,17 +136,21 @@ internal sealed class EntryTable
 
     private void Record(ReadOnlyMemory<byte> key)
     {
+        if (log is not null)
+        {
+            var found = Find(key.Span);
+            Log(PageEntry.Join([found ?? new(key, default)]), existed: found is not null);
+        }
+    }
+
+    private void Log(ReadOnlySpan<byte> old, bool existed)
+    {
         if (loggedBytes > ByteCount + SpareUndoBytes)
         {
             Detach();
         }
 
-        if (log is not null)
-        {
-            var found = Find(key.Span);
-            var old = found ?? new(key, default);
-            (log, loggedBytes) = (log.Add(old, existed: found is not null), loggedBytes + old.Size);
-        }
+        (log, loggedBytes) = (log?.Add(old, existed), log is null ? 0 : loggedBytes + old.Length);
     }
 
     private void Detach()
@@ -147,30 +172,6 @@ internal sealed class EntryTable
                 Remove(old.Key);
             }
         }
-    }
-
-    private void Set(PageTrie home, PageEntry entry)
-    {
-        // A key is in one trie at most, so if its home has it, the others need no change.
-        if (hints.Guess(entry.Key.Span) is { } guess && home.TryReplace(guess, entry))
-        {
-            return;
-        }
-
-        var hash = PageTrie.Hash(entry.Key.Span);
-        foreach (var trie in tries)
-        {
-            if (trie == home)
-            {
-                trie.Set(hash, entry);
-            }
-            else if (trie.Count > 0)
-            {
-                trie.Remove(hash, entry.Key.Span);
-            }
-        }
-
-        hints.Note(entry.Key.Span, hash, Count);
     }
 
     private bool Delete(ReadOnlySpan<byte> key)

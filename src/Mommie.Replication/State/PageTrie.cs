@@ -39,12 +39,17 @@ internal sealed class PageTrie(int maxEntryBytes, int maxPageBytes)
     }
 
     /// <summary>Sets an entry if its key is in the leaf to which a path leads. The path need not be the key's hash.</summary>
-    public bool TryReplace(ulong path, PageEntry entry)
+    /// <param name="path">The path.</param>
+    /// <param name="entry">The entry.</param>
+    /// <param name="replacing">Is shown the bytes of the old entry, just before they are overwritten.</param>
+    public bool TryReplace(ulong path, PageEntry entry, Action<ReadOnlySpan<byte>>? replacing = null)
     {
         if (LeafOf(path) is not { } leaf || leaf.Locate(entry.Key.Span) is not { Size: > 0 } slot)
         {
             return false;
         }
+
+        replacing?.Invoke(leaf.Span.Slice(slot.Offset, slot.Size));
 
         // An entry that keeps its size leaves the shape as it is. A split follows no path below the leaf: it hashes the keys.
         if (slot.Size == entry.Size)

@@ -186,6 +186,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     byte[] ICopySource.Encode(object value) => Encode(values, (TValue)value);
 
+    ReadOnlySpan<byte> ICopySource.View(object value) =>
+        ReferenceEquals(values, Codec.Bytes) ? (byte[])value : Encode(values, (TValue)value);
+
     object ICopySource.Decode(ReadOnlyMemory<byte> bytes) => Decode(values, bytes)!;
 
     // A codec of the application's own keeps its bytes, unless it is built on the JSON codec.

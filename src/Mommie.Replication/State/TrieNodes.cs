@@ -47,7 +47,8 @@ internal sealed class TrieLeaf : TrieNode
     /// <summary>The entries; valid until the next <see cref="Splice"/>.</summary>
     public ReadOnlyMemory<byte> Bytes => shared?.Bytes ?? owned.AsMemory(0, Length);
 
-    private ReadOnlySpan<byte> Span => shared is null ? owned.AsSpan(0, Length) : shared.Bytes.Span;
+    /// <inheritdoc cref="Bytes"/>
+    public ReadOnlySpan<byte> Span => shared is null ? owned.AsSpan(0, Length) : shared.Bytes.Span;
 
     /// <summary>The entries as an immutable page: the same object until the next <see cref="Splice"/>.</summary>
     public Page Share()

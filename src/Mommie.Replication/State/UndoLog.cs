@@ -16,17 +16,17 @@ internal sealed class UndoLog(int capacity)
     /// <summary>In the last segment of a log that has ended, the table's pages at that moment.</summary>
     public IReadOnlyList<Page>? End { get; set; }
 
-    /// <summary>Notes what a key had before a write, and returns the segment that is now the last.</summary>
-    public UndoLog Add(PageEntry old, bool existed)
+    /// <summary>Notes the encoded entry that a key had before a write, and returns the segment that is now the last.</summary>
+    public UndoLog Add(ReadOnlySpan<byte> old, bool existed)
     {
-        var size = 1 + old.Size;
+        var size = 1 + old.Length;
         if (size > bytes.Length - Length)
         {
             return (next = new(Math.Max(size, Math.Min(2 * bytes.Length, MaxSegmentBytes)))).Add(old, existed);
         }
 
         bytes[Length] = existed ? (byte)1 : (byte)0;
-        old.WriteTo(bytes.AsSpan(Length + 1));
+        old.CopyTo(bytes.AsSpan(Length + 1));
         Length += size;
         return this;
     }
