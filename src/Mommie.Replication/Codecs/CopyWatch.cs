@@ -33,6 +33,10 @@ internal sealed class CopyWatch
         accesses.Add(new(source, key, value, bytes, IsWrite: false));
     }
 
+    /// <summary>Notes a key that was looked up without reading its value.</summary>
+    public void Sought(ICopySource source, ReadOnlyMemory<byte> key) =>
+        accesses.Add(new(source, key, null, default, IsWrite: false));
+
     /// <summary>Notes an assignment, or with null a removal.</summary>
     public void Wrote(ICopySource source, ReadOnlyMemory<byte> key, object? value, ReadOnlyMemory<byte> bytes) =>
         accesses.Add(new(source, key, value, bytes, IsWrite: true));
@@ -69,7 +73,7 @@ internal sealed class CopyWatch
     public void RequireStored(Func<object> snapshot)
     {
         // A lone access is the usual case, and has no rival.
-        if (accesses.Count > 1 || (accesses is [{ Value: not null } only] && !HasItsBytes(only)))
+        if (accesses.Count > 1 || (accesses is [{ Value: not null, IsWrite: false } only] && !HasItsBytes(only)))
         {
             Examine(snapshot);
         }
@@ -90,6 +94,7 @@ internal sealed class CopyWatch
     private void Examine(Func<object> snapshot)
     {
         HashSet<object>? stored = null;
+        HashSet<Access>? sought = null;
         var (surveyed, hasState) = (accesses.Count, false);
         for (var i = accesses.Count - 1; i >= 0; i--)
         {
@@ -133,13 +138,18 @@ internal sealed class CopyWatch
                 continue;
             }
 
+            // An object that is assigned blindly is as likely a buffer that goes on being used, as the entry that the command works on.
+            sought ??= [.. accesses.Where(one => !one.IsWrite)];
+            if (access.IsWrite && !sought.Contains(access) && !origins.ContainsKey(access.Value))
+            {
+                continue;
+            }
+
             stored ??= new(ReferenceEqualityComparer.Instance);
             for (; surveyed > i + 1; surveyed--)
             {
                 stored.UnionWith(
-                    accesses[surveyed - 1] is { IsWrite: true, Value: { } later } write
-                        ? [later, .. PartsIn(() => write.Source.Encode(later))]
-                        : []
+                    accesses[surveyed - 1] is { IsWrite: true, Value: { } later } ? [later, .. PartsOf(later)] : []
                 );
             }
 
@@ -226,9 +236,19 @@ internal sealed class CopyWatch
 
     private static (byte[] Bytes, List<object> Objects) SurveyOf(object value)
     {
-        var shapes = ShapeSet.For(value.GetType(), ServiceFormat.Portable, CodecContext.Current!.Version);
+        var shapes = ShapesOf(value);
         return ValueWriter.Survey(shapes, shapes.OfVariable(value.GetType()), value);
     }
+
+    // An application's own codec is taken to store what the built-in one would.
+    private static List<object> PartsOf(object value) =>
+        HeldObjects.ValueOf(() =>
+            SurveyOf(value).Objects.FindAll(one => ShapesOf(value).OfInstance(one.GetType()).IsMutable)
+        ) as List<object>
+        ?? [];
+
+    private static ShapeSet ShapesOf(object value) =>
+        ShapeSet.For(value.GetType(), ServiceFormat.Portable, CodecContext.Current!.Version);
 
     // What cannot be encoded stores nothing.
     private static HashSet<object> PartsIn(Func<object> encode)

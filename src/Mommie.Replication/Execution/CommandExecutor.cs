@@ -35,6 +35,8 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     public object Instance => machine;
 
+    public InitialFields Fields => initial;
+
     private static bool IsAtomic => CodecContext.Current is { Settled.Rules.IsAtomic: true };
 
     private static string Outcome =>

@@ -39,7 +39,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private int version = 1;
     private int committed;
     private long room;
-    private (IReadOnlyList<Page> Pages, int Entries)? checkpoint;
+    private (IReadOnlyList<Page> Pages, int Entries, object?[] Fields)? checkpoint;
     private long debt;
     private int slowUndos;
     private bool? lacksMembers;
@@ -231,12 +231,12 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
 
         var context = CodecContext.Current!;
         (lost, context.Lost) = (null, LacksMembers ? refusal => lost ??= refusal : null);
-        var pages = Deferring(context, static journal => journal.TrySnapshot());
+        var pages = TryDefer(context);
         context.Lost = null;
         (checkpoint, debt) =
             pages is null || lost is not null
                 ? (checkpoint, (long)CheckpointBytesPerCommand * (entries.Count - (checkpoint?.Entries ?? 0)))
-                : ((pages, entries.Count), DeferredPages.EagerBytes(pages));
+                : ((pages, entries.Count, machine.Fields?.Observe() ?? []), DeferredPages.EagerBytes(pages));
         return lost;
     }
 
@@ -244,15 +244,22 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private void Undo()
     {
         var began = Clock.Timestamp;
-        if (checkpoint is var (_, first))
+        if (checkpoint is var (_, first, fields))
         {
-            var restoring = CodecContext.Current!.Restoring();
-            using (restoring.Enter())
+            // A careful Restore succeeds at once. Each further attempt has more fields reset, and there are only so many.
+            InvalidOperationException? fault;
+            do
             {
-                Deferring(restoring, static journal => journal.Return());
+                fault = TryReturn();
+            } while (
+                machine.Fields is { } own && (own.FindNeglected(fields) || (fault is not null && own.NeglectAll()))
+            );
+
+            if (fault is not null)
+            {
+                throw fault;
             }
 
-            RequireReturned();
             ApplyFrom(first);
         }
         else
@@ -270,32 +277,26 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
     }
 
-    private IReadOnlyList<Page>? Return()
+    // A Restore that only works on a new instance would corrupt all replicas alike, so no digest would show it. The log is intact.
+    private InvalidOperationException? TryReturn()
     {
+        var context = CodecContext.Current!;
         try
         {
+            var restoring = context.Restoring();
+            restoring.IsCheckpoint = true;
+            using var scope = restoring.Enter();
             machine.Restore(checkpoint!.Value.Pages);
-            return null;
         }
         catch (Exception e) when (!MachineFaults.Includes(e))
         {
-            throw BadRestore($"has thrown {e.GetType().Name}", e);
+            return BadRestore($"has thrown {e.GetType().Name}", e);
         }
-    }
 
-    // A Restore that only works on a new instance would corrupt all replicas alike, so no digest would show it. The log is intact.
-    private void RequireReturned()
-    {
-        if (
-            machine.Instance is not ICheckedState
-            && !DeferredPages.AreEqual(
-                checkpoint!.Value.Pages,
-                Deferring(CodecContext.Current!, static journal => journal.TrySnapshot()) ?? []
-            )
-        )
-        {
-            throw BadRestore("has not returned to the state of its snapshot");
-        }
+        return
+            machine.Instance is ICheckedState || DeferredPages.AreEqual(checkpoint.Value.Pages, TryDefer(context) ?? [])
+            ? null
+            : BadRestore("has not returned to the state of its snapshot");
     }
 
     private InvalidOperationException BadRestore(string fault, Exception? cause = null) =>
@@ -305,12 +306,12 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
             cause
         );
 
-    private IReadOnlyList<Page>? Deferring(CodecContext context, Func<CommandJournal, IReadOnlyList<Page>?> work)
+    private IReadOnlyList<Page>? TryDefer(CodecContext context)
     {
         context.IsCheckpoint = true;
         try
         {
-            return work(this);
+            return TrySnapshot();
         }
         finally
         {

@@ -12,6 +12,9 @@ internal interface ICommandExecutor : IStateMachine<Call, Answer>
     /// <summary>The user's state machine.</summary>
     object Instance => this;
 
+    /// <summary>Null if it has no fields of an application's.</summary>
+    InitialFields? Fields => null;
+
     /// <summary>The first <see cref="OutOfMemoryException"/> that has failed a command since the last call.</summary>
     OutOfMemoryException? TakeOutOfMemory() => null;
 }

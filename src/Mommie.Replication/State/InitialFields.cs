@@ -7,58 +7,99 @@ namespace Mommie.Replication.State;
 /// <summary>A store that knows whether snapshots cover it.</summary>
 internal interface IResettable
 {
-    bool IsEmpty { get; }
+    /// <summary>How many entries it has; 0 if it is part of the state machine's snapshots.</summary>
+    int DerivedCount { get; }
 
     /// <summary>Empties it, unless it is part of the state machine's snapshots.</summary>
     void ResetIfDerived();
 }
 
-/// <summary>Gives a state machine's fields the values that its constructor gave them, so that <c>Restore</c> finds what it finds at a restart.</summary>
+/// <summary>Gives the fields that a state machine's <c>Restore</c> neglects the values that its constructor gave them, as a restart would.</summary>
 /// <remarks>
 /// Otherwise a lazy index would go on changing the objects of the replaced state, and a total that <c>Restore</c> adds up would grow with
-/// each failed command. A machine that survives a restart cannot depend on what this discards. It leaves alone what others may own or
-/// set: injected objects, delegates and services, and the fields of <c>UseVersion</c>, which is not called again.
+/// each failed command. A field is reset only once an undo has shown it to be neglected, because a careful <c>Restore</c> may rely on
+/// what it finds. Injected objects and the fields of <c>UseVersion</c>, which is not called again, are never reset.
 /// </remarks>
 internal sealed class InitialFields
 {
     private const BindingFlags Declared =
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
-    private readonly List<Action> resets = [];
-    private List<(object Owner, FieldInfo Field, object? Value)> fields = [];
     private readonly HashSet<object> seen = new(ReferenceEqualityComparer.Instance);
     private readonly HashSet<string> made;
     private readonly HashSet<string> versioned;
+    private readonly Type[] injected;
+    private List<Part> parts = [];
 
     /// <param name="machine">A state machine that has just been constructed.</param>
     public InitialFields(object machine)
     {
         var types = OwnTypes(machine).ToList();
-        made =
-        [
-            .. UsedBy(types.SelectMany(type => type.GetConstructors(Declared)))
-                .OfType<ConstructorInfo>()
-                .Select(one => NameOf(one.DeclaringType!)),
-        ];
+        var constructors = types.SelectMany(type => type.GetConstructors(Declared)).ToList();
+        injected = [.. constructors.SelectMany(one => one.GetParameters()).Select(one => one.ParameterType)];
+        made = [.. UsedBy(constructors).OfType<ConstructorInfo>().Select(one => $"{one.DeclaringType}")];
         var switches = types
             .SelectMany(type => type.GetMethods(Declared))
             .Where(method => method.Name.EndsWith("UseVersion", StringComparison.Ordinal));
         versioned = [.. UsedBy(switches).OfType<FieldInfo>().Select(NameOf)];
         Capture(machine);
+
+        // The library's own Restore replaces the objects of the state, and nothing else.
+        if (machine is ICheckedState)
+        {
+            NeglectAll();
+        }
     }
 
+    /// <summary>The value of each field, and the size of each collection.</summary>
+    public object?[] Observe() => parts.Count == 0 ? [] : [.. parts.Select(part => part.Observe())];
+
+    /// <summary>Resets what is known to be neglected.</summary>
     public void Reset()
     {
-        fields.ForEach(one => one.Field.SetValue(one.Owner, one.Value));
-        resets.ForEach(reset => reset());
+        foreach (var part in parts)
+        {
+            if (part.IsNeglected)
+            {
+                part.Reset();
+            }
+        }
     }
 
-    /// <summary>Runs <c>UseVersion</c>. The fields that it changes by virtual calls, which its code does not show, are never reset again.</summary>
+    /// <summary>Notes what <c>Restore</c> has left otherwise than it was at the snapshot, and returns whether there is anything new.</summary>
+    /// <param name="before">The result of <see cref="Observe"/> at that snapshot.</param>
+    public bool FindNeglected(object?[] before)
+    {
+        var isFound = false;
+        for (var i = 0; i < parts.Count && before.Length == parts.Count; i++)
+        {
+            if (parts[i] is { IsNeglected: false } part && part.Observe() is var now && !Equals(now, part.Initial))
+            {
+                // An object that is made on first use, and that Restore has not replaced, may refer to the state that it has.
+                part.IsNeglected = now is null or ValueType or string
+                    ? !Equals(now, before[i])
+                    : part.Initial is null && ReferenceEquals(now, before[i]);
+                isFound |= part.IsNeglected;
+            }
+        }
+
+        return isFound;
+    }
+
+    /// <summary>Takes everything to be neglected, and returns whether that is news.</summary>
+    public bool NeglectAll()
+    {
+        var isNews = parts.Exists(part => !part.IsNeglected);
+        parts.ForEach(part => part.IsNeglected = true);
+        return isNews;
+    }
+
+    /// <summary>Runs <c>UseVersion</c>. What it changes by virtual calls, which its code does not show, is never reset again.</summary>
     public void Exempt(Action useVersion)
     {
-        var before = fields.ConvertAll(one => one.Field.GetValue(one.Owner));
+        var before = Observe();
         useVersion();
-        fields = [.. fields.Where((one, i) => Equals(before[i], one.Field.GetValue(one.Owner)))];
+        parts = [.. parts.Where((part, i) => Equals(before[i], part.Observe()))];
     }
 
     private static IEnumerable<Type> OwnTypes(object value) =>
@@ -69,37 +110,36 @@ internal sealed class InitialFields
     private static IEnumerable<MemberInfo> UsedBy(IEnumerable<MethodBase> methods) =>
         methods.SelectMany(MethodBodies.UsedBy);
 
-    private static string NameOf(Type type) => type.ToString();
-
     private static string NameOf(FieldInfo field) => $"{field.DeclaringType}.{field.Name}";
 
-    private static bool IsCollection(Type type) =>
-        type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true;
-
-    private static bool IsData(Type type) =>
-        type.IsValueType
-        || type == typeof(string)
-        || type.IsArray
-        || IsCollection(type)
-        || type.Namespace == "System.Linq"
-        || (ApplicationTypes.IsOwned(type) && !type.IsInterface && !type.IsAssignableTo(typeof(Delegate)));
+    // Others subscribe to an event, and set a property.
+    private static bool IsSetByOthers(FieldInfo field) =>
+        field.DeclaringType!.GetEvent(field.Name, Declared) is not null
+        || (
+            (field.FieldType.IsInterface || field.FieldType.IsAssignableTo(typeof(Delegate)))
+            && (
+                field.IsPublic
+                || TypeNames.IsGenerated(field.DeclaringType)
+                || field.Name.EndsWith("BackingField", StringComparison.Ordinal)
+            )
+        );
 
     private void Capture(object owner)
     {
-        foreach (var field in seen.Add(owner) ? OwnTypes(owner).SelectMany(type => type.GetFields(Declared)) : [])
+        var fields = seen.Add(owner) ? OwnTypes(owner).SelectMany(type => type.GetFields(Declared)) : [];
+        foreach (var field in fields.Where(field => !versioned.Contains(NameOf(field)) && !IsSetByOthers(field)))
         {
-            if (versioned.Contains(NameOf(field)))
-            {
-                continue;
-            }
-
             var value = field.GetValue(owner);
-            if (!field.IsInitOnly && (IsData(field.FieldType) || made.Contains(NameOf(field.FieldType))))
+            if (!field.IsInitOnly)
             {
-                fields.Add((owner, field, value));
+                parts.Add(new(() => field.GetValue(owner), () => field.SetValue(owner, value)));
             }
 
-            if (value is not (null or ValueType) && made.Contains(NameOf(value.GetType())))
+            if (
+                value is not (null or ValueType)
+                && made.Contains($"{value.GetType()}")
+                && !Array.Exists(injected, type => type.IsInstanceOfType(value))
+            )
             {
                 CaptureContents(value);
             }
@@ -112,26 +152,42 @@ internal sealed class InitialFields
         var type = value.GetType();
         if (value is IResettable store)
         {
-            resets.AddRange(store.IsEmpty ? [store.ResetIfDerived] : []);
+            parts.AddRange(store.DerivedCount == 0 ? [new(() => store.DerivedCount, store.ResetIfDerived)] : []);
         }
-        else if (IsCollection(type))
+        else if (type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true)
         {
             if (
-                type.GetProperty(nameof(ICollection.Count))?.GetValue(value) is 0
+                type.GetProperty(nameof(ICollection.Count))?.GetMethod?.CreateDelegate<Func<int>>(value) is { } count
+                && count() == 0
                 && type.GetMethod(nameof(IList.Clear), []) is { } clear
                 && clear.ReturnType == typeof(void)
             )
             {
-                resets.Add(clear.CreateDelegate<Action>(value));
+                parts.Add(new(() => count(), clear.CreateDelegate<Action>(value)));
             }
         }
         else if (TypeNames.DefinitionOf(type) == typeof(Lazy<>))
         {
-            fields.AddRange(type.GetFields(Declared).Select(field => (value, field, field.GetValue(value))));
+            var initial = type.GetFields(Declared).ToDictionary(field => field, field => field.GetValue(value));
+            var isCreated = type.GetProperty(nameof(Lazy<>.IsValueCreated))!;
+            parts.Add(
+                new(
+                    () => isCreated.GetValue(value) is true ? value : null,
+                    () => initial.ToList().ForEach(one => one.Key.SetValue(value, one.Value))
+                )
+            );
         }
         else
         {
             Capture(value);
         }
+    }
+
+    /// <summary>A field, or the contents of the object in it.</summary>
+    private sealed record Part(Func<object?> Observe, Action Reset)
+    {
+        public object? Initial { get; } = Observe();
+
+        public bool IsNeglected { get; set; }
     }
 }

@@ -59,7 +59,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     /// <inheritdoc/>
     public IEnumerable<TValue> Values => Entries().Select(entry => Read(entry, entry.Key));
 
-    bool IResettable.IsEmpty => Count == 0;
+    int IResettable.DerivedCount => isInSnapshots ? 0 : Count;
 
     // Null outside a command, and if no value can change.
     private CopyWatch? Watch =>
@@ -94,7 +94,9 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
     {
         lock (table.Gate)
         {
-            return table.Find(Encode(keys, key)) is not null;
+            var encoded = Encode(keys, key);
+            Watch?.Sought(this, encoded);
+            return table.Find(encoded) is not null;
         }
     }
 
@@ -106,6 +108,7 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
         {
             var encoded = Encode(keys, key);
             var found = table.Find(encoded);
+            (found is null ? Watch : null)?.Sought(this, encoded);
             value = found is { } entry ? Read(entry, encoded) : default;
             return found is not null;
         }

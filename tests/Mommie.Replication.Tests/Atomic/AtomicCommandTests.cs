@@ -18,7 +18,14 @@ public sealed class AtomicCommandTests
         ["change a part"] = bank => bank.Accounts["ann"].Notes.Add("late"),
         ["change while enumerating"] = bank => bank.Accounts.Values.ToList().ForEach(account => account.Balance++),
         ["change a pair's value"] = bank => bank.Accounts.First().Value.Balance++,
-        ["change after assigning"] = bank => (bank.Accounts["eve"] = new()).Balance = 5,
+        ["change after assigning"] = bank =>
+            (bank.Accounts.GetValueOrDefault("eve") ?? (bank.Accounts["eve"] = new())).Balance = 5,
+        ["reuse a buffer"] = bank =>
+        {
+            List<Account> buffer = [new()];
+            bank.History[0] = buffer;
+            buffer.Clear();
+        },
         ["assign one of two that end alike"] = bank =>
         {
             var (from, to) = (bank.Accounts["ann"], bank.Accounts["bob"]);
@@ -112,6 +119,7 @@ public sealed class AtomicCommandTests
     [InlineData("change a part, and store that", "100:", "0:1")]
     [InlineData("change twice in turn", "114:", "0:")]
     [InlineData("assign, and put the old copy back", "100:", "0:")]
+    [InlineData("reuse a buffer", "100:", "0:")]
     [InlineData("read", "100:", "0:")]
     [InlineData("change and change back", "100:", "0:")]
     [InlineData("assign under another key", "100:", "107:")]
@@ -291,6 +299,27 @@ public sealed class AtomicCommandTests
         replica.Machine.RaiseVersion(2);
         string[] commands = ["a", "b!", "c"];
         Assert.Equal("Ok: \"2 in 2\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+    }
+
+    [Fact]
+    public void A_Restore_that_relies_on_the_present_state_finds_it()
+    {
+        var replica = Of(() => new Seats());
+        int[] commands = [1, 2, -1, 3, -1, -1, 0];
+        Assert.Equal("Ok: \"4 4\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+    }
+
+    [Theory]
+    [InlineData("a collection expression")]
+    [InlineData("a parameter with another name")]
+    public void A_later_member_is_checked_whatever_its_constructor_looks_like(string member)
+    {
+        var replica = Of(() =>
+            new Scripted(_ =>
+                $"{Codec.Json<Guarded>().Encode(member == "a collection expression" ? new("a") { Roles = ["admin"] } : new("a", "EUR")).Length}"
+            )
+        );
+        Assert.Contains("which application version 1 cannot store", Send(replica, ""));
     }
 
     [Fact]
@@ -540,6 +569,47 @@ public sealed class AtomicCommandTests
 
             void IStateMachine<string, string>.UseVersion(int version) => this.version = version;
         }
+    }
+
+    private sealed class Guarded
+    {
+        public Guarded(string id, string currency = "USD")
+        {
+            Id = id;
+            ArgumentException.ThrowIfNullOrEmpty(id);
+            Code = currency;
+        }
+
+        public string Id { get; }
+
+        [Versioned(AddedIn = Next)]
+        public string Code { get; }
+
+        [Versioned(AddedIn = Next)]
+        public List<string> Roles { get; init; } = ["user"];
+    }
+
+    private sealed class Seats : IStateMachine<int, string>
+    {
+        private readonly SortedSet<int> sold = [];
+        private readonly bool[] taken = new bool[4];
+
+        public string Apply(int command)
+        {
+            Sell(command >= 0 ? command : throw new CommandRejectedException("no seat"));
+            return $"{sold.Count} {taken.Count(seat => seat)}";
+        }
+
+        public IReadOnlyList<Page> Snapshot() => [new((byte[])[0, .. sold.Select(seat => (byte)seat)])];
+
+        public void Restore(IReadOnlyList<Page> pages)
+        {
+            sold.ToList().ForEach(seat => taken[seat] = false);
+            sold.Clear();
+            Array.ForEach(pages[0].Bytes[1..].ToArray(), seat => Sell(seat));
+        }
+
+        private void Sell(int seat) => taken[seat] = taken[seat] || sold.Add(seat);
     }
 
     private sealed class Echo() : StateMachine<int, Profile, string>(0)

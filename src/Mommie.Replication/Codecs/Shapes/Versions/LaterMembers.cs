@@ -56,7 +56,8 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
             )
             .Member;
 
-    // Whether some constructor gives it a value that depends on anything but constants and its own parameter.
+    // Whether some constructor gives it a value that depends on other members. An assignment, a call of the base class and a
+    // guard each end a statement.
     private static bool IsComputed(StoredMember member) =>
         member
             .Field!.DeclaringType!.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
@@ -67,16 +68,15 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
 
     private static bool IsComputed(StoredMember member, ConstructorInfo constructor)
     {
-        var (parameters, selves, hasInputs) = (constructor.GetParameters(), 0, false);
+        var others = StoredMember.Of(typeof(T)).Where(other => other.Field?.Name != member.Field!.Name).ToList();
+        var isOfOther = Array.ConvertAll(constructor.GetParameters(), parameter =>
+            others.Exists(other => StoredMember.AreAlike(parameter.Name ?? "", other.SourceName))
+        );
+        var (selves, hasInputs) = (0, false);
         foreach (var (code, argument, used) in MethodBodies.Instructions(constructor))
         {
             selves += argument == 0 ? 1 : 0;
-            hasInputs |=
-                selves > 1
-                || code.Name!.StartsWith("ldloc", StringComparison.Ordinal)
-                || (
-                    argument > 0 && !StoredMember.AreAlike(parameters[argument.Value - 1].Name ?? "", member.SourceName)
-                );
+            hasInputs |= selves > 1 || (argument > 0 && isOfOther[argument.Value - 1]);
             var isAssignment = code == OpCodes.Stfld || used?.Name.StartsWith("set_", StringComparison.Ordinal) == true;
             if (
                 isAssignment
@@ -89,7 +89,11 @@ internal sealed class LaterMembers<T>(ShapeSet shapes, Func<object> construct)
 
             if (
                 (isAssignment && used?.DeclaringType?.IsAssignableFrom(constructor.DeclaringType) == true)
-                || (code == OpCodes.Call && used is ConstructorInfo)
+                || (
+                    code == OpCodes.Call
+                    && (used is ConstructorInfo || used is MethodInfo { IsStatic: true, ReturnType.Name: "Void" })
+                )
+                || code == OpCodes.Throw
             )
             {
                 (selves, hasInputs) = (0, false);
