@@ -302,7 +302,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private InvalidOperationException BadRestore(string fault, Exception? cause = null) =>
         new(
             $"a failed command cannot be undone, because {machine.Instance.GetType().Name}.Restore {fault}: let it replace the whole state, "
-                + "also in injected objects that are not empty. No data is lost, and a build that does so can start without skipping a batch",
+                + "and clear each index before it rebuilds that. No data is lost, and a build that does so can start without skipping a batch",
             cause
         );
 

@@ -141,6 +141,7 @@ internal sealed class ReplicaSupervisor(
         var result = Watched(client, op);
         if (IsChecked && AnswerBatch.OutcomeOf(result) is { } outcome)
         {
+            RequireRepeated(outcome);
             Host.Witness(outcome.Answers ^ outcome.State);
             Note(name, outcome);
             view.ShowDisputed(digests.Disputed);
@@ -309,6 +310,23 @@ internal sealed class ReplicaSupervisor(
     {
         watch?.Dispose();
         busy?.Dispose();
+    }
+
+    // A restart replays the log, returns to an earlier snapshot, and executes those batches again. A command that fails only the second
+    // time would now be undone at every replica alike, and its acknowledged write lost.
+    private void RequireRepeated(Outcome outcome)
+    {
+        if (
+            state.Format >= ServiceFormat.Atomic
+            && digests.OwnAt(outcome.Position).Answers is not 0 and var first
+            && first != outcome.Answers
+        )
+        {
+            throw new LogException(
+                $"{name} has executed the batch at position {outcome.Position} again after a Restore, and its answers have changed: "
+                    + "let Restore replace the whole state of a running instance, indexes included. No data is lost, and a build that does so can start"
+            );
+        }
     }
 
     private bool Confirm(MachineRunner machine)

@@ -112,6 +112,18 @@ internal sealed class InitialFields
 
     private static string NameOf(FieldInfo field) => $"{field.DeclaringType}.{field.Name}";
 
+    private static bool IsUnchanging(object? value) =>
+        value is null or ValueType or string or Array { Length: 0 }
+        || value.GetType().Namespace == "System.Collections.Immutable";
+
+    private static bool HoldsWatchers(Type collection) =>
+        ApplicationTypes
+            .Mentioned(collection)
+            .Any(type =>
+                type.IsAssignableTo(typeof(Delegate))
+                || type.Namespace?.StartsWith("System.Threading", StringComparison.Ordinal) == true
+            );
+
     // Others subscribe to an event, and set a property.
     private static bool IsSetByOthers(FieldInfo field) =>
         field.DeclaringType!.GetEvent(field.Name, Declared) is not null
@@ -130,11 +142,7 @@ internal sealed class InitialFields
         foreach (var field in fields.Where(field => !versioned.Contains(NameOf(field)) && !IsSetByOthers(field)))
         {
             var value = field.GetValue(owner);
-            if (!field.IsInitOnly)
-            {
-                parts.Add(new(() => field.GetValue(owner), () => field.SetValue(owner, value)));
-            }
-
+            var known = parts.Count;
             if (
                 value is not (null or ValueType)
                 && made.Contains($"{value.GetType()}")
@@ -142,6 +150,12 @@ internal sealed class InitialFields
             )
             {
                 CaptureContents(value);
+            }
+
+            // Any other object that the constructor made may be used up, as a completed task is.
+            if (!field.IsInitOnly && (parts.Count > known || IsUnchanging(value)))
+            {
+                parts.Add(new(() => field.GetValue(owner), () => field.SetValue(owner, value)));
             }
         }
     }
@@ -159,6 +173,7 @@ internal sealed class InitialFields
             if (
                 type.GetProperty(nameof(ICollection.Count))?.GetMethod?.CreateDelegate<Func<int>>(value) is { } count
                 && count() == 0
+                && !HoldsWatchers(type)
                 && type.GetMethod(nameof(IList.Clear), []) is { } clear
                 && clear.ReturnType == typeof(void)
             )

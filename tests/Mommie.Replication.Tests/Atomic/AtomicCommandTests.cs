@@ -323,6 +323,17 @@ public sealed class AtomicCommandTests
     }
 
     [Fact]
+    public void An_undo_leaves_signals_and_watchers_alone()
+    {
+        var (machine, heard) = (new Signalling(), 0);
+        var replica = Of(() => machine);
+        machine.Watchers.Add(() => heard++);
+        string[] commands = ["a", "", "b"];
+        Assert.Equal("Ok: \"2\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+        Assert.Equal(2, heard);
+    }
+
+    [Fact]
     public void The_raise_to_format_6_does_not_depend_on_Restore()
     {
         var replica = Of(() => new Appending(new()), ServiceFormat.Portable);
@@ -610,6 +621,22 @@ public sealed class AtomicCommandTests
         }
 
         private void Sell(int seat) => taken[seat] = taken[seat] || sold.Add(seat);
+    }
+
+    private sealed class Signalling() : StateMachine<int, string, string>(0)
+    {
+        private TaskCompletionSource changed = new();
+
+        public List<Action> Watchers { get; } = [];
+
+        public override string Apply(string command)
+        {
+            State += command.Length > 0 ? 1 : throw new CommandRejectedException("empty");
+            changed.SetResult();
+            changed = new();
+            Watchers.ForEach(watcher => watcher());
+            return $"{State}";
+        }
     }
 
     private sealed class Echo() : StateMachine<int, Profile, string>(0)

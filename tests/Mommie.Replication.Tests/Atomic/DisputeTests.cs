@@ -1,4 +1,5 @@
 using System.Buffers;
+using Microsoft.Extensions.DependencyInjection;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Replicas;
 using Mommie.Replication.Testing.Scenarios;
@@ -138,6 +139,46 @@ public sealed class DisputeTests : IDisposable
         Assert.Contains("r1 answers no caller", output + errors);
     }
 
+    [Fact]
+    [Integration]
+    public async Task A_restart_loses_no_write_that_a_neglected_index_would_fail()
+    {
+        await using var service = LocalService.Create(scratch["keys"], ReplicationProtocol.Raft);
+        var cancel = TestContext.Current.CancellationToken;
+        Task StartAsync(bool clears) =>
+            service.StartAsync(
+                (services, options) =>
+                    services.AddTransient(_ => new Index(clears)).AddReplica<Indexed, string, int>(options)
+            );
+        await StartAsync(clears: false);
+        await using var client = new ReplicatedClient<string, int>(
+            new() { Keys = scratch["keys"], Timeout = TimeSpan.FromMinutes(2) }
+        );
+        Assert.Equal(1, await client.InvokeAsync("a", cancel));
+        await service.LoggedEverywhereAsync();
+        await Task.WhenAll(
+            service
+                .Replicas.Select(name => service.HostOf(name).Current!.Node)
+                .Select(node =>
+                {
+                    node.SkipFinalSnapshot();
+                    return node.Completion;
+                })
+        );
+        await service.StopAsync();
+
+        await Record.ExceptionAsync(() => StartAsync(clears: false));
+        using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(30));
+        while (!$"{service.Log}".Contains("its answers have changed", StringComparison.Ordinal))
+        {
+            await Task.Delay(20, patience.Token);
+        }
+
+        await service.StopAsync();
+        await StartAsync(clears: true);
+        Assert.Equal(2, await client.InvokeAsync("b", cancel));
+    }
+
     public void Dispose() => scratch.Dispose();
 
     private static void Forge(SimulatedHost host, string sender)
@@ -149,5 +190,34 @@ public sealed class DisputeTests : IDisposable
         }
 
         replica.Node.Post(() => replica.Supervisor.Receive(new(sender), report.WrittenSpan));
+    }
+
+    private sealed record Index(bool Clears)
+    {
+        public Dictionary<string, int> Entries { get; } = [];
+    }
+
+    private sealed class Indexed(Index index) : IStateMachine<string, int>
+    {
+        private readonly PagedDictionary<string, int> values = new();
+
+        public int Apply(string command)
+        {
+            index.Entries.Add(command, values[command] = 0);
+            return values.Count;
+        }
+
+        public IReadOnlyList<Runtime.Wire.Page> Snapshot() => values.Snapshot();
+
+        public void Restore(IReadOnlyList<Runtime.Wire.Page> pages)
+        {
+            values.Restore(pages);
+            if (index.Clears)
+            {
+                index.Entries.Clear();
+            }
+
+            values.ToList().ForEach(entry => index.Entries.Add(entry.Key, entry.Value));
+        }
     }
 }
