@@ -54,12 +54,24 @@ internal sealed class CommandExecutor<TCommand, TResult>(
 
     public void Restore(IReadOnlyList<Page> pages)
     {
-        if (IsAtomic)
+        if (!IsAtomic)
         {
-            initial.Reset();
+            machine.Restore(pages);
+            return;
         }
 
-        machine.Restore(pages);
+        // An undo compares the fields with those at its checkpoint. Any other snapshot has none, so a second Restore must change nothing.
+        var isInDoubt = CodecContext.Current is { IsCheckpoint: false } && initial.AreInDoubt;
+        ResetAndRestore(pages);
+        if (isInDoubt)
+        {
+            var once = initial.Observe();
+            ResetAndRestore(pages);
+            if (initial.FindNeglected(once))
+            {
+                ResetAndRestore(pages);
+            }
+        }
     }
 
     public void UseVersion(int version) => initial.Exempt(() => machine.UseVersion(version));
@@ -97,6 +109,20 @@ internal sealed class CommandExecutor<TCommand, TResult>(
         finally
         {
             Constants.EndCommand();
+        }
+    }
+
+    // An index that is not cleared refuses its keys. A migration has other reasons to throw.
+    private void ResetAndRestore(IReadOnlyList<Page> pages)
+    {
+        try
+        {
+            initial.Reset();
+            machine.Restore(pages);
+        }
+        catch (ArgumentException) when (CodecContext.Current is { IsMigrating: false } && initial.NeglectAll())
+        {
+            ResetAndRestore(pages);
         }
     }
 

@@ -17,7 +17,7 @@ internal interface IResettable
 /// <summary>Gives the fields that a state machine's <c>Restore</c> neglects the values that its constructor gave them, as a restart would.</summary>
 /// <remarks>
 /// Otherwise a lazy index would go on changing the objects of the replaced state, and a total that <c>Restore</c> adds up would grow with
-/// each failed command. A field is reset only once an undo has shown it to be neglected, because a careful <c>Restore</c> may rely on
+/// each failed command. A field is reset only once a restore has shown it to be neglected, because a careful <c>Restore</c> may rely on
 /// what it finds. Injected objects and the fields of <c>UseVersion</c>, which is not called again, are never reset.
 /// </remarks>
 internal sealed class InitialFields
@@ -50,6 +50,9 @@ internal sealed class InitialFields
             NeglectAll();
         }
     }
+
+    /// <summary>Whether some field has left its initial value, and would not be reset.</summary>
+    public bool AreInDoubt => parts.Exists(part => !part.IsNeglected && !Equals(part.Observe(), part.Initial));
 
     /// <summary>The value of each field, and the size of each collection.</summary>
     public object?[] Observe() => parts.Count == 0 ? [] : [.. parts.Select(part => part.Observe())];
