@@ -44,7 +44,7 @@ public sealed class TextbookDataTests
         {
             for (var i = 0; i < Values; i++)
             {
-                await client.StandardInput.WriteLineAsync($"submit \"get key{i}\"");
+                await client.StandardInput.WriteLineAsync($"c1 submit \"get key{i}\"");
                 await AwaitLineAsync(client, $"Text = value{i} ");
             }
         }
