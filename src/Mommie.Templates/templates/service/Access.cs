@@ -1,6 +1,7 @@
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 
 namespace Service1;
@@ -9,6 +10,17 @@ namespace Service1;
 internal static class Access
 {
     public const string Refusal = "send the header 'Authorization: Bearer TOKEN', with the host's setting 'token'";
+
+    public static WebApplication RequireToken(this WebApplication app, string? token)
+    {
+        app.Use(
+            (context, next) =>
+                Allows(context, token)
+                    ? next(context)
+                    : Results.Problem(Refusal, statusCode: StatusCodes.Status401Unauthorized).ExecuteAsync(context)
+        );
+        return app;
+    }
 
     // Without a token, only requests to a loopback address or a Unix socket are served.
     public static bool Allows(HttpContext context, string? token) =>

@@ -19,14 +19,8 @@ if (config["monitor"] is { } monitor)
     builder
         .Services.AddMommieMonitoring(IPEndPoint.Parse(monitor), m => m.UseOpenTelemetryPrometheusScrapingEndpoint())
         .AddSingleton(Sdk.CreateMeterProviderBuilder().AddMeter("Mommie.*").AddPrometheusExporter().Build());
-var app = builder.Build();
+var app = builder.Build().RequireToken(config["token"]);
 var client = app.Services.GetRequiredService<ReplicatedClient<Command, Answer>>();
-app.Use(
-    (context, next) =>
-        Access.Allows(context, config["token"])
-            ? next(context)
-            : Results.Problem(Access.Refusal, statusCode: StatusCodes.Status401Unauthorized).ExecuteAsync(context)
-);
 app.MapMethods("/{**key}", ["GET", "PUT"], ServeAsync);
 app.Run();
 
