@@ -246,7 +246,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         var began = Clock.Timestamp;
         if (checkpoint is var (_, first, fields))
         {
-            // A careful Restore succeeds at once. Each further attempt has more fields reset, and there are only so many.
+            // A careful Restore succeeds at once. Any other gets a second attempt, with its fields reset.
             InvalidOperationException? fault;
             do
             {

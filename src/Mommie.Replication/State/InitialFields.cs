@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Codecs.Shapes;
 
 namespace Mommie.Replication.State;
@@ -14,11 +15,11 @@ internal interface IResettable
     void ResetIfDerived();
 }
 
-/// <summary>Gives the fields that a state machine's <c>Restore</c> neglects the values that its constructor gave them, as a restart would.</summary>
+/// <summary>Makes a state machine as good as new before <c>Restore</c>, if that neglects some of its fields.</summary>
 /// <remarks>
 /// Otherwise a lazy index would go on changing the objects of the replaced state, and a total that <c>Restore</c> adds up would grow with
-/// each failed command. A field is reset only once a restore has shown it to be neglected, because a careful <c>Restore</c> may rely on
-/// what it finds. Injected objects and the fields of <c>UseVersion</c>, which is not called again, are never reset.
+/// each failed command. It resets all fields or none: a flag that is reset without what it guards gives a state that no restart does,
+/// and breaks a correct machine. The fields of <c>UseVersion</c> stay, since that is not called again.
 /// </remarks>
 internal sealed class InitialFields
 {
@@ -30,6 +31,7 @@ internal sealed class InitialFields
     private readonly HashSet<string> versioned;
     private readonly Type[] injected;
     private List<Part> parts = [];
+    private bool isNeglected;
 
     /// <param name="machine">A state machine that has just been constructed.</param>
     public InitialFields(object machine)
@@ -42,58 +44,42 @@ internal sealed class InitialFields
             .SelectMany(type => type.GetMethods(Declared))
             .Where(method => method.Name.EndsWith("UseVersion", StringComparison.Ordinal));
         versioned = [.. UsedBy(switches).OfType<FieldInfo>().Select(NameOf)];
-        Capture(machine);
+        if (!TryCaptureFields(machine))
+        {
+            parts.Clear();
+        }
 
         // The library's own Restore replaces the objects of the state, and nothing else.
-        if (machine is ICheckedState)
-        {
-            NeglectAll();
-        }
+        isNeglected = machine is ICheckedState;
     }
 
     /// <summary>Whether some field has left its initial value, and would not be reset.</summary>
-    public bool AreInDoubt => parts.Exists(part => !part.IsNeglected && !Equals(part.Observe(), part.Initial));
+    public bool AreInDoubt => !isNeglected && parts.Exists(part => !Equals(part.Observe(), part.Initial));
 
     /// <summary>The value of each field, and the size of each collection.</summary>
     public object?[] Observe() => parts.Count == 0 ? [] : [.. parts.Select(part => part.Observe())];
 
-    /// <summary>Resets what is known to be neglected.</summary>
+    /// <summary>Resets all fields, once one is known to be neglected. A careful <c>Restore</c> may rely on what it finds.</summary>
     public void Reset()
     {
-        foreach (var part in parts)
+        if (isNeglected)
         {
-            if (part.IsNeglected)
-            {
-                part.Reset();
-            }
+            parts.ForEach(part => part.Reset());
         }
     }
 
-    /// <summary>Notes what <c>Restore</c> has left otherwise than it was at the snapshot, and returns whether there is anything new.</summary>
+    /// <summary>Whether <c>Restore</c> has just been found to leave a field otherwise than it was at the snapshot.</summary>
     /// <param name="before">The result of <see cref="Observe"/> at that snapshot.</param>
-    public bool FindNeglected(object?[] before)
-    {
-        var isFound = false;
-        for (var i = 0; i < parts.Count && before.Length == parts.Count; i++)
-        {
-            if (parts[i] is { IsNeglected: false } part && part.Observe() is var now && !Equals(now, part.Initial))
-            {
-                // An object that is made on first use, and that Restore has not replaced, may refer to the state that it has.
-                part.IsNeglected = now is null or ValueType or string
-                    ? !Equals(now, before[i])
-                    : part.Initial is null && ReferenceEquals(now, before[i]);
-                isFound |= part.IsNeglected;
-            }
-        }
+    public bool FindNeglected(object?[] before) =>
+        !isNeglected
+        && before.Length == parts.Count
+        && parts.Where((part, i) => part.IsNeglected(before[i])).Any()
+        && NeglectAll();
 
-        return isFound;
-    }
-
-    /// <summary>Takes everything to be neglected, and returns whether that is news.</summary>
+    /// <summary>Has all later restores begin with a reset, and returns whether that changes anything.</summary>
     public bool NeglectAll()
     {
-        var isNews = parts.Exists(part => !part.IsNeglected);
-        parts.ForEach(part => part.IsNeglected = true);
+        (var isNews, isNeglected) = (!isNeglected && parts.Count > 0, true);
         return isNews;
     }
 
@@ -115,76 +101,77 @@ internal sealed class InitialFields
 
     private static string NameOf(FieldInfo field) => $"{field.DeclaringType}.{field.Name}";
 
-    private static bool IsUnchanging(object? value) =>
-        value is null or ValueType or string or Array { Length: 0 }
-        || value.GetType().Namespace == "System.Collections.Immutable";
+    private static bool IsIn(Type type, params string[] namespaces) =>
+        Array.Exists(namespaces, name => type.Namespace?.StartsWith(name, StringComparison.Ordinal) == true);
 
-    private static bool HoldsWatchers(Type collection) =>
-        ApplicationTypes
-            .Mentioned(collection)
-            .Any(type =>
-                type.IsAssignableTo(typeof(Delegate))
-                || type.Namespace?.StartsWith("System.Threading", StringComparison.Ordinal) == true
+    // Objects in which a state machine keeps nothing: constants, codecs, locks, loggers, options and metrics.
+    private static bool IsStateless(object? value) =>
+        value
+            is null
+                or ValueType
+                or string
+                or Delegate
+                or Lock
+                or Array { Length: 0 }
+                or Microsoft.Extensions.Logging.ILogger
+        || value.GetType() is var type
+            && (
+                type == typeof(object)
+                || IsIn(
+                    type,
+                    "System.Collections.Immutable",
+                    "System.Collections.Frozen",
+                    "System.Diagnostics",
+                    "Microsoft.Extensions.Options"
+                )
+                || (value is not IResettable && type.Assembly == typeof(InitialFields).Assembly)
+                || (
+                    ApplicationTypes.IsOwned(type)
+                    && HeldObjects.ValueOf(() =>
+                        ShapeSet.For(type, ServiceFormat.Portable, 1).OfInstance(type).IsImmutable
+                    )
+                        is true
+                )
             );
 
-    // Others subscribe to an event, and set a property.
-    private static bool IsSetByOthers(FieldInfo field) =>
-        field.DeclaringType!.GetEvent(field.Name, Declared) is not null
-        || (
-            (field.FieldType.IsInterface || field.FieldType.IsAssignableTo(typeof(Delegate)))
-            && (
-                field.IsPublic
-                || TypeNames.IsGenerated(field.DeclaringType)
-                || field.Name.EndsWith("BackingField", StringComparison.Ordinal)
-            )
-        );
-
-    private void Capture(object owner)
+    private bool TryCaptureFields(object owner)
     {
         var fields = seen.Add(owner) ? OwnTypes(owner).SelectMany(type => type.GetFields(Declared)) : [];
-        foreach (var field in fields.Where(field => !versioned.Contains(NameOf(field)) && !IsSetByOthers(field)))
+        foreach (var field in fields.Where(field => !versioned.Contains(NameOf(field))))
         {
             var value = field.GetValue(owner);
-            var known = parts.Count;
             if (
-                value is not (null or ValueType)
-                && made.Contains($"{value.GetType()}")
-                && !Array.Exists(injected, type => type.IsInstanceOfType(value))
+                field.DeclaringType!.GetEvent(field.Name, Declared) is not null
+                || !(IsStateless(value) || TryCapture(value!))
             )
             {
-                CaptureContents(value);
+                return false;
             }
 
-            // Any other object that the constructor made may be used up, as a completed task is.
-            if (!field.IsInitOnly && (parts.Count > known || IsUnchanging(value)))
+            if (!field.IsInitOnly)
             {
                 parts.Add(new(() => field.GetValue(owner), () => field.SetValue(owner, value)));
             }
         }
+
+        return true;
     }
 
-    // A collection that the constructor has filled is a table of constants, or state that Restore replaces.
-    private void CaptureContents(object value)
+    private bool TryCapture(object value)
     {
         var type = value.GetType();
+        if (!made.Contains($"{type}") || Array.Exists(injected, one => one.IsInstanceOfType(value)))
+        {
+            return false;
+        }
+
         if (value is IResettable store)
         {
             parts.AddRange(store.DerivedCount == 0 ? [new(() => store.DerivedCount, store.ResetIfDerived)] : []);
+            return true;
         }
-        else if (type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true)
-        {
-            if (
-                type.GetProperty(nameof(ICollection.Count))?.GetMethod?.CreateDelegate<Func<int>>(value) is { } count
-                && count() == 0
-                && !HoldsWatchers(type)
-                && type.GetMethod(nameof(IList.Clear), []) is { } clear
-                && clear.ReturnType == typeof(void)
-            )
-            {
-                parts.Add(new(() => count(), clear.CreateDelegate<Action>(value)));
-            }
-        }
-        else if (TypeNames.DefinitionOf(type) == typeof(Lazy<>))
+
+        if (TypeNames.DefinitionOf(type) == typeof(Lazy<>))
         {
             var initial = type.GetFields(Declared).ToDictionary(field => field, field => field.GetValue(value));
             var isCreated = type.GetProperty(nameof(Lazy<>.IsValueCreated))!;
@@ -194,11 +181,33 @@ internal sealed class InitialFields
                     () => initial.ToList().ForEach(one => one.Key.SetValue(value, one.Value))
                 )
             );
+            return true;
         }
-        else
+
+        return IsIn(type, "System.Collections")
+            ? TryCaptureEmpty(value)
+            : ApplicationTypes.IsOwned(type) && TryCaptureFields(value);
+    }
+
+    // Others add to a list of watchers, which must not be emptied.
+    private bool TryCaptureEmpty(object collection)
+    {
+        var type = collection.GetType();
+        if (
+            type.GetProperty(nameof(ICollection.Count))?.GetMethod?.CreateDelegate<Func<int>>(collection)
+                is not { } count
+            || count() > 0
+            || ApplicationTypes
+                .Mentioned(type)
+                .Any(item => item.IsAssignableTo(typeof(Delegate)) || IsIn(item, "System.Threading"))
+            || type.GetMethod(nameof(IList.Clear), []) is not { ReturnType.Name: "Void" } clear
+        )
         {
-            Capture(value);
+            return false;
         }
+
+        parts.Add(new(() => count(), clear.CreateDelegate<Action>(collection)));
+        return true;
     }
 
     /// <summary>A field, or the contents of the object in it.</summary>
@@ -206,6 +215,14 @@ internal sealed class InitialFields
     {
         public object? Initial { get; } = Observe();
 
-        public bool IsNeglected { get; set; }
+        // An object that is made on first use, and that Restore has not replaced, may refer to the state that it has.
+        public bool IsNeglected(object? before) =>
+            Observe() is var now
+            && !Equals(now, Initial)
+            && (
+                now is null or ValueType or string
+                    ? !Equals(now, before)
+                    : Initial is null && ReferenceEquals(now, before)
+            );
     }
 }

@@ -61,10 +61,17 @@ public sealed class PagedDictionary<TKey, TValue>(ICodec<TKey>? keyCodec = null,
 
     int IResettable.DerivedCount => isInSnapshots ? 0 : Count;
 
-    // Null outside a command, and if no value can change.
+    // Null outside a command, and if no value can change. One that is not plain may change when it is read, as through a lazy getter.
     private CopyWatch? Watch =>
         CodecContext.Current?.Copies is { } watch
-        && (hasMutableValues ??= HeldObjects.ValueOf(() => VerifyingJson<TValue>.Shape.IsImmutable) is not true)
+        && (
+            hasMutableValues ??=
+                HeldObjects.ValueOf(() =>
+                    !VerifyingJson<TValue>.Shape.IsImmutable
+                    && PlainData.ObjectionsTo([new(typeof(TValue), Usage.Value)], Exemptions.None) is []
+                )
+                    is true
+        )
             ? watch
             : null;
 

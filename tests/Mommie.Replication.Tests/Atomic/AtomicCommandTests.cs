@@ -285,7 +285,7 @@ public sealed class AtomicCommandTests
     public void What_Restore_rebuilds_starts_empty_as_at_a_restart()
     {
         List<string> heard = [];
-        var replica = Of(() => new Directory(heard));
+        var replica = Of(() => new Directory(heard.Add));
         replica.Machine.RaiseVersion(2);
         string[] commands = ["ann", "bob!", "eve!", "bob"];
         Assert.Equal("Ok: \"2 2 2 2 in 2\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
@@ -331,6 +331,25 @@ public sealed class AtomicCommandTests
         string[] commands = ["a", "", "b"];
         Assert.Equal("Ok: \"2\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
         Assert.Equal(2, heard);
+    }
+
+    [Fact]
+    public void A_cursor_is_not_reset_without_the_array_that_it_guards()
+    {
+        var replica = Of(() => new Histogram());
+        string[] commands = ["a", "a", "", "a"];
+        Assert.Equal("Ok: \"3\"", commands.Select(command => Send(replica, command)).ToList()[^1]);
+    }
+
+    [Fact]
+    public void Reading_a_value_that_fills_a_hidden_field_changes_nothing()
+    {
+        PagedDictionary<int, Tagging> values = null!;
+        var replica = Of(() =>
+            new Scripted(_ => $"{(values.ContainsKey(0) ? values[0].Tags.Count : (values[0] = new()).Name.Length)}")
+        );
+        values = new();
+        Assert.Equal(["Ok: \"0\"", "Ok: \"0\""], [Send(replica, ""), Send(replica, "")]);
     }
 
     [Fact]
@@ -502,7 +521,7 @@ public sealed class AtomicCommandTests
                 : $"{++(usesLazy ? lazy.Value : (index ??= State.ToDictionary(_ => "ann"))[command]).Balance} {State[0].Balance}";
     }
 
-    private sealed class Directory(List<string> heard) : IStateMachine<string, string>
+    private sealed class Directory(Action<string> hear) : IStateMachine<string, string>
     {
         private readonly PagedDictionary<int, string> names = new();
         private readonly PagedDictionary<string, int> pagedIndex = new();
@@ -514,7 +533,7 @@ public sealed class AtomicCommandTests
 
         public string Apply(string command)
         {
-            heard.Add(command);
+            hear(command);
             Index(names.Count, names[names.Count] = command.TrimEnd('!'));
             return command.EndsWith('!')
                 ? throw new CommandRejectedException("late")
@@ -636,6 +655,32 @@ public sealed class AtomicCommandTests
             changed = new();
             Watchers.ForEach(watcher => watcher());
             return $"{State}";
+        }
+    }
+
+    private sealed class Tagging
+    {
+        private List<string>? tags;
+
+        public string Name { get; set; } = "";
+
+        public List<string> Tags => tags ??= [];
+    }
+
+    private sealed class Histogram() : StateMachine<List<int>, string, string>([])
+    {
+        private readonly int[] counts = new int[2];
+        private int seen;
+
+        public override string Apply(string command)
+        {
+            State.Add(command.Length > 0 ? command.Length : throw new CommandRejectedException("empty"));
+            for (; seen < State.Count; seen++)
+            {
+                counts[State[seen]]++;
+            }
+
+            return $"{counts[1]}";
         }
     }
 

@@ -215,7 +215,8 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
 
     private readonly PagedDictionary<int, int> numbers = new();
     private PagedDictionary<int, Account> accounts = new();
-    private List<int> fields = [0];
+    private List<int> notes = [];
+    private int counter;
     private IReadOnlyList<Page>? cached;
     private int total;
     private int version = 1;
@@ -224,15 +225,15 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
 
     public int Counter
     {
-        get => Has(Habits.Fields) ? fields[0] : numbers.GetValueOrDefault(CounterKey);
-        set => _ = Has(Habits.Fields) ? fields[0] = value : numbers[CounterKey] = value;
+        get => Has(Habits.Fields) ? counter : numbers.GetValueOrDefault(CounterKey);
+        set => _ = Has(Habits.Fields) ? counter = value : numbers[CounterKey] = value;
     }
 
     public IEnumerable<int> Keys => accounts.Keys;
 
     public IEnumerable<int> Notes =>
         Has(Habits.Fields)
-            ? fields.Skip(1)
+            ? notes
             : numbers.Where(one => one.Key >= 0).OrderBy(one => one.Key).Select(one => one.Value);
 
     public int Total => Has(Habits.CachesTotal) ? total : accounts.Values.Sum(account => account.Balance);
@@ -264,7 +265,7 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
     {
         if (Has(Habits.Fields))
         {
-            fields.Add(number);
+            notes.Add(number);
         }
         else
         {
@@ -276,7 +277,7 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
     {
         if (cached is null || !Has(Habits.CachesSnapshot))
         {
-            var rest = Has(Habits.Fields) ? [new(Numbers.Encode(fields))] : numbers.Snapshot();
+            var rest = Has(Habits.Fields) ? [new(Numbers.Encode([counter, .. notes]))] : numbers.Snapshot();
             cached = Pages.Combine(Has(Habits.Spreads) ? [.. accounts.Snapshot()] : accounts.Snapshot(), rest);
         }
 
@@ -293,7 +294,8 @@ internal sealed class PagedMachine(Habits habits, bool isNextBuild, Action? appl
             + (Has(Habits.CachesTotal) ? accounts.Values.Sum(account => account.Balance) : 0);
         if (Has(Habits.Fields))
         {
-            fields = Numbers.Decode(parts[1][0].Bytes.Span);
+            var all = Numbers.Decode(parts[1][0].Bytes.Span);
+            (counter, notes) = (all[0], all[1..]);
         }
         else
         {
