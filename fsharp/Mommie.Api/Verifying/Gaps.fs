@@ -105,7 +105,7 @@ let private ofModel (scope: Scope) (check: ModelChecks.Checked) : Found list =
 
     [
         for d in strings do
-            gap "all its strings are equal" (Statement.Expect(Expected.Unsearched, check.Report.Name)) d
+            gap "it has fewer than two strings" (Statement.Expect(Expected.Unsearched, check.Report.Name)) d
 
         for d in check.Diagnostics do
             let around (expected: Expected) : Statement =

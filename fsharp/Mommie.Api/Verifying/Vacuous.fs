@@ -27,10 +27,16 @@ let transitions (options: Result.Options) (results: Result.ModelResult list) : R
         |> List.filter (fun (_, all) -> all |> List.forall (fun c -> c.Fired = 0L))
         |> List.map (snd >> List.head)
 
-/// Whether a part of a property is vacuous in every MODEL that checks it.
+/// A violated MODEL decides only the claim that it violates.
+let private decides (claim: string) (result: Result.ModelResult) : bool =
+    match result.Violation with
+    | Some violation -> violation.Property = claim
+    | None -> List.contains claim result.Checked
+
+/// Whether a part of a property is vacuous in every MODEL that decides it.
 let isUnmetEverywhere (results: Result.ModelResult list) (finding: Result.Unmet) : bool =
     results
-    |> List.filter (fun r -> List.contains finding.Property r.Checked)
+    |> List.filter (decides finding.Property)
     |> List.forall (isUnmetIn finding)
 
 /// The names of those transitions and parts, and of each LIES that admits no record.

@@ -109,10 +109,15 @@ let private integersOf (options: Options) (resolved: ResolvedModel) (lacked: int
             | Unary(Tree.UnaryOp.Negate, { Node = IntLiteral n }) -> Some -n
             | _ -> None)
 
+    let rec integersIn (value: Value.Value) : int64 seq =
+        if value.Kind = Value.Kind.Int then
+            [ value.Number ]
+        else
+            Seq.collect integersIn value.Items
+
     let constants =
         (Result.defaultValue Settings.blank plan.Settings).Constants.Values
-        |> Seq.filter (fun value -> value.Kind = Value.Kind.Int)
-        |> Seq.map _.Number
+        |> Seq.collect integersIn
 
     let computed =
         Refusals.guarded resolved plan (fun _ -> Runs.MissedIntegers.computedEarly (Budgets.Allowance Map.empty) plan)

@@ -101,9 +101,14 @@ internal sealed class GapReview(Observation observed, bool strict)
         foreach (var claim in baseline.Now.Claims)
         {
             var name = claim.Split(' ')[^1];
-            var checking = Results.Where(m => baseline.Model(m.Name)?.Checks.Contains(claim) == true).ToList();
-            var parts = Common(checking.Select(m => m.Vacuous ?? []));
-            if (!baseline.Now.Models.Any(m => m.Checks.Contains(claim)))
+            var deciding = baseline
+                .Now.Models.Select(m => (m.Checks, Result: Results.FirstOrDefault(r => r.Name == m.Name)))
+                // A violated MODEL decides only the claim that it violates.
+                .Where(m => m.Result?.Violated is { } violated ? violated == name : m.Checks.Contains(claim))
+                .Select(m => m.Result)
+                .ToList();
+            var parts = Common(deciding.OfType<ModelEntry>().Select(m => m.Vacuous ?? []));
+            if (deciding.Count == 0)
                 yield return OfProgram(Unchecked, $"no MODEL checks {name}", "UNCHECKED", name);
             else if (parts.FirstOrDefault(part => part.StartsWith($"{name}: ", StringComparison.Ordinal)) is { } part)
                 yield return OfProgram(

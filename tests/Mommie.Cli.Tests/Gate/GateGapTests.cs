@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Xunit;
 
@@ -68,6 +69,31 @@ public sealed class GateGapTests : IDisposable
         lamp.Red("--strict");
         lamp.DeleteLine(line);
         lamp.Refused();
+        Assert.Equal(line, Paste(lamp.Red()));
+        lamp.Green();
+    }
+
+    [Theory]
+    [InlineData("searched", "CHECK Dim, Natural, Stays, Lit, Cold;", "EXPECT UNCHECKED Hot;")]
+    [InlineData("long", "CHECK Dim, Natural, Stays, Lit, Cold;", "EXPECT UNCHECKED Hot;")]
+    [InlineData("walked", "CHECK Dim, Natural, Stays, Lit, Cold;", "EXPECT UNCHECKED Hot;")]
+    [InlineData("searched", "", "EXPECT VACUOUS Hot;")]
+    [InlineData("long", "", "EXPECT VACUOUS Hot;")]
+    [InlineData("walked", "", "EXPECT VACUOUS Hot;")]
+    public void A_violated_MODEL_decides_no_other_claim(string manner, string check, string line)
+    {
+        lamp.Append("INVARIANT Cold : FORALL b IN B : !b.burnt");
+        lamp.Append($"INVARIANT Hot : FORALL b IN B : b.level == 2 => b.level > 0\n{line}");
+        lamp.Edit("AT MOST 1;", $"AT MOST 1; {check}");
+        LampProject.Follow(lamp.Refused("--hashes"));
+        if (manner == "long")
+            lamp.MarkLong();
+        if (manner == "walked")
+            lamp.EditLarge(_ =>
+                JsonNode.Parse("""{"name":"large","verdict":"violated","violated":"Cold","walks":50}""")!
+            );
+        lamp.Green("--update");
+        lamp.DeleteLine(line);
         Assert.Equal(line, Paste(lamp.Red()));
         lamp.Green();
     }

@@ -193,6 +193,20 @@ public sealed partial class GapTests
     }
 
     [Fact]
+    public void An_input_without_any_string_is_a_gap()
+    {
+        static string Tagged(string items) =>
+            Door(
+                "VAR SET<String> tags <- {}; INPUT tag(SET<String> all); TRANSITION Tag ON tag(all) @@{ tags <- all; @@}",
+                "INVARIANT Few : FORALL d IN D : COUNT(d.tags) <= 1",
+                $"MODEL m {{ D = {{ d1 }}; {items} }}"
+            );
+
+        AssertQuiet(Verify(Tagged("") + Advised(Verify(Tagged("")))));
+        Assert.Equal(ExitCode.Refuted, Verify(Tagged("BOUND \"a\" != \"b\";")).Code);
+    }
+
+    [Fact]
     public void A_line_about_a_transition_that_no_search_runs_is_not_stale() =>
         AssertQuiet(
             Verify(

@@ -47,6 +47,26 @@ public sealed class WiderBoundTests
     }
 
     [Fact]
+    public void The_integers_inside_a_constant_are_the_programs_own()
+    {
+        const string Program = """
+            PROGRAM Ports
+            ROLE Filter F;
+            CONST SET<Int> closed;
+            NODE Filter IN F {
+              VAR Int calls <- 0;
+              VAR Bool leaked <- FALSE;
+              INPUT connect(Int port);
+              TRANSITION Pass ON connect(port) @@{ calls <- calls + 1; IF (calls == 2) { leaked <- port IN closed; } @@}
+            }
+            INVARIANT Tight : FORALL f IN F : !f.leaked
+            MODEL m { F = { f1 }; closed = { 443 }; }
+            """;
+
+        Assert.Equal("INPUT connect AT MOST 2; INT { 0, 1, 443 };", Verification.Verify(Program).Models[0].Widened);
+    }
+
+    [Fact]
     public void Its_trace_opens_in_replay_and_explore_together_with_what_was_set()
     {
         using var scratch = new Scratch();

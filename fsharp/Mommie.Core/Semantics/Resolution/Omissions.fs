@@ -204,12 +204,12 @@ let ofStrings (resolved: ResolvedModel) (limits: Restrictions.Limit list) : Diag
     [
         if
             List.contains Restrictions.onlyWrittenStrings limits
-            && resolved.Plan(Check.Invariants, allReductions).Strings.Length = 1
+            && resolved.Plan(Check.Invariants, allReductions).Strings.Length < 2
         then
             Diagnostic.warning
                 "MOM4033"
                 resolved.Model.Span
-                $"the program writes only one string, so in MODEL {resolved.Model.Name} all inputs and lies hold the same one"
+                $"the program writes fewer than two strings, so in MODEL {resolved.Model.Name} no two inputs or lies hold different ones"
             |> Diagnostic.withMend "Write others into the MODEL, as in: BOUND \"a\" != \"b\";"
     ]
 
