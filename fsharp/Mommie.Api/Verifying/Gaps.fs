@@ -153,21 +153,32 @@ let private unexercised (scope: Scope) (checks: ModelChecks.Checked list) : Foun
                     yield! List.map (ofProgram Expected.Vacuous unmet.Property) (warningsOf check "MOM4016" unmet)
     ]
 
-/// The MODELs whose violation is there to stay, each with its claim: those that the program states, and those that the gate records.
-let private seededBugs (scope: Scope) (checks: ModelChecks.Checked list) : (string * string) list =
+let private isOwn (scope: Scope) (place: Span) : bool =
+    place.File = scope.Written.Name.Span.File
+
+/// The MODELs that the program expects to be violated, each with its claim.
+let private statedBugs (scope: Scope) : (string * string) list =
     [
         for d in scope.Written.Declarations do
             match d with
-            | Expectation(Expected.Violated model, subjects, _, span) when span.File = scope.Written.Name.Span.File ->
+            | Expectation(Expected.Violated model, subjects, _, span) when isOwn scope span ->
                 for subject in subjects do
                     model.Text, Syntax.Expectations.subject subject
             | _ -> ()
-
-        for check in checks do
-            match check.Report.Violated with
-            | NonNull violation when scope.Request.ContinueAfterViolation -> check.Report.Name, violation.Property
-            | _ -> ()
     ]
+
+/// The MODEL with the claim that it violates, if any.
+let private bugOf (check: ModelChecks.Checked) : (string * string) option =
+    Option.ofObj check.Report.Violated
+    |> Option.map (fun violation -> check.Report.Name, violation.Property)
+
+/// The MODELs whose violation is there to stay: those that the program states, and those that the gate records.
+let private seededBugs (scope: Scope) (checks: ModelChecks.Checked list) : (string * string) list =
+    statedBugs scope
+    @ (if scope.Request.ContinueAfterViolation then
+           List.choose bugOf checks
+       else
+           [])
 
 /// The claims that no MODEL checks, selected or not. A violated MODEL decides only the claim that it violates.
 let private unchecked (scope: Scope) (checks: ModelChecks.Checked list) : Found list =
@@ -204,16 +215,22 @@ let private unchecked (scope: Scope) (checks: ModelChecks.Checked list) : Found 
 let find (scope: Scope) (input: Diagnostic list) (checks: ModelChecks.Checked list) : Found list =
     let holding = checks |> List.filter (fun c -> c.Report.Verdict = ModelVerdict.Holds)
 
+    let isExpected (check: ModelChecks.Checked) : bool =
+        bugOf check |> Option.exists (fun bug -> List.contains bug (statedBugs scope))
+
     [
         for d in input |> List.filter (fun d -> d.Code = "MOM2909") do
             ofProgram Expected.Captured (subjectAt scope d.Span) d
 
         yield! List.collect (ofModel scope) holding
 
-        // If nothing is said to hold, there is no verdict for these to weaken.
         if scope.ChecksModels && (checks.IsEmpty || not holding.IsEmpty) then
             yield! unexercised scope checks
 
             if not scope.IsChanged then
                 yield! unchecked scope checks
+        // Nothing is said to hold, yet the gate is green if every violation is expected. Such a program usually breaks one
+        // that it imports, and that one checks the imported claims.
+        elif scope.ChecksModels && not scope.IsChanged && List.forall isExpected checks then
+            yield! unchecked scope checks |> List.filter (fun gap -> isOwn scope gap.Warning.Span)
     ]

@@ -255,7 +255,21 @@ public sealed partial class GapTests
         var report = Verification.Verify(program + "EXPECT VIOLATED Shut IN m;");
         Assert.True(report.Models[0].IsViolationExpected);
         Assert.Equal(Verdict.Refuted, report.Verdict);
-        Assert.Empty(report.Diagnostics);
+        Assert.Equal("EXPECT UNCHECKED Free;", Assert.Single(report.Gaps).Line);
+    }
+
+    [Fact]
+    public void A_program_of_seeded_bugs_alone_answers_for_its_own_claims_only()
+    {
+        using var scratch = new Scratch();
+        const string Bug = "INVARIANT Shut : FORALL d IN D : !d.open\nEXPECT VIOLATED Shut IN m;";
+        scratch.Write("Doors.mommie", Door(""));
+
+        var variant = Tool.Run("verify", scratch.Write("Bug.mommie", $"PROGRAM Bug\nIMPORT \"Doors.mommie\";\n{Bug}"));
+
+        Assert.DoesNotContain("MOM4013", variant.Output);
+        Assert.Contains("as expected", variant.Output);
+        Assert.Contains("no MODEL checks Free", Verify(Door("", Bug)).Output);
     }
 
     [Fact]
