@@ -123,36 +123,6 @@ let private ofModel (scope: Scope) (check: ModelChecks.Checked) : Found list =
                 gap lacksLies (Statement.Expect(Expected.Unsearched, unmet.Text)) d
     ]
 
-/// What no MODEL exercises. One that was not selected may do so, unless the check is strict.
-let private unexercised (scope: Scope) (checks: ModelChecks.Checked list) : Found list =
-    let results = checks |> List.map _.Result
-
-    let isCovered (mayExercise: Model.Tree.Model -> bool) : bool =
-        scope.IsStrict
-        || not scope.IsChanged
-           && scope.Typed.Models
-              |> List.filter mayExercise
-              |> List.forall (fun m -> results |> List.exists (fun r -> r.Name = m.Name && not r.Verdict.IsUndecided))
-
-    [
-        if isCovered (fun _ -> true) then
-            for c in Vacuous.transitions scope.Request results do
-                let name = $"{c.Role}.{c.Transition}"
-
-                Diagnostic.warning "MOM4019" c.Span $"no checked MODEL fires {name}, so its effects are unchecked"
-                |> Diagnostic.withMend "Correct its trigger, or widen a MODEL until it fires."
-                |> ofProgram Expected.Unfired name
-
-        for check in checks |> List.filter (fun c -> c.Report.Verdict = ModelVerdict.Holds) do
-            for unmet in check.Result.Unmet do
-                if
-                    not unmet.Kind.IsOfLies
-                    && Vacuous.isUnmetEverywhere results unmet
-                    && isCovered (_.Check >> List.contains unmet.Property)
-                then
-                    yield! List.map (ofProgram Expected.Vacuous unmet.Property) (warningsOf check "MOM4016" unmet)
-    ]
-
 let private isOwn (scope: Scope) (place: Span) : bool =
     place.File = scope.Written.Name.Span.File
 
@@ -179,6 +149,43 @@ let private seededBugs (scope: Scope) (checks: ModelChecks.Checked list) : (stri
            List.choose bugOf checks
        else
            [])
+
+/// What no MODEL exercises. One that was not selected may do so, unless the check is strict.
+let private unexercised (scope: Scope) (checks: ModelChecks.Checked list) : Found list =
+    let results = checks |> List.map _.Result
+
+    let isCovered (mayExercise: Model.Tree.Model -> bool) : bool =
+        scope.IsStrict
+        || not scope.IsChanged
+           && scope.Typed.Models
+              |> List.filter mayExercise
+              |> List.forall (fun m -> results |> List.exists (fun r -> r.Name = m.Name && not r.Verdict.IsUndecided))
+
+    // A MODEL with an unexpected violation may meet the premise once that is fixed, and until then it fails the check.
+    let awaitsFix (claim: string) (check: ModelChecks.Checked) : bool =
+        List.contains claim check.Result.Checked
+        && bugOf check
+           |> Option.exists (fun bug -> not (List.contains bug (seededBugs scope checks)))
+
+    [
+        if isCovered (fun _ -> true) then
+            for c in Vacuous.transitions scope.Request results do
+                let name = $"{c.Role}.{c.Transition}"
+
+                Diagnostic.warning "MOM4019" c.Span $"no checked MODEL fires {name}, so its effects are unchecked"
+                |> Diagnostic.withMend "Correct its trigger, or widen a MODEL until it fires."
+                |> ofProgram Expected.Unfired name
+
+        for check in checks |> List.filter (fun c -> c.Report.Verdict = ModelVerdict.Holds) do
+            for unmet in check.Result.Unmet do
+                if
+                    not unmet.Kind.IsOfLies
+                    && Vacuous.isUnmetEverywhere results unmet
+                    && not (List.exists (awaitsFix unmet.Property) checks)
+                    && isCovered (_.Check >> List.contains unmet.Property)
+                then
+                    yield! List.map (ofProgram Expected.Vacuous unmet.Property) (warningsOf check "MOM4016" unmet)
+    ]
 
 /// The claims that no MODEL checks, selected or not. A violated MODEL decides only the claim that it violates.
 let private unchecked (scope: Scope) (checks: ModelChecks.Checked list) : Found list =

@@ -193,6 +193,19 @@ public sealed partial class GapTests
     }
 
     [Fact]
+    public void A_premise_is_no_gap_while_an_unexpected_violation_cuts_another_search_short()
+    {
+        var program = Door(
+            "",
+            "INVARIANT Shut : FORALL d IN D : !d.open\nINVARIANT Safe : FORALL d IN D : d.open => !d.jammed",
+            Model + "MODEL idle { D = { d1 }; INPUT push AT MOST 0; }"
+        );
+
+        Assert.DoesNotContain("EXPECT VACUOUS", Verify(program).Output);
+        Assert.Contains("EXPECT VACUOUS Safe;", Verify(program + "EXPECT VIOLATED Shut IN m;").Output);
+    }
+
+    [Fact]
     public void An_input_without_any_string_is_a_gap()
     {
         static string Tagged(string items) =>
