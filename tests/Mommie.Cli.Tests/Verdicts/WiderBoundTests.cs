@@ -67,6 +67,28 @@ public sealed class WiderBoundTests
     }
 
     [Fact]
+    public void A_long_run_of_integers_is_shown_as_a_range_that_can_be_pasted()
+    {
+        static string Ports(string items) =>
+            $$"""
+                PROGRAM Ports
+                ROLE Filter F;
+                CONST SET<Int> open;
+                NODE Filter IN F {
+                  VAR Int last <- 0;
+                  INPUT connect(Int port);
+                  TRANSITION Pass ON connect(port) WHERE port IN open @@{ last <- port; @@}
+                }
+                INVARIANT Tight : FORALL f IN F : f.last >= 0
+                MODEL m { F = { f1 }; open = 1 .. 50; {{items}} }
+                """;
+        const string Item = "INT (-1 .. 51) UNION { -100000, 100000 }";
+
+        Assert.Contains(Item, Verify(Ports("")).Output);
+        Assert.Equal(51, Verification.Verify(Ports(Item + "; INPUT connect AT MOST 1;")).Models[0].DistinctStates);
+    }
+
+    [Fact]
     public void Its_trace_opens_in_replay_and_explore_together_with_what_was_set()
     {
         using var scratch = new Scratch();

@@ -213,14 +213,33 @@ let ofStrings (resolved: ResolvedModel) (limits: Restrictions.Limit list) : Diag
             |> Diagnostic.withMend "Write others into the MODEL, as in: BOUND \"a\" != \"b\";"
     ]
 
-/// The MODEL item for 0, 1 and these integers. A long range would make the search too large.
+/// More consecutive integers than this are written as a range.
+let private longestListed: int = 16
+
+/// The MODEL item for 0, 1 and exactly these integers. One range around them all would make the search too large.
 let intItem (integers: int64 list) : string =
     let all = List.sort (List.distinct (0L :: 1L :: integers))
 
-    if decimal (List.last all) - decimal all.Head + 1m = decimal all.Length then
-        $"INT {all.Head} .. {List.last all};"
-    else
-        "INT { " + String.concat ", " (List.map string all) + " };"
+    let range (run: int64 list) : string = $"{run.Head} .. {List.last run}"
+
+    // Consecutive integers are equally far from their places in the list.
+    let runs =
+        List.indexed all
+        |> List.groupBy (fun (place, n) -> decimal n - decimal place)
+        |> List.map (snd >> List.map snd)
+
+    match runs, List.partition (fun (run: int64 list) -> run.Length > longestListed) runs with
+    | [ only ], _ -> $"INT {range only};"
+    | _, (long, short) ->
+        let sets =
+            [
+                for run in long do
+                    $"({range run})"
+                if not short.IsEmpty then
+                    "{ " + String.concat ", " (List.map string (List.concat short)) + " }"
+            ]
+
+        "INT " + String.concat " UNION " sets + ";"
 
 /// A warning that lies lack these integers (MOM4034).
 type Lacking = Diagnostic * int64 list
