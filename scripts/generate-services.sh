@@ -11,7 +11,7 @@ tool=("${@:2}")
 # The tool is built from the target, which therefore stays intact until the end.
 fresh=$(mktemp -d)
 trap 'rm -rf "$fresh"' EXIT
-for name in Raft Pbft Raft2 Pbft2; do
+for name in Raft2 Pbft2; do
     service=${name:0:4}Service${name:4}
     program=specs/Services/$service.mommie
     "${tool[@]}" generate "$program" -o "$fresh" --namespace "Mommie.Replication.Generated.$name"

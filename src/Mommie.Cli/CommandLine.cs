@@ -43,6 +43,7 @@ internal static class CommandLine
         new("Run", "status", StatusCommand.Build),
         new("Run", "backup", BackupCommand.Build),
         new("Run", "upgrade", UpgradeCommand.Build),
+        new("Run", "migrate", MigrateCommand.Build),
         new("Run", "reconfigure", ReconfigureCommand.Build),
         new("Run", "transfer", TransferCommand.Build),
         new("Run", "card", CardCommand.Build),

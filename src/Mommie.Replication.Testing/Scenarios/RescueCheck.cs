@@ -39,7 +39,7 @@ internal sealed class RescueCheck(Cluster cluster)
         {
             try
             {
-                var report = ReplicaRescuer.WriteAsync(copy, path, default).GetAwaiter().GetResult();
+                var report = ReplicaRescuer.Write(copy, path, Protocols.ServiceProtocol.Of, default);
                 var runner = new MachineRunner(
                     () => host.CreateMachine(process, (_, _, _) => { }),
                     report.Header.Format,

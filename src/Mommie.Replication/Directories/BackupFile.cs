@@ -17,6 +17,25 @@ internal static class BackupFile
 
     private static ReadOnlySpan<byte> Magic => "MOMMIE backup\n"u8;
 
+    /// <summary>Writes pages as a backup, with their length in its header, and returns the header and the hash.</summary>
+    public static (BackupHeader Header, string Hash) Write(string path, BackupHeader header, IReadOnlyList<Page> pages, CancellationToken cancellation = default)
+    {
+        var content = new PinnedSnapshot(header.Position, pages);
+        header = header with { Length = content.Length };
+        return (header, WriteAsync(path, header, Parts().ToAsyncEnumerable()).GetAwaiter().GetResult());
+
+        IEnumerable<ReadOnlyMemory<byte>> Parts()
+        {
+            for (var offset = 0L; offset < content.Length; )
+            {
+                cancellation.ThrowIfCancellationRequested();
+                var part = content.Read(offset);
+                offset += part.Length;
+                yield return part;
+            }
+        }
+    }
+
     /// <summary>Writes a backup atomically and durably, and returns its hash.</summary>
     public static async Task<string> WriteAsync(
         string path,

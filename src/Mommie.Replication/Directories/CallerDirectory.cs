@@ -8,7 +8,7 @@ namespace Mommie.Replication.Directories;
 /// <summary>A caller's credential and its copy of the chain. It may be read-only, and is used by any number of processes.</summary>
 internal sealed record CallerDirectory(string Location, string Name)
 {
-    private const string RevokedFile = "revoked";
+    public const string RevokedFile = "revoked";
 
     /// <summary>Whether it is a replica's directory, whose files that replica's host manages.</summary>
     public bool IsHost => HostDirectory.IsReplica(Location, Name);

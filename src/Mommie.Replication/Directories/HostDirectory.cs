@@ -67,6 +67,7 @@ internal sealed record HostDirectory(string Location, string Name)
         "executing",
         "diverged",
         "skipped",
+        "raised",
         KeyFiles.Public,
         KeyFiles.Plan,
     ];
@@ -138,6 +139,7 @@ internal sealed record HostDirectory(string Location, string Name)
     }
 
     /// <summary>The state in which the epoch of a node directory began; null before format 3.</summary>
+    /// <remarks>A successor with a backup comes from a migration, and has nothing to import.</remarks>
     public static EpochRecord? InitialRecord(ServiceDirectory keys, Chain? chain)
     {
         if (!keys.HasSessions)
@@ -150,7 +152,10 @@ internal sealed record HostDirectory(string Location, string Name)
             ? throw new SettingException(
                 $"{keys.Root} lacks a current {Chain.FileName}: copy it from another replica's directory"
             )
-            : EpochRecord.Initial(epoch ?? chain.First, epoch is null ? null : chain.At(epoch.Number - 1));
+            : EpochRecord.Initial(
+                epoch ?? chain.First,
+                epoch is null || keys.Plan.Backup is not null ? null : chain.At(epoch.Number - 1)
+            );
     }
 
     /// <summary>Deletes the first epoch's node from a directory, secrets first. A credential and the chain stay.</summary>
@@ -187,6 +192,10 @@ internal sealed record HostDirectory(string Location, string Name)
             .. later.OrderBy(slot => slot.Proposal!.Epoch.Configuration.Serial),
         ];
     }
+
+    /// <summary>The latest epoch here that the chain has; null if there is none.</summary>
+    public EpochSlot? Chosen(Chain? chain) =>
+        Slots().FindLast(slot => slot.Proposal is null || chain?.Contains(slot.Proposal.Epoch) == true);
 
     /// <summary>Finishes what a crash has interrupted. No node of this directory may be running.</summary>
     public void Recover()
@@ -338,7 +347,7 @@ internal sealed record HostDirectory(string Location, string Name)
     private static HostDirectory? Dealt(string directory) =>
         Path.GetFileName(directory) is var name && IsReplica(directory, name) ? new(directory, name) : null;
 
-    private static void Delete(string path)
+    public static void Delete(string path)
     {
         if (Directory.Exists(path))
         {

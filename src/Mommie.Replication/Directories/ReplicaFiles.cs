@@ -32,6 +32,11 @@ internal sealed record ReplicaFiles(string Directory)
     /// <summary>The positions of the batches that are not executed.</summary>
     public HashSet<long> Skipped => [.. Numbers("skipped")];
 
+    /// <summary>Whether its log has been seen to reach service format 5, although its plan names an earlier one.</summary>
+    public bool IsRaised => File.Exists(PathOf("raised"));
+
+    public void MarkRaised() => Disk.Replace(PathOf("raised"), "The log has reached service format 5.\n"u8);
+
     public void Install(int version, int format)
     {
         Write("latest-version", [version]);

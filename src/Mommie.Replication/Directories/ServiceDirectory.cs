@@ -13,10 +13,16 @@ namespace Mommie.Replication.Directories;
 /// <summary>A service's key directory: its protocol, its principals, and which of them have their directories here.</summary>
 /// <param name="Root">The directory of all principals, or of a single one.</param>
 /// <param name="Plan">The plan of one principal.</param>
-/// <param name="Protocol">The protocol that the plan is for.</param>
-internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol Protocol)
+internal sealed record ServiceDirectory(string Root, Plan Plan)
 {
     private const int DefaultClientCount = 4;
+
+    /// <summary>The protocol that the plan is for. Whoever reads a superseded program's logs supplies its binding.</summary>
+    public ServiceProtocol Protocol
+    {
+        get => field ??= ServiceProtocol.Of(Plan);
+        init;
+    }
 
     public IReadOnlyList<string> Replicas => ServiceProtocol.Replicas(Plan);
 
@@ -68,9 +74,9 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
                     : throw new SettingException(
                         $"there are no keys in {Path.GetFullPath(root)}: make them with ServiceKeys.Create or `mommie keys`"
                     );
-            return PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error)
-                ? new(root, plan, ServiceProtocol.Of(plan))
-                : throw new SettingException($"{file} is not a plan: {error}");
+            return !PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error) ? throw new SettingException($"{file} is not a plan: {error}")
+                : ServiceProtocol.Superseded.ContainsKey(plan.ProgramHash) ? new(root, plan)
+                : new(root, plan) { Protocol = ServiceProtocol.Of(plan) };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {

@@ -78,6 +78,8 @@ internal sealed record Credential(string Name, IReadOnlyList<SigningKey> Keys)
         }
     }
 
+    public static void Copy(string from, string to) => Save(to, Read(from)!);
+
     public SigningKey? KeyFor(byte[]? publicKey) => Keys.FirstOrDefault(key => key.Matches(publicKey));
 
     private static void Save(string directory, CredentialFile file)

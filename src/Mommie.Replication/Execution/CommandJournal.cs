@@ -48,10 +48,19 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     /// <summary>Whether no state since the journal's start has had a snapshot.</summary>
     public bool IsStandingIn { get; private set; }
 
+    /// <summary>The answers to the commands that <see cref="Restore"/> has replayed.</summary>
+    public List<Answer> Restored { get; } = [];
+
     private bool IsCommitted => entries.Count == committed;
 
     // Whether the build has members that this version does not store. That ends with the operator's next `upgrade --to`.
     private bool LacksMembers => lacksMembers ??= ApplicationVersions.Differ(version, VersionView.Any - 1);
+
+    /// <summary>Takes apart what <see cref="Encode"/> returned: a snapshot, its application version, and the entries since.</summary>
+    public static (IReadOnlyList<Page> Start, int Version, IReadOnlyList<Page> Entries) Split(IReadOnlyList<Page> pages) =>
+        Pages.Split(pages) is [var start, [var first, ..] entries]
+            ? (start, new ByteCursor(first.Bytes).ReadInt32(), entries)
+            : throw new InvalidDataException("the journal of commands is malformed");
 
     /// <summary>Begins again from a snapshot of the present state, if there is one.</summary>
     public void Rebase(IReadOnlyList<Page>? snapshot)
@@ -167,7 +176,7 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
 
         committed = entries.Count;
-        Replay(restore);
+        Replay(restore, answers: Restored);
         IsStandingIn = true;
     }
 
@@ -319,15 +328,15 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
     }
 
-    private void Replay(Action<IReadOnlyList<Page>>? restore = null, Action<int>? atCommit = null)
+    private void Replay(Action<IReadOnlyList<Page>>? restore = null, Action<int>? atCommit = null, List<Answer>? answers = null)
     {
         DropCheckpoint();
         machine.UseVersion(version = startVersion);
         (restore ?? machine.Restore)(start!);
-        ApplyFrom(0, atCommit);
+        ApplyFrom(0, atCommit, answers);
     }
 
-    private void ApplyFrom(int first, Action<int>? atCommit = null)
+    private void ApplyFrom(int first, Action<int>? atCommit = null, List<Answer>? answers = null)
     {
         for (var index = first; index < entries.Count; index++)
         {
@@ -341,7 +350,9 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
                     machine.UseVersion(version = (int)BinaryPrimitives.ReadInt64LittleEndian(entry.Payload.Span));
                     break;
                 default:
-                    if (machine.Apply(entry).Status != AnswerStatus.Ok && CodecContext.Current!.Rules.IsAtomic)
+                    var answer = machine.Apply(entry);
+                    answers?.Add(answer);
+                    if (answer.Status != AnswerStatus.Ok && CodecContext.Current!.Rules.IsAtomic)
                     {
                         throw new InvalidOperationException(
                             "a command that had succeeded fails when it is applied again: Apply is not deterministic, or uses state that Snapshot lacks"

@@ -5,10 +5,7 @@ using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Execution;
 
-/// <summary>
-/// Logs when two outcomes of one position differ. A client sees the outcomes in all replies; a replica of format 1 sees its
-/// own, and those that clients report. Reports are not authenticated, so they never stop a node.
-/// </summary>
+/// <summary>Logs when two replies to a lane give different outcomes for one position. It never stops a node.</summary>
 internal sealed class DivergenceDetector(string node, ILogger logger)
 {
     private const int Window = 1024;

@@ -98,6 +98,9 @@ internal sealed class MachineRunner
     /// <inheritdoc cref="CodecObserver.DivergenceAdvice"/>
     public string? DivergenceAdvice => observer.DivergenceAdvice;
 
+    /// <inheritdoc cref="CommandJournal.Restored"/>
+    public IReadOnlyList<Answer> JournalAnswers => journal?.Restored ?? [];
+
     /// <summary>Must enclose <see cref="Apply"/>, <see cref="Query"/> and <see cref="Commit"/>.</summary>
     public Scope Enter() => new(context);
 

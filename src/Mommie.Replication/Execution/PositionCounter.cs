@@ -39,6 +39,13 @@ internal sealed class PositionCounter
 
     public bool IsStaging => state.IsStaging;
 
+    /// <summary>The service format after some batches, if the application has refused no step to a later one.</summary>
+    public int FormatAfter(IEnumerable<LoggedBatch> batches)
+    {
+        batches.ToList().ForEach(batch => state.Execute(batch.Client, batch.Op));
+        return state.Format;
+    }
+
     /// <summary>Counts the next batch, and returns it with the mark of whether it is skipped.</summary>
     public LoggedBatch Count(LoggedBatch batch)
     {

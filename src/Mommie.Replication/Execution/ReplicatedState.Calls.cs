@@ -75,8 +75,6 @@ internal sealed partial class ReplicatedState
             return RunCalls(batch.Calls, call => executor.Execute(call, op.Pages.Skip(1)));
         }
 
-        // Clients' reports are not authenticated. Format 2 has the replicas' own.
-        reports.Observe(machine.IsLegacy && !isSkipped ? batch.Seen : default);
         return (Epoch?.Record.Phase, isSkipped) switch
         {
             (Phase.Frozen, _) => [],

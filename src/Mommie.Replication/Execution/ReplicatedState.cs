@@ -24,7 +24,6 @@ internal sealed partial class ReplicatedState(MachineRunner machine, string node
 {
     private const int StateDigestPeriod = 1024;
 
-    private readonly DivergenceDetector reports = new(node, logger);
     private readonly SessionRules rulesOfKeys = machine.Rules.SessionRules;
     private bool isClosed;
     private PinnedSnapshot? pinned;
@@ -95,9 +94,7 @@ internal sealed partial class ReplicatedState(MachineRunner machine, string node
 
             // Often at first, so that a non-deterministic state machine shows in development; rarely later, when it costs more.
             var isSampled = long.IsPow2(Position) || Position % StateDigestPeriod == 0;
-            var result = AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers);
-            reports.Observe(IsLegacy ? result.Outcome : default);
-            return result.Encode();
+            return AnswerBatch.Of(Position, isSampled ? StateDigest() : 0, answers).Encode();
         });
 
     public PagedValue Snapshot()
@@ -112,7 +109,7 @@ internal sealed partial class ReplicatedState(MachineRunner machine, string node
         Leased(() =>
         {
             var parts = ServiceSnapshot.Split(snapshot);
-            (Origin, Epoch) = (null, parts.Sessions is null ? null : EpochState.Restore(parts.Epoch));
+            (Origin, Epoch) = (null, parts.Epoch is [] ? null : EpochState.Restore(parts.Epoch));
             RestoreLibrary(parts);
             Bytes = snapshot.Length;
             if (!IsStaging)
@@ -167,7 +164,7 @@ internal sealed partial class ReplicatedState(MachineRunner machine, string node
 
     void IPortableState.Open(PagedValue state, ChainLink link)
     {
-        var (parts, staged, configuration) = (ServiceSnapshot.Split(state), Position, link.Epoch.Configuration);
+        var (parts, staged) = (ServiceSnapshot.Split(state), Position);
         if (Lease.Acquire(link) != link.Sealed.Fact.Root)
         {
             RestoreMachine(parts);
@@ -175,8 +172,19 @@ internal sealed partial class ReplicatedState(MachineRunner machine, string node
 
         RestoreLibrary(parts);
         Position += staged;
-        Sessions.Callers = Sessions.Callers.HandOver(configuration, Sessions.Rules);
-        Sessions.Clock.HandOver(configuration);
+        Sessions.HandOver(link.Epoch.Configuration);
+    }
+
+    /// <summary>The state that a migration gives the next epoch. It has sessions even if its format had none.</summary>
+    public PagedValue Carry()
+    {
+        if (Sessions.Rules != SessionRules.Strict)
+        {
+            Sessions.BecomeStrict([]);
+        }
+
+        pinned = null;
+        return (ServiceSnapshot.Split(Capture([])) with { Sessions = Sessions.Snapshot() }).Combine();
     }
 
     public void LoadOrigin()
@@ -290,7 +298,17 @@ internal sealed partial class ReplicatedState(MachineRunner machine, string node
             );
         }
 
-        Begin(own);
-        (Position, isClosed, pinned) = (0, false, null);
+        (Position, pinned) = (0, null);
+        if (own?.Own is { Number: > 0 } migrated)
+        {
+            // A migration is a handover. Its sessions must survive, or a call that is sent again would be executed twice.
+            Epoch = new(own);
+            Sessions.HandOver(migrated.Configuration);
+        }
+        else
+        {
+            Begin(own);
+            isClosed = false;
+        }
     }
 }

@@ -1,5 +1,6 @@
 using System.Text;
 using Mommie.Replication.Epochs;
+using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Execution;
@@ -13,6 +14,13 @@ internal sealed record LoggedBatch(string Client, bool IsOperators, bool IsSkipp
 {
     private const byte OperatorFlag = 1;
     private const byte SkippedFlag = 2;
+
+    /// <summary>The batch that opens a staging epoch of a chain, once that has loaded its predecessor's state.</summary>
+    public static LoggedBatch Opening(Chain chain, Epoch epoch)
+    {
+        var seal = new Call(CallKind.Certificate, ServiceJson.Write(chain.Links[epoch.Number - 1].Sealed));
+        return new("", IsOperators: false, IsSkipped: false, new CallBatch(-1, default, [seal]).Encode());
+    }
 
     public static LoggedBatch Of(IReadOnlyList<Page> pages)
     {

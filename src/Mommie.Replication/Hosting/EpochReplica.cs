@@ -152,7 +152,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     public (long Serial, long Step)? Hopeless { get; set; }
 
     /// <summary>Whether its program has leadership transfer.</summary>
-    public bool CanTransfer => protocol.Transfer is not null;
+    public bool CanTransfer => protocol.Transfer is { };
 
     /// <summary>
     /// The clock that this host reports to the service. PBFT needs no confirmation, as it takes t + 1 reports. Nor does format 3,

@@ -7,6 +7,7 @@ using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Network;
 using Mommie.Replication.Protocols;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Hosting.Monitoring;
@@ -83,6 +84,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <exception cref="SettingException">The directory or the state machine cannot be used.</exception>
     public ReplicaHost(HostDirectory directory, HostedApplication application)
     {
+        ServedFormats.Require(directory);
         (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
         staging = new(directory);
         Machine = new(directory, application, link => Extend([link]));

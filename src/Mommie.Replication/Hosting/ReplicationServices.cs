@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Codecs.Shapes;
+using Mommie.Replication.Converting;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Hosting;
@@ -39,7 +40,9 @@ public static class ReplicationServices
         where TMachine : IStateMachine<TCommand, TResult>
     {
         ArgumentNullException.ThrowIfNull(options);
-        foreach (var directory in HostDirectory.For(options))
+        var isMigrating = MigrationHook.TryAdd(services, options, typeof(TMachine), (provider, logger) =>
+            Executor<TMachine, TCommand, TResult>(provider, "", logger));
+        foreach (var directory in isMigrating ? [new(options.Keys, options.Replica ?? "")] : HostDirectory.For(options))
         {
             // Two services in one host may have replicas of the same name.
             var key = new object();
@@ -51,7 +54,7 @@ public static class ReplicationServices
                 .AddKeyedSingleton(key, (provider, _) =>
                     new ReplicaHost(
                         directory,
-                        Application<TMachine, TCommand, TResult>(provider, directory.Name, options)
+                        Application<TMachine, TCommand, TResult>(MigrationHook.Divert(provider), directory.Name, options)
                     )
                 )
                 .AddKeyedSingleton(directory.Name, (provider, _) => Node(provider))
@@ -99,7 +102,7 @@ public static class ReplicationServices
             .AddKeyedSingleton(key, (provider, _) =>
                 new ReplicatedClient<TCommand, TResult>(
                     options,
-                    provider.Logger(),
+                    MigrationHook.Divert(provider).Logger(),
                     provider.GetService<ICodec<TCommand>>(),
                     provider.GetService<ICodec<TResult>>()
                 )
@@ -127,16 +130,8 @@ public static class ReplicationServices
         where TMachine : IStateMachine<TCommand, TResult>
     {
         var logger = provider.Logger();
-        CommandExecutor<TCommand, TResult> Create() =>
-            new(
-                ActivatorUtilities.CreateInstance<TMachine>(provider),
-                provider.GetService<ICodec<TCommand>>(),
-                provider.GetService<ICodec<TResult>>(),
-                name,
-                logger
-            );
         return new(
-            Create,
+            () => Executor<TMachine, TCommand, TResult>(provider, name, logger),
             options,
             logger,
             // Hosts, lanes and callers share one clock. A provider among the services is the application's, and may stand still.
@@ -148,6 +143,16 @@ public static class ReplicationServices
             }
         );
     }
+
+    private static CommandExecutor<TCommand, TResult> Executor<TMachine, TCommand, TResult>(IServiceProvider provider, string name, ILogger logger)
+        where TMachine : IStateMachine<TCommand, TResult> =>
+        new(
+            ActivatorUtilities.CreateInstance<TMachine>(provider),
+            provider.GetService<ICodec<TCommand>>(),
+            provider.GetService<ICodec<TResult>>(),
+            name,
+            logger
+        );
 
     private static ILogger Logger(this IServiceProvider provider) =>
         provider.GetRequiredService<ILoggerFactory>().CreateLogger(LogCategory);

@@ -48,7 +48,41 @@ internal sealed record NextEpoch(
     IReadOnlyList<Candidate> Members,
     IReadOnlyList<Caller> Callers,
     IReadOnlyList<Caller> Operators
-);
+)
+{
+    /// <summary>Signs it as the successor of an epoch.</summary>
+    /// <param name="head">That epoch.</param>
+    /// <param name="plan">The plan as the members have it.</param>
+    /// <param name="cards">One for each member, and null for a vacant seat.</param>
+    /// <param name="serial">See <see cref="Configuration.Serial"/>.</param>
+    /// <param name="oldAddresses">See <see cref="Blueprint.PredecessorAddresses"/>.</param>
+    /// <param name="key">An operator's key.</param>
+    public Proposal Propose(Epoch head, Plan plan, Card?[] cards, long serial, IReadOnlyDictionary<string, string> oldAddresses, SigningKey key)
+    {
+        // The protocol needs public keys for a vacant seat too. Their secrets are dropped here.
+        var all = Members.Zip(cards, (member, card) => card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card);
+        var blueprint = ServiceJson.Write(new Blueprint(Blueprint.TextOf(plan), Source, [.. all], oldAddresses));
+        var configuration = new Configuration
+        {
+            Format = Configuration.LatestFormat,
+            Number = head.Number + 1,
+            Serial = serial,
+            Predecessor = head.Id,
+            Program = plan.Program,
+            MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(cards.Length),
+            Members = [.. Members.Zip(cards, (m, card) => new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes))],
+            Operator = Operators[0],
+            MoreOperators = Operators.Count > 1 ? [.. Operators.Skip(1)] : null,
+            Callers =
+            [
+                .. Callers,
+                .. cards.Where(card => card?.CallerKey is not null).Select(card => new Caller(card!.Name, card.CallerKey)),
+            ],
+            Blueprint = Epoch.HashOf(blueprint),
+        };
+        return new(Epoch.Sign(configuration, key), blueprint);
+    }
+}
 
 /// <summary>A reconfiguration did not happen. The service goes on in its epoch.</summary>
 internal sealed class ReconfigurationException(string message) : Exception(message)
@@ -134,49 +168,13 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
             .CollectAsync(next.Members, key, cancellation)
             .NoContext();
 
-        // The protocol needs public keys for a vacant seat too. Their secrets are dropped here.
-        var all = next.Members.Zip(cards, (member, card) =>
-            card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card
-        );
-        var blueprint = ServiceJson.Write(
-            new Blueprint(
-                Blueprint.TextOf(plan),
-                next.Source,
-                [.. all],
-                Members().ToDictionary(m => m.Name, m => m.Address)
-            )
-        );
-        var configuration = new Configuration
-        {
-            Format = Configuration.LatestFormat,
-            Number = Head.Number + 1,
-            Serial = (await CurrentAsync(cancellation).NoContext()).Serial + 1,
-            Predecessor = Head.Id,
-            Program = plan.Program,
-            MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(cards.Length),
-            Members =
-            [
-                .. next.Members.Zip(cards, (m, card) =>
-                    new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes)
-                ),
-            ],
-            Operator = next.Operators[0],
-            MoreOperators = next.Operators.Count > 1 ? [.. next.Operators.Skip(1)] : null,
-            Callers =
-            [
-                .. next.Callers,
-                .. cards
-                    .Where(card => card?.CallerKey is not null)
-                    .Select(card => new Caller(card!.Name, card.CallerKey)),
-            ],
-            Blueprint = Epoch.HashOf(blueprint),
-        };
-        var epoch = Epoch.Sign(configuration, key);
+        var serial = (await CurrentAsync(cancellation).NoContext()).Serial + 1;
+        var proposal = next.Propose(Head, plan, cards, serial, Members().ToDictionary(m => m.Name, m => m.Address), key);
         var answer = await connection
-            .SendAsync(new(CallKind.Propose, ServiceJson.Write(new Proposal(epoch, blueprint))), cancellation)
+            .SendAsync(new(CallKind.Propose, ServiceJson.Write(proposal)), cancellation)
             .NoContext();
         return answer.Status == AnswerStatus.Ok
-            ? epoch
+            ? proposal.Epoch
             : throw new ReconfigurationException(Encoding.UTF8.GetString(answer.Payload.Span));
     }
 

@@ -1,19 +1,17 @@
-using System.Collections.Immutable;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
-using Mommie.Replication.Messages;
-using Mommie.Runtime.Hosting.Nodes;
+using Mommie.Replication.Protocols;
+using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Keys;
-using Mommie.Runtime.Modules.Platform;
+using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
-using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Operating;
 
 /// <summary>Orders the survivors of a service. The highest has every write that any of them has applied.</summary>
 /// <param name="Epoch">The number of its epoch. Positions go on across handovers, but a deposed epoch may count further.</param>
-/// <param name="Term">See <see cref="Protocols.ServiceProtocol.TermOf"/>. A deposed leader may have logged more than its successor.</param>
+/// <param name="Term">See <see cref="ServiceProtocol.TermOf"/>. A deposed leader may have logged more than its successor.</param>
 /// <param name="Position">How many batches it has logged.</param>
 internal readonly record struct Rank(int Epoch, long Term, long Position)
 {
@@ -46,12 +44,15 @@ internal sealed record RescueReport(
 /// <summary>Writes a backup from the directory of one stopped replica.</summary>
 internal static class ReplicaRescuer
 {
+    /// <param name="directory">The replica's directory.</param>
+    /// <param name="path">The backup file.</param>
+    /// <param name="bind">Finds the binding of a plan's program.</param>
+    /// <param name="cancellation">Ends the work.</param>
     /// <exception cref="SettingException">The directory is not that of one replica.</exception>
     /// <exception cref="Runtime.Modules.Logs.LogException">The replica is running, or its log is missing or damaged.</exception>
-    public static async Task<RescueReport> WriteAsync(string directory, string path, CancellationToken cancellation)
+    public static RescueReport Write(string directory, string path, Func<Plan, ServiceProtocol> bind, CancellationToken cancellation)
     {
         var host = PlanFiles.HostOf(PlanFiles.Current(directory));
-        var chain = Chain.Load(host);
         var slots = new HostDirectory(directory, "").Slots();
 
         // A host points the tools at an epoch only some time after that has begun to answer, and before its own replica of it has.
@@ -59,8 +60,8 @@ internal static class ReplicaRescuer
         {
             if (
                 (slot.Proposal is null || File.Exists(Path.Combine(slot.Location, KeyFiles.Started)))
-                && await WriteAsync(ServiceDirectory.Read(slot.Location), host, chain, path, cancellation).NoContext()
-                    is { } report
+                && ServiceDirectory.Read(slot.Location) is var keys
+                && Write(keys with { Protocol = bind(keys.Plan) }, host, path, cancellation) is { } report
             )
             {
                 TypeFile.Beside(path).Write(TypeFile.In(host).TryRead());
@@ -74,28 +75,22 @@ internal static class ReplicaRescuer
     }
 
     // Null if the replica's epoch is still staging.
-    private static async Task<RescueReport?> WriteAsync(
-        ServiceDirectory keys,
-        string host,
-        Chain? chain,
-        string path,
-        CancellationToken cancellation
-    )
+    private static RescueReport? Write(ServiceDirectory keys, string host, string path, CancellationToken cancellation)
     {
-        using var replica = OpenReplica(keys, host);
-        var (files, initial) = (new ReplicaFiles(keys.Root), HostDirectory.InitialRecord(keys, chain));
-        var recorder = new Recorder(keys.Operator);
-        var (unconfirmed, term) = Replay(keys, replica, recorder, path + ".scratch", cancellation);
+        using var replica = StoppedReplica.Open(keys, host);
+        var (chain, files, recorder) = (Chain.Load(host), new ReplicaFiles(keys.Root), new BatchRecorder(keys.Operator));
+        var initial = HostDirectory.InitialRecord(keys, chain);
+        var (term, later) = replica.Recover(recorder, recorder.CaptureReset, $"{path}.scratch-{Guid.NewGuid():N}", core =>
+            {
+                var log = keys.Protocol.LogOf(core);
+                return (log.Term, log.Execute(keys.Protocol.SlotsAfter(log.Applied, core, keys.Replicas.Count)).ToList());
+            }, cancellation);
+        later.ForEach(request => recorder.Execute(request.Client, request.Op));
         var counter = new PositionCounter(keys.CodecFormat, initial, recorder.Start, files.Skipped);
         var batches = recorder.Batches.Select(counter.Count).ToList();
         if (counter.IsStaging && chain!.Contains(initial!.Own))
         {
-            Call[] seal = [new(CallKind.Certificate, ServiceJson.Write(chain.Links[initial.Own.Number - 1].Sealed))];
-            batches.Add(
-                counter.Count(
-                    new("", IsOperators: false, IsSkipped: false, new CallBatch(-1, default, [.. seal]).Encode())
-                )
-            );
+            batches.Add(counter.Count(LoggedBatch.Opening(chain, initial.Own)));
         }
 
         if (counter.IsStaging)
@@ -114,136 +109,19 @@ internal static class ReplicaRescuer
             batches,
             initial
         );
-        var content = new PinnedSnapshot(counter.Position, rescue.ToPages());
-        var header = new BackupHeader(
-            counter.Position,
-            start?.Version ?? origin?.Header.Version ?? 1,
-            IsFinal: false,
-            content.Length,
-            start?.CodecFormat ?? keys.CodecFormat,
-            IsRescue: true
-        );
-        var hash = await BackupFile
-            .WriteAsync(path, header, PartsOf(content, cancellation).ToAsyncEnumerable())
-            .NoContext();
+
+        // The snapshot of a staging epoch has no format of its own.
+        var (version, format) = (start?.Version ?? origin?.Header.Version ?? 1, Math.Max(start?.CodecFormat ?? 0, keys.CodecFormat));
+        var (header, hash) = BackupFile.Write(path, new(counter.Position, version, IsFinal: false, 0, format, IsRescue: true), rescue.ToPages(), cancellation);
         return new(
             replica.Name,
             header,
             hash,
             new(initial?.Own.Number ?? 0, term, counter.Position),
             batches.Count,
-            unconfirmed,
+            later.Count,
             files.Diverged,
             files.Executing is { } position && !files.Skipped.Contains(position) ? position : null
         );
-    }
-
-    // The directory may have any name. It holds the secrets of one principal only.
-    private static NodeDirectory OpenReplica(ServiceDirectory keys, string host)
-    {
-        if (!File.Exists(Path.Combine(keys.Root, KeyFiles.Plan)))
-        {
-            throw new SettingException(
-                $"it holds several principals: name one replica's directory, such as {keys.DirectoryOf(keys.Replicas[0])}"
-            );
-        }
-
-        var named = Path.GetFileName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(host)));
-        string? firstError = null;
-        foreach (var name in keys.Replicas.OrderBy(name => name != named))
-        {
-            if (NodeDirectory.Open(keys.Root, name, out var replica, out var error))
-            {
-                return replica;
-            }
-
-            firstError ??= error;
-        }
-
-        throw new SettingException($"it is not a replica's directory: {firstError}");
-    }
-
-    private static (int Unconfirmed, long Term) Replay(
-        ServiceDirectory keys,
-        NodeDirectory replica,
-        Recorder recorder,
-        string scratch,
-        CancellationToken cancellation
-    )
-    {
-        var copy = Directory.CreateDirectory($"{scratch}-{Guid.NewGuid():N}");
-        try
-        {
-            var application = keys.Protocol.Application(recorder, null);
-            var (later, term) = OfflineReplay.Run(
-                keys.Protocol.Program,
-                replica,
-                application,
-                recorder.CaptureReset,
-                copy.FullName,
-                core => (keys.Protocol.Unexecuted(core, keys.Replicas.Count).ToList(), keys.Protocol.TermOf(core)),
-                cancellation
-            );
-            later.ForEach(request => recorder.Execute(request.Client, request.Op));
-            return (later.Count, term);
-        }
-        finally
-        {
-            copy.Delete(recursive: true);
-        }
-    }
-
-    private static IEnumerable<ReadOnlyMemory<byte>> PartsOf(PinnedSnapshot content, CancellationToken cancellation)
-    {
-        for (var offset = 0L; offset < content.Length; )
-        {
-            cancellation.ThrowIfCancellationRequested();
-            var part = content.Read(offset);
-            offset += part.Length;
-            yield return part;
-        }
-    }
-
-    /// <summary>Stands in for the state, and keeps the last real snapshot and the batches since.</summary>
-    private sealed class Recorder(string operatorName) : IReplicatedState
-    {
-        private static readonly PagedValue Nothing = new([]);
-
-        private readonly List<Action> resets = [];
-
-        public PagedValue? Start { get; private set; }
-
-        public ImmutableList<LoggedBatch> Batches { get; private set; } = [];
-
-        public PagedValue Execute(string client, PagedValue op)
-        {
-            Batches = Batches.Add(new(client, client == operatorName, IsSkipped: false, op));
-            return Nothing;
-        }
-
-        // A replica that restarts goes back to a snapshot of its own, so each names the point at which it was taken.
-        public PagedValue Snapshot()
-        {
-            resets.Add(CaptureReset());
-            return new([new(BitConverter.GetBytes(resets.Count - 1))]);
-        }
-
-        public void Restore(PagedValue snapshot)
-        {
-            if (snapshot.Pages is [{ Bytes.Length: sizeof(int) } point])
-            {
-                resets[BitConverter.ToInt32(point.Bytes.Span)]();
-            }
-            else if (snapshot.Pages.Count > 0)
-            {
-                (Start, Batches) = (snapshot, []);
-            }
-        }
-
-        public Action CaptureReset()
-        {
-            var saved = (Start, Batches);
-            return () => (Start, Batches) = saved;
-        }
     }
 }

@@ -92,7 +92,7 @@ internal sealed class LeaderWarmUp : INodeHost, IReplicatedState
             Settle();
         }
 
-        if (answered <= round || protocol.LeaderOf(cores[replicas[0]], replicas, null) is not { } leader)
+        if (answered <= round || protocol.LeaderOf(cores[replicas[0]], replicas) is not { } leader)
         {
             return null;
         }

@@ -4,8 +4,10 @@ using Mommie.Runtime.Nodes;
 namespace Mommie.Replication.Protocols;
 
 /// <summary>What the bindings of the PBFT programs share.</summary>
-/// <typeparam name="TCommit">The program's RECORD Commit.</typeparam>
-internal abstract class PbftFamily<TCommit> : ServiceProtocol
+/// <typeparam name="TPrepare">The program's RECORD Prepare.</typeparam>
+/// <typeparam name="TCommit">Its RECORD Commit.</typeparam>
+internal abstract class PbftFamily<TPrepare, TCommit> : ServiceProtocol
+    where TPrepare : class
     where TCommit : class
 {
     public sealed override ReplicationProtocol Family => ReplicationProtocol.Pbft;
@@ -16,28 +18,24 @@ internal abstract class PbftFamily<TCommit> : ServiceProtocol
 
     public sealed override int Witnesses(int replicas) => MaxByzantine(replicas) + 1;
 
-    public sealed override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
-        ActiveViewOf(core) is { } view ? replicas[(int)(view % replicas.Count)] : null;
-
     // One of f + 1 Commits is honest, so its batch was prepared, and only a later view can have replaced it.
-    protected sealed override IEnumerable<LoggedRequest> RequestsAfter(long applied, NodeCore core, int replicas)
+    public sealed override IEnumerable<LoggedSlot> SlotsAfter(long applied, NodeCore core, int replicas)
     {
         var slots = core.Statements(typeof(TCommit))
             .GroupBy(statement => (TCommit)statement.Record, statement => statement.Issuer)
             .Where(issuers => issuers.Distinct().Count() >= Witnesses(replicas))
             .Select(issuers => Unpack(issuers.Key))
-            .ToLookup(commit => commit.Slot);
-        for (var slot = applied + 1; slots.Contains(slot); slot++)
+            .ToLookup(slot => slot.Number);
+        for (var number = applied + 1; slots.Contains(number); number++)
         {
-            foreach (var request in slots[slot].MaxBy(commit => commit.View).Batch)
-            {
-                yield return request;
-            }
+            yield return slots[number].MaxBy(slot => slot.Term)!;
         }
     }
 
-    /// <summary>The view that a replica is in; null during a view change.</summary>
-    protected abstract long? ActiveViewOf(INodeCore core);
+    protected sealed override IEnumerable<LoggedSlot> SlotsOf(NodeCore core) =>
+        ((ValueMap<long, TPrepare>)core.Value("prepared")!).Select(entry => Unpack(entry.Value));
 
-    protected abstract (long View, long Slot, IEnumerable<LoggedRequest> Batch) Unpack(TCommit commit);
+    protected abstract LoggedSlot Unpack(TPrepare prepare);
+
+    protected abstract LoggedSlot Unpack(TCommit commit);
 }

@@ -1,29 +1,30 @@
 using Mommie.Replication.Execution;
 using Mommie.Replication.Generated.Pbft2;
+using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Protocols;
 
 /// <summary>The binding of PbftService2.mommie.</summary>
-internal sealed class PbftProtocol2 : PbftFamily<Commit>
+internal sealed class PbftProtocol2 : PbftFamily<Prepare, Commit>
 {
     public override NodeProgram Program { get; } = new PbftService2Program();
-
-    public override string DeploymentFile => "pbft2.deploy";
-
-    public override NodeCall Transfer { get; } = new("transfer", []);
 
     public override object Application(IReplicatedState? state, DivergenceDetector? replies) =>
         new Externs(state, replies);
 
+    public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas) =>
+        core is ReplicaCore { Active: true, View: var view } ? replicas[(int)(view % replicas.Count)] : null;
+
     protected override IPaged AsOp(PagedValue value) => new PagedOp(value);
 
-    protected override long? ActiveViewOf(INodeCore core) =>
-        core is ReplicaCore { Active: true, View: var view } ? view : null;
+    protected override LoggedSlot Unpack(Prepare prepare) => new(prepare.N, prepare.V, Logged(prepare.Batch));
 
-    protected override (long, long, IEnumerable<LoggedRequest>) Unpack(Commit commit) =>
-        (commit.V, commit.N, commit.Batch.Select(r => new LoggedRequest(r.Client, r.Stamp, (IPaged)r.Op)));
+    protected override LoggedSlot Unpack(Commit commit) => new(commit.N, commit.V, Logged(commit.Batch));
+
+    private static LoggedRequest[] Logged(ValueSeq<Request> batch) =>
+        [.. batch.Select(r => new LoggedRequest(r.Client, r.Stamp, (IPaged)r.Op))];
 
     private sealed record PagedOp(PagedValue Value) : Op, IPaged;
 

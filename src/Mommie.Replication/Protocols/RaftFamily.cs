@@ -17,17 +17,23 @@ internal abstract class RaftFamily<TEntry> : ServiceProtocol
     public sealed override int Witnesses(int replicas) => (replicas / 2) + 1;
 
     public sealed override long TermOf(NodeCore core) =>
-        LogOf(core).LastOrDefault() is { } last ? Unpack(last).Term : (long)core.Value("baseTerm")!;
+        EntriesOf(core).LastOrDefault() is { } last ? Unpack(last).Term : (long)core.Value("baseTerm")!;
 
     // A follower learns of a commit only from the leader's next message.
-    protected sealed override IEnumerable<LoggedRequest> RequestsAfter(long applied, NodeCore core, int replicas) =>
-        LogOf(core)
-            .Skip((int)(applied - (long)core.Value("base")!))
-            .Select(entry => Unpack(entry).Request)
-            .OfType<LoggedRequest>();
+    public sealed override IEnumerable<LoggedSlot> SlotsAfter(long applied, NodeCore core, int replicas) =>
+        SlotsOf(core).Where(slot => slot.Number > applied);
+
+    protected sealed override IEnumerable<LoggedSlot> SlotsOf(NodeCore core)
+    {
+        var number = (long)core.Value("base")!;
+        foreach (var (term, request) in EntriesOf(core).Select(Unpack))
+        {
+            yield return new(++number, term, request is null ? [] : [request]);
+        }
+    }
 
     /// <summary>An entry's term, and its request if it has one.</summary>
     protected abstract (long Term, LoggedRequest? Request) Unpack(TEntry entry);
 
-    private static ValueSeq<TEntry> LogOf(NodeCore core) => (ValueSeq<TEntry>)core.Value("log")!;
+    private static ValueSeq<TEntry> EntriesOf(NodeCore core) => (ValueSeq<TEntry>)core.Value("log")!;
 }

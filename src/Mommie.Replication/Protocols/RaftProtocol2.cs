@@ -1,6 +1,5 @@
 using Mommie.Replication.Execution;
 using Mommie.Replication.Generated.Raft2;
-using Mommie.Runtime;
 using Mommie.Runtime.Nodes;
 using Mommie.Runtime.Wire;
 
@@ -11,10 +10,6 @@ internal sealed class RaftProtocol2 : RaftFamily<Entry>
 {
     public override NodeProgram Program { get; } = new RaftService2Program();
 
-    public override string DeploymentFile => "raft2.deploy";
-
-    public override NodeCall Transfer { get; } = new("transfer", []);
-
     public override NodeCall Checkpoint { get; } = new("checkpoint", []);
 
     public override NodeCall Read { get; } = new("read", []);
@@ -24,7 +19,7 @@ internal sealed class RaftProtocol2 : RaftFamily<Entry>
 
     public override long LastRoundOf(INodeCore core) => ((ReplicaCore)core).Asking;
 
-    public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed) =>
+    public override string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas) =>
         ((ReplicaCore)core) switch
         {
             { Status: Status.Leader } => core.Me.Name,

@@ -6,31 +6,35 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Protocols;
 
-/// <summary>A RECORD Request in a replica's log.</summary>
-internal sealed record LoggedRequest(Principal Client, long Stamp, IPaged Op);
-
 /// <summary>Connects the library to the generated code of a service program, whose three opaque types are all paged values.</summary>
 internal abstract class ServiceProtocol
 {
     /// <summary>The TYPE of a batch of calls.</summary>
     public const string OpType = "Op";
 
-    /// <summary>Every version of each program, oldest first. Stored services name one by its hash, so none is ever removed.</summary>
-    public static IReadOnlyList<ServiceProtocol> All { get; } =
-    [new RaftProtocol(), new PbftProtocol(), new RaftProtocol2(), new PbftProtocol2()];
+    /// <summary>The programs that hosts run.</summary>
+    public static IReadOnlyList<ServiceProtocol> All { get; } = [new RaftProtocol2(), new PbftProtocol2()];
+
+    /// <summary>The programs that only <c>mommie migrate</c> and <c>backup --from</c> read, by the hashes that stored plans name.</summary>
+    public static IReadOnlyDictionary<string, ReplicationProtocol> Superseded { get; } =
+        new Dictionary<string, ReplicationProtocol>
+        {
+            ["e61748b84f7c97f02058e9a4d93181cfec02a291f51689f7207cf56255efedc9"] = ReplicationProtocol.Raft,
+            ["7399123f422928a92832588068ce9d741155526fbf290dfde52b2545f9864228"] = ReplicationProtocol.Pbft,
+        };
 
     public abstract NodeProgram Program { get; }
 
     public abstract ReplicationProtocol Family { get; }
 
     /// <summary>The file of its default deployment, in specs/Services.</summary>
-    public abstract string DeploymentFile { get; }
+    public string DeploymentFile => Family == ReplicationProtocol.Raft ? "raft2.deploy" : "pbft2.deploy";
 
     /// <summary>Whether replicas have to enforce the limits that honest clients keep to.</summary>
     public abstract bool HasByzantineClients { get; }
 
-    /// <summary>The INPUT that makes a leader hand over; null if the program has none.</summary>
-    public virtual NodeCall? Transfer => null;
+    /// <summary>The INPUT that makes a leader hand over.</summary>
+    public NodeCall Transfer { get; } = new("transfer", []);
 
     /// <summary>The INPUT that makes a replica truncate its log early; null if the program has none.</summary>
     public virtual NodeCall? Checkpoint => null;
@@ -43,18 +47,18 @@ internal abstract class ServiceProtocol
 
     public static bool Runs(string programHash) => All.Any(protocol => protocol.Program.Hash == programHash);
 
-    /// <summary>The version that new services use.</summary>
     public static ServiceProtocol Of(ReplicationProtocol protocol) =>
-        All.LastOrDefault(version => version.Family == protocol)
+        All.FirstOrDefault(program => program.Family == protocol)
         ?? throw new ArgumentOutOfRangeException(nameof(protocol));
 
     /// <exception cref="SettingException">The plan is not for a service program of this version.</exception>
     public static ServiceProtocol Of(Plan plan) =>
         All.FirstOrDefault(protocol => protocol.Program.Hash == plan.ProgramHash)
         ?? throw new SettingException(
-            All.Any(protocol => protocol.Program.Name == plan.Program)
+            Superseded.ContainsKey(plan.ProgramHash) ? $"{plan.Program} is superseded: run `mommie migrate` on the service's key directory"
+            : All.Any(protocol => protocol.Program.Name == plan.Program)
                 ? $"this version of Mommie.Replication was generated from another version of {plan.Program}"
-                : $"Mommie.Replication runs {string.Join(" and ", All.Select(p => p.Program.Name).Distinct())}, not {plan.Program}"
+            : $"Mommie.Replication runs {string.Join(" and ", All.Select(p => p.Program.Name))}, not {plan.Program}"
         );
 
     public static IReadOnlyList<string> Replicas(Plan plan) => Members(plan, "R");
@@ -86,14 +90,8 @@ internal abstract class ServiceProtocol
     /// <summary>How many replicas that agree on a digest prove another one wrong.</summary>
     public abstract int Witnesses(int replicas);
 
-    /// <summary>The leader to which a follower addresses a statement; null for other statements.</summary>
-    public virtual Principal? FollowedBy(WireStatement statement) => null;
-
-    /// <summary>The replica that leads, as one replica knows it; null during an election.</summary>
-    /// <param name="core">That replica's core.</param>
-    /// <param name="replicas">All replicas.</param>
-    /// <param name="followed">Its last <see cref="FollowedBy"/>.</param>
-    public abstract string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas, Principal? followed);
+    /// <summary>The replica that leads, as the core of one replica knows it; null during an election.</summary>
+    public virtual string? LeaderOf(INodeCore core, IReadOnlyList<string> replicas) => null;
 
     /// <summary>The replica to which a leader yields, whatever state that is in; null if the program chooses one that is up.</summary>
     public string? SuccessorOf(string leader, IReadOnlyList<string> replicas) =>
@@ -109,27 +107,21 @@ internal abstract class ServiceProtocol
     /// <summary>The number of the last round of reads that a replica has begun.</summary>
     public virtual long LastRoundOf(INodeCore core) => 0;
 
-    /// <summary>The requests that a replica has logged and not executed, but that others may have answered, in order.</summary>
-    public IEnumerable<(string Client, PagedValue Op)> Unexecuted(NodeCore core, int replicas)
-    {
-        var last = ((ValueMap<Principal, long>)core.Value("last")!).ToDictionary(
-            entry => entry.Key,
-            entry => entry.Value
+    public ReplicaLog LogOf(NodeCore core) =>
+        new(
+            (long)core.Value("applied")!,
+            TermOf(core),
+            SlotsOf(core).ToDictionary(slot => slot.Number),
+            ((ValueMap<Principal, long>)core.Value("last")!).ToDictionary(entry => entry.Key, entry => entry.Value)
         );
-        foreach (var (client, stamp, op) in RequestsAfter((long)core.Value("applied")!, core, replicas))
-        {
-            if (stamp > last[client])
-            {
-                last[client] = stamp;
-                yield return (client.Name, op.Value);
-            }
-        }
-    }
+
+    /// <summary>The slots that a replica has not executed, but that others may have answered, in order.</summary>
+    public abstract IEnumerable<LoggedSlot> SlotsAfter(long applied, NodeCore core, int replicas);
 
     /// <summary>Makes a value of the program's TYPE Op.</summary>
     protected abstract IPaged AsOp(PagedValue value);
 
-    protected abstract IEnumerable<LoggedRequest> RequestsAfter(long applied, NodeCore core, int replicas);
+    protected abstract IEnumerable<LoggedSlot> SlotsOf(NodeCore core);
 
     private static IReadOnlyList<string> Members(Plan plan, string set) =>
         plan.Roles.Single(role => role.Set == set).Members;

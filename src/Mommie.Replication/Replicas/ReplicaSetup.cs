@@ -93,7 +93,7 @@ internal static class ReplicaSetup
         }
     }
 
-    private static Backup ReadBackup(string path, string hash)
+    public static Backup ReadBackup(string path, string hash)
     {
         try
         {

@@ -61,16 +61,16 @@ internal sealed class ReplicaSupervisor(
     private BusySignal? busy;
     private EpochView? shown;
     private Dissent? outvoted;
-    private Principal? followed;
     private long? reported;
     private long executedBytes;
     private long digested;
+    private int highestFormat;
     private bool hasNewLink;
     private bool isRecovered;
     private TimeSpan digestedAt;
     private TimeSpan digestPause;
 
-    public string? Leader => keys.Protocol.LeaderOf(Host.Core, replicas, followed);
+    public string? Leader => keys.Protocol.LeaderOf(Host.Core, replicas);
 
     private ExtensionHost Host => host ?? throw new InvalidOperationException("the replica has no node");
 
@@ -129,6 +129,7 @@ internal sealed class ReplicaSupervisor(
         if (!state.IsStaging)
         {
             state.LoadOrigin();
+            ServedFormats.Confirm(keys, Math.Max(highestFormat, state.Format));
             state.Inspect(Confirm);
         }
 
@@ -147,7 +148,7 @@ internal sealed class ReplicaSupervisor(
             view.ShowDisputed(digests.Disputed);
         }
 
-        executedBytes += op.Length;
+        (executedBytes, highestFormat) = (executedBytes + op.Length, Math.Max(highestFormat, state.Format));
         FollowTypes();
         Show();
         return result;
@@ -184,7 +185,7 @@ internal sealed class ReplicaSupervisor(
         ShowPeers();
         if (HasSuccessor())
         {
-            Host.Call(keys.Protocol.Transfer!);
+            Host.Call(keys.Protocol.Transfer);
         }
     }
 
@@ -220,8 +221,6 @@ internal sealed class ReplicaSupervisor(
         IsChecked && keys.Protocol.HasByzantineClients && type == ServiceProtocol.OpType
             ? keys.MaxOpBytes(Host.Setup.Limits)
             : null;
-
-    public void Published(WireStatement statement) => followed = keys.Protocol.FollowedBy(statement) ?? followed;
 
     // A replica of the first release cannot run format 2, and closes a link on which a report comes.
     public byte[]? GreetingFor(Principal peer)

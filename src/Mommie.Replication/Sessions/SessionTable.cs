@@ -75,6 +75,13 @@ internal sealed class SessionTable
     public void BecomeStrict(IEnumerable<Caller> oldCallers) =>
         (Clock.Rules, Callers) = (SessionRules.Strict, Callers.WithOld(oldCallers).Pruned());
 
+    /// <summary>Takes the credentials and lanes of an epoch that opens.</summary>
+    public void HandOver(Configuration configuration)
+    {
+        Callers = Callers.HandOver(configuration, Rules);
+        Clock.HandOver(configuration);
+    }
+
     /// <summary>
     /// Ends the deadlines of all envelopes that have been made so far, as they may follow a time that was ahead. It counts as an
     /// execution, so only later receipts give an <see cref="Envelope.Since"/> that is high enough.

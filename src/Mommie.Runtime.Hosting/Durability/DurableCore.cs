@@ -177,7 +177,7 @@ internal sealed class DurableCore : INodeCore
     {
         var recovery = new Recovery(core, outbound, Guard, calls, snapshot, parts, Recalled, Delivered)
         {
-            ChecksEffects = setup.ChecksReplay,
+            ChecksEffects = !setup.IsOffline || setup.Extension is not null,
         };
         RestartStep?.Prepare(setup.CaptureReset?.Invoke());
         recovery.Play(log, Cancellation);

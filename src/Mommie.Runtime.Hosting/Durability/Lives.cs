@@ -33,7 +33,7 @@ internal sealed class Lives(NodeSetup setup, IRestartable? core, Action forget) 
 
     /// <summary>Whether this start releases effects early. A trace needs every firing, and an offline replay changes nothing.</summary>
     public bool IsRelaxed { get; } =
-        core is not null && setup is { Trace: null, ChecksReplay: true } && setup.MayRestart(setup.Self);
+        core is not null && setup is { Trace: null, IsOffline: false } && setup.MayRestart(setup.Self);
 
     /// <inheritdoc/>
     public void Save(SnapshotWriter writer) => writer.Flag(mayBeIncomplete);
@@ -63,7 +63,7 @@ internal sealed class Lives(NodeSetup setup, IRestartable? core, Action forget) 
     {
         // This includes a bounded node that crashed under an earlier release. Its lost firings cannot be recovered, and with
         // half of its volatile state it would be in no run of the program at all.
-        if (mayBeIncomplete && setup.ChecksReplay)
+        if (mayBeIncomplete && !setup.IsOffline)
         {
             Log(entries, Mark.Restart);
             OperationLog.Restarted(setup.Logger, setup.Self);

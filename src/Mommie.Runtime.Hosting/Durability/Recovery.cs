@@ -32,7 +32,7 @@ internal sealed class Recovery(
     private EntryKind last;
     private bool isAtRest;
 
-    /// <inheritdoc cref="NodeSetup.ChecksReplay"/>
+    /// <summary>Whether recovery fails if the node does not repeat the effects in its log.</summary>
     public bool ChecksEffects { private get; init; } = true;
 
     /// <summary>The format of the last entries.</summary>

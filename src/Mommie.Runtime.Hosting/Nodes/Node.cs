@@ -210,7 +210,6 @@ internal sealed partial class Node : INodeHost, ILoopMember, ILinkOwner
     /// <inheritdoc/>
     public void Publish(WireStatement statement, IReadOnlyList<WireStatement> citing)
     {
-        setup.Extension?.Published(statement);
         chunks?.Publish(statement, citing);
         courier.Publish(statement, citing);
     }

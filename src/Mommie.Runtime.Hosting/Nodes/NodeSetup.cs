@@ -102,8 +102,8 @@ public sealed record NodeSetup
     /// <summary>Whether the health checks of this process include the node now; null for always.</summary>
     internal Func<bool>? IsProbed { get; init; }
 
-    /// <summary>Whether recovery fails if the node does not repeat the effects in its log.</summary>
-    internal bool ChecksReplay { get; init; } = true;
+    /// <summary>Whether it only recovers, and takes no restart step. Its effects are then checked only if it has an extension.</summary>
+    internal bool IsOffline { get; init; }
 
     /// <summary>Whether the deployment lets nodes forward each other's messages.</summary>
     internal bool HasStages => Plan.Dissemination?.Any(line => line.Stages.Count > 0) == true;

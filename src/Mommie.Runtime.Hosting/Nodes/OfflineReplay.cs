@@ -8,13 +8,14 @@ using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime.Hosting.Nodes;
 
-/// <summary>Recovers a stopped node with another application than its own, without a network and without changing its directory.</summary>
+/// <summary>Recovers a stopped node without a network and without changing its directory.</summary>
 internal static class OfflineReplay
 {
     /// <summary>Replays the write-ahead log, and reads the recovered core.</summary>
     /// <param name="program">The generated program.</param>
     /// <param name="directory">The node's directory.</param>
-    /// <param name="application">Takes the EXTERN calls. Its results need not be those that the log has seen.</param>
+    /// <param name="application">Takes the EXTERN calls.</param>
+    /// <param name="extension">If there is none, the application's results need not be those that the log has seen.</param>
     /// <param name="captureReset">As <see cref="NodeSetup.CaptureReset"/>.</param>
     /// <param name="scratch">An empty directory for a copy of the log, which recovery repairs and compacts.</param>
     /// <param name="read">Reads the core.</param>
@@ -24,6 +25,7 @@ internal static class OfflineReplay
         NodeProgram program,
         NodeDirectory directory,
         object application,
+        INodeExtension? extension,
         Func<Action> captureReset,
         string scratch,
         Func<NodeCore, T> read,
@@ -48,7 +50,8 @@ internal static class OfflineReplay
                 : throw new LogException(error),
             Packs = new PackDirectory(chunks),
             Limits = limits,
-            ChecksReplay = false,
+            IsOffline = true,
+            Extension = extension,
         };
         var node = new Node(setup, new Detached(), (_, _) => new Detached());
         try

@@ -4,6 +4,7 @@ using Mommie.Cli.Rendering;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
+using Mommie.Replication.Migrating;
 using Mommie.Replication.Protocols;
 using Mommie.Runtime.Modules.Plans;
 using Mommie.Runtime.Nodes;
@@ -42,7 +43,14 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         try
         {
             var backup = BackupFile.Read(file);
-            return new(file, backup.Hash, backup.Header, TypeFile.Beside(file).Read());
+            return backup.Header.Format >= ServiceFormat.Portable
+                ? new(file, backup.Hash, backup.Header, TypeFile.Beside(file).Read())
+                : throw new InputException(
+                    Converter.Code,
+                    file,
+                    $"this backup has service format {backup.Header.Format}, which this release does not serve",
+                    $"Run `mommie migrate {file} -- COMMAND` first, where COMMAND starts the service's application."
+                );
         }
         catch (Exception e)
             when (e
@@ -68,12 +76,7 @@ internal sealed record KeysRestore(string File, string Hash, BackupHeader Header
         try
         {
             _ = ServiceProtocol.Of(plan);
-            return plan with
-            {
-                Backup = Hash,
-                ServiceFormat =
-                    Header.Format == ServiceFormat.Legacy ? null : Math.Max(Header.Format, ServiceFormat.Sessions),
-            };
+            return plan with { Backup = Hash, ServiceFormat = Header.Format };
         }
         catch (SettingException e)
         {

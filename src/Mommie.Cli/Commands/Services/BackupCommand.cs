@@ -48,7 +48,7 @@ internal static class BackupCommand
         command.SetAction(parse =>
             parse.GetValue(from) is { } directory
                 ? session.Run(parse, renderer =>
-                    Rescue(renderer, directory, parse.GetRequiredValue(output), session.Terminal.Interrupted)
+                    Rescue(renderer, directory, parse.GetRequiredValue(output), session.Terminal)
                 )
                 : arguments.Run(
                     session,
@@ -68,15 +68,13 @@ internal static class BackupCommand
             throw new InputException("MOM8004", path, "a backup can only be written to a regular file", "Name a file.");
     }
 
-    private static ExitCode Rescue(IRenderer renderer, string directory, string path, CancellationToken cancel)
+    private static ExitCode Rescue(IRenderer renderer, string directory, string path, Terminal terminal)
     {
         ExpectWritableFile(path);
+        var (programs, scratch) = (new SupersededPrograms(terminal), Directory.CreateTempSubdirectory("mommie-"));
         try
         {
-            var report = ReplicaRescuer
-                .WriteAsync(directory, WholeFile.TargetOf(path), cancel)
-                .GetAwaiter()
-                .GetResult();
+            var report = ReplicaRescuer.Write(directory, WholeFile.TargetOf(path), plan => programs.Bind(plan, scratch.FullName), terminal.Interrupted);
             renderer.Line(Wrote(path, report.Header, report.Hash));
             renderer.Line($"rank {report.Rank}");
             renderer.Line(
@@ -95,6 +93,10 @@ internal static class BackupCommand
             )
         {
             throw new InputException("MOM8002", directory, $"this directory cannot be backed up: {e.Message}", null);
+        }
+        finally
+        {
+            scratch.Delete(recursive: true);
         }
     }
 

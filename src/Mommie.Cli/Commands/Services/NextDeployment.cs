@@ -36,8 +36,9 @@ internal sealed record NextDeployment(
         IReadOnlyList<Candidate> members
     )
     {
+        var chosen = Protocol ?? (ServiceProtocol.Superseded.TryGetValue(current.ProgramHash, out var old) ? old : null);
         var text = File?.Text
-            ?? (Protocol is { } family ? Default(ServiceProtocol.Of(family)) : source?.Text ?? Inferred(current));
+            ?? (chosen is { } family ? Default(ServiceProtocol.Of(family)) : source?.Text ?? Inferred(current));
         var protocol = ProtocolOf(text);
         CheckCount(protocol, members.Count);
         var next = new DeploymentSource(text, Encrypts ?? source?.IsEncrypted ?? current.Channels.Count > 0);
@@ -55,7 +56,7 @@ internal sealed record NextDeployment(
         );
         var timeouts =
             File is not null ? []
-            : Protocol is null ? current.Timeouts.ToDictionary()
+            : chosen is null ? current.Timeouts.ToDictionary()
             : Tuned(current, protocol);
         foreach (var (name, time) in Options.Plan.Timeouts)
             timeouts[name] = time;
@@ -77,13 +78,11 @@ internal sealed record NextDeployment(
             : (prepared with { Plan = plan with { Limits = request.LimitsOver(current.Limits) } }, next);
     }
 
-    // The timeouts that differ from their defaults, as far as the next program has them.
+    // The timeouts that the next program has too. Programs that share one have the same default for it.
     private static Dictionary<string, long> Tuned(Plan current, ServiceProtocol next)
     {
-        var (usual, known) = (ServiceProtocol.Of(current).DefaultPlan().Timeouts, next.DefaultPlan().Timeouts);
-        return current
-            .Timeouts.Where(time => known.ContainsKey(time.Key) && usual.GetValueOrDefault(time.Key) != time.Value)
-            .ToDictionary();
+        var known = next.DefaultPlan().Timeouts;
+        return current.Timeouts.Where(time => known.ContainsKey(time.Key)).ToDictionary();
     }
 
     private static string Default(ServiceProtocol protocol) => Page.Resource($"services/{protocol.DeploymentFile}");
