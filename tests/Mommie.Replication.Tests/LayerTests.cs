@@ -23,8 +23,10 @@ public sealed partial class LayerTests
         "Directories",
         "Clients",
         "Replicas",
+        "Converting",
         "Hosting",
         "Operating",
+        "Migrating",
     ];
 
     private static readonly Lazy<List<Source>> Sources = new(() => [.. Read()]);

@@ -23,6 +23,9 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
 
     private readonly LastException log = new();
 
+    // A state machine that is constructed before format 5 declares too little. The first host describes them instead.
+    private bool isUndescribed;
+
     /// <summary>Loads the binding of a superseded program from the assembly that the tool has compiled.</summary>
     public static ServiceProtocol LoadBinding(string assembly) =>
         (ServiceProtocol)Activator.CreateInstance(Assembly.LoadFrom(assembly).GetTypes().Single(type => type.IsSubclassOf(typeof(ServiceProtocol))))!;
@@ -39,6 +42,10 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         job.Repairs.ToList().ForEach(command => Repair(machine, command));
         var inspection = Convert(machine);
         types.Confirm(machine);
+        if (isUndescribed)
+        {
+            TypeFile.Beside(files.Backup).Write(null);
+        }
 
         // The form of a rescue has room for sessions, a closure and a journal.
         var header = new BackupHeader(backup?.Header.Position ?? state.Position, machine.Version, backup?.Header.IsFinal ?? false, 0, machine.Format, IsRescue: true);
@@ -48,7 +55,8 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
             OldFormat = oldFormat,
             NewFormat = machine.Format,
             Record = record is null ? null : ServiceJson.Write(record),
-            Callers = [.. state.Sessions.Callers.Keys.Keys, .. state.Sessions.Callers.Revoked],
+            Callers = [.. state.Sessions.Callers.All],
+            Revoked = [.. state.Sessions.Callers.Revoked],
             Obstacles = inspection.Obstacles,
             Notes = inspection.Notes,
         };
@@ -73,6 +81,7 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
     private ReplicatedState Create(int format, string operatorName, TypeGuard types)
     {
         var machine = new MachineRunner(() => create(log), format, Node, log);
+        isUndescribed = !machine.Rules.IsPortable;
         types.Admit(machine, hasData: true);
         return new(machine, Node, operatorName, log);
     }

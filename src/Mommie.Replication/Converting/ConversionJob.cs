@@ -32,8 +32,10 @@ internal sealed record ConversionOutcome(string? Failure)
     /// <summary>The final <see cref="EpochRecord"/> as JSON; null before format 3.</summary>
     public byte[]? Record { get; init; }
 
-    /// <summary>The names of the credentials that are valid or revoked.</summary>
-    public IReadOnlyList<string> Callers { get; init; } = [];
+    /// <summary>The valid credentials, but for the operators'.</summary>
+    public IReadOnlyList<Caller> Callers { get; init; } = [];
+
+    public IReadOnlyList<string> Revoked { get; init; } = [];
 
     /// <inheritdoc cref="Codecs.Inspection.Obstacles"/>
     public IReadOnlyList<string> Obstacles { get; init; } = [];

@@ -20,7 +20,7 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
     private readonly ServiceProtocol protocol = converter.Host.Bind(keys.Plan, workspace.Location);
     private readonly Dictionary<string, string> problems = keys.Replicas.ToDictionary(
         name => name,
-        name => service.Problems.GetValueOrDefault(name, "its directory is missing")
+        name => service.Problems.GetValueOrDefault(name, service.Chain is { Links.Count: > 0 } && service.Chain.Head.Configuration.Find(name)?.SigningKey is null ? "its seat is vacant" : "its directory is missing")
     );
 
     private int Count => keys.Replicas.Count;

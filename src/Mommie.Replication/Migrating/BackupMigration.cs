@@ -27,7 +27,12 @@ internal static class BackupMigration
         converter.Approve(outcome.Failure is { } failure ? throw converter.Refusal(failure, null) : outcome);
 
         // Each step is atomic, and only the last changes the file, so a repetition starts from the old one.
-        BackupFile.Copy(path, kept);
+        if (!File.Exists(kept))
+        {
+            TypeFile.Beside(kept).Write(TypeFile.Beside(path).Read());
+            BackupFile.Copy(path, kept);
+        }
+
         TypeFile.Beside(path).Write(TypeFile.Beside(files.Backup).Read());
         BackupFile.Copy(files.Backup, path);
         converter.Host.Say($"migrated {path} from service format {old.Format} to {outcome.NewFormat}, hash {outcome.Hash}");

@@ -159,11 +159,11 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
         // The protocol's clients were callers before format 3, and after it until the first handover.
         var configuration = authority.Chain.Head.Configuration;
         var newCallers = record is null ? keys.AllClients
-            : configuration.HasClientLanes ? [.. keys.AllClients.SkipLast(1).Except(state.Outcome.Callers)]
+            : configuration.HasClientLanes ? [.. keys.AllClients.SkipLast(1).Except(state.Outcome.Callers.Select(caller => caller.Name)).Except(state.Outcome.Revoked)]
             : [];
         var chain = new Successor(root, swap.Arriving, state).Write(
             authority,
-            new(plan, deployment, members, [], configuration.Operators),
+            new(plan, deployment, members, state.Outcome.Callers, configuration.Operators),
             (record?.Serial ?? 0) + 1,
             newCallers
         ) ?? throw Unsigned();

@@ -38,7 +38,7 @@ internal sealed record Authority(Chain Chain, SigningKey Operator, IReadOnlyDict
 internal sealed class Successor(string root, string target, Converted state)
 {
     /// <param name="authority">Signs the epoch.</param>
-    /// <param name="next">The epoch, without credentials.</param>
+    /// <param name="next">The epoch. It lists every credential, since a host admits callers before it has loaded the state.</param>
     /// <param name="serial">Its serial number.</param>
     /// <param name="newCallers">The callers that need their first credential. An operator among them gets that key.</param>
     /// <returns>The chain; null if the old epoch cannot be sealed.</returns>
@@ -50,7 +50,7 @@ internal sealed class Successor(string root, string target, Converted state)
         var dealt = newCallers.Select(name => new Caller(name, NewCredential(name))).ToList();
         next = next with
         {
-            Callers = [.. dealt.Where(caller => next.Operators.All(one => one.Name != caller.Name))],
+            Callers = [.. next.Callers, .. dealt.Where(caller => next.Operators.All(one => one.Name != caller.Name))],
             Operators = [.. next.Operators.Select(one => dealt.Find(caller => caller.Name == one.Name) ?? one)],
         };
         var proposal = next.Propose(authority.Chain.Head, plan, cards, serial, new Dictionary<string, string>(), authority.Operator);

@@ -19,16 +19,6 @@ let private aidsOf (service: string) : Aids =
 
 let private claims: (string * string list) list =
     [
-        "RaftService",
-        [
-            "ElectionSafety"
-            "Agreement"
-            "LeaderCompleteness"
-            "Validity"
-            "SameState"
-            "ExactlyOnce"
-        ]
-        "PbftService", [ "Agreement"; "Locked"; "Validity"; "ExactlyOnce" ]
         "RaftService2",
         [
             "ElectionSafety"
@@ -57,49 +47,6 @@ let private claims: (string * string list) list =
     ]
 
 /// Each bug, its edit, and the lemma and step whose obligation it leaves open.
-let private raftBugs: (string * (string * string) * (string * string)) list =
-    [
-        "no client table", ("IF (q.stamp > last[q.client])", "IF (TRUE)"), ("applyUpTo.e#3", "Commit")
-        "a snapshot without the answers", ("    answers <- s.answers;\n", ""), ("InStep", "InstallSnapshot")
-        "voting for a stale log", ("IF (isUpToDate(r.lastIndex, r.lastTerm))", "IF (TRUE)"), ("Voters", "GrantVote")
-        "comparing only lengths",
-        ("t > termAt(lastIndex()) || t == termAt(lastIndex()) && i >= lastIndex()", "i >= lastIndex()"),
-        ("Voters", "GrantVote")
-        "committing an earlier term's entry", (" && termAt(i) == term", ""), ("Decided", "Commit")
-        "trusting an unmatched suffix", ("matched <- applied;", "matched <- lastIndex();"), ("Progress", "GrantVote")
-        "committing an unmatched suffix", ("MIN({ h.commit, matched })", "h.commit"), ("applyUpTo.e", "Follow")
-        "always cutting the log",
-        ("IF (!has(matched, a.entries[LEN(a.entries) - 1].term))", "IF (TRUE)"),
-        ("Keeps", "Extend")
-        "always discarding the log", ("IF has(s.index, s.lastTerm) THEN", "IF FALSE THEN"), ("Keeps", "InstallSnapshot")
-    ]
-
-let private pbftBugs: (string * (string * string) * (string * string)) list =
-    [
-        "a certificate of 2f",
-        ("[R >= 2 * f + 1, ME, R] Prepare p", "[R >= 2 * f, ME, R] Prepare p"),
-        ("CommitsAreCertified", "Prepared")
-        "unchecked requests", ("    && isValid(p.batch)\n", ""), ("Vetted", "AcceptProposal")
-        "seconding f votes",
-        ("[R >= f + 1, ME, R] Prepare p", "[R >= f, ME, R] Prepare p"),
-        ("LaterVotesAgree", "Second")
-        "restoring what f vouch for",
-        ("[R >= f + 1, ME, NOONE] Checkpoint k", "[R >= f, ME, NOONE] Checkpoint k"),
-        ("InStep", "Transfer")
-        "proposing in a locked slot", ("    && !(voted + 1 IN DOMAIN(locked))\n", ""), ("LaterVotesAgree", "Propose")
-        "an unchecked NewView", ("    WHERE isCovered(w, nv.locked);\n", ""), ("LocksCover", "EnterNewView")
-        "ignored locks", ("    && !(p.n IN DOMAIN(locked))\n", ""), ("LaterVotesAgree", "AcceptProposal")
-        "committing in a view already left",
-        ("[R >= 2 * f + 1, ME, R] Prepare p {{ v == view; }}",
-         "[R >= 2 * f + 1, ME, R] Prepare p {{ WHERE p.v <= view; }}"),
-        ("CommitsAreReported", "Prepared")
-        "no client table", ("IF (q.stamp > last[q.client])", "IF (TRUE)"), ("Execute.q#10", "Execute")
-        "entering a view behind a stable checkpoint",
-        ("w.stable <= stable && FORALL", "FORALL"),
-        ("LocksCover", "EnterNewView")
-        "the lowest view of a slot", ("MAX({ GET(m, n, -1)", "MIN({ GET(m, n, -1)"), ("LocksCover", "AnnounceNewView")
-    ]
-
 let private raft2Bugs: (string * (string * string) * (string * string)) list =
     [
         "counting an entry that is not stored", ("i <= storedIndex() && 1 +", "1 +"), ("Decided", "Commit")
@@ -208,9 +155,7 @@ let tests: Test =
         [
             testList
                 "seeded bugs"
-                (List.map (bugTest "RaftService") raftBugs
-                 @ List.map (bugTest "PbftService") pbftBugs
-                 @ List.map (bugTest "RaftService2") raft2Bugs
+                (List.map (bugTest "RaftService2") raft2Bugs
                  @ List.map (bugTest "PbftService2") pbft2Bugs)
             testList
                 "STABLE variables"

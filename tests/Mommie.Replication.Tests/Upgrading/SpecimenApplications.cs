@@ -7,7 +7,9 @@ using Xunit;
 namespace Mommie.Replication.Tests;
 
 /// <summary>Compiles and runs the applications that wrote the specimens. Each needs its own process, since they share type names.</summary>
-public sealed class SpecimenApplications : IDisposable
+/// <remarks>The specimens have fixed ports, so their tests share one collection.</remarks>
+[CollectionDefinition(nameof(SpecimenApplications))]
+public sealed class SpecimenApplications : ICollectionFixture<SpecimenApplications>, IDisposable
 {
     private static readonly string Settings = Path.ChangeExtension(Tool.PathOf(Tool.TestAssembly), null);
 
@@ -38,22 +40,14 @@ public sealed class SpecimenApplications : IDisposable
 
     public static string PathOf(string name) => Repository.PathOf("tests", "cases", "specimens", name);
 
+    /// <summary>What <c>dotnet</c> needs to host a service.</summary>
+    public static string[] ArgumentsOf(string assembly, string machine, string keys) =>
+        ["exec", "--runtimeconfig", $"{Settings}.runtimeconfig.json", "--depsfile", $"{Settings}.deps.json", assembly, machine, keys];
+
     /// <summary>Hosts a service, makes the calls of a transcript, and kills it. Returns the transcript with the actual answers.</summary>
     public static async Task<List<string>> PlayAsync(string assembly, string machine, string keys, string[] transcript)
     {
-        var start = new ProcessStartInfo(
-            "dotnet",
-            [
-                "exec",
-                "--runtimeconfig",
-                $"{Settings}.runtimeconfig.json",
-                "--depsfile",
-                $"{Settings}.deps.json",
-                assembly,
-                machine,
-                keys,
-            ]
-        )
+        var start = new ProcessStartInfo("dotnet", ArgumentsOf(assembly, machine, keys))
         {
             RedirectStandardInput = true,
             RedirectStandardOutput = true,

@@ -1,12 +1,11 @@
-using System.Formats.Tar;
-using System.IO.Compression;
 using Xunit;
 
 namespace Mommie.Replication.Tests;
 
 /// <summary>Opens what each release stored. tests/cases/specimens/README.md describes the archives.</summary>
 [Integration]
-public sealed class SpecimenTests(SpecimenApplications applications) : IClassFixture<SpecimenApplications>, IDisposable
+[Collection(nameof(SpecimenApplications))]
+public sealed class SpecimenTests(SpecimenApplications applications) : IDisposable
 {
     private readonly Scratch scratch = new();
 
@@ -19,14 +18,26 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IClassFix
     [InlineData("0.4.0/raft", "Bank", "Bank")]
     [InlineData("0.5.0/raft", "Depot", "Depot")]
     [InlineData("0.5.0/raft-journal", "Depot", "Jammed")]
+    public async Task An_older_service_is_refused_unchanged_and_has_every_value_once_it_is_migrated(string name, string application, string machine)
+    {
+        var specimen = new Specimen(name, applications[application], machine, scratch);
+        var before = specimen.Files();
+
+        var refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => specimen.CompareAsync());
+
+        Assert.Contains("run `mommie migrate DIR -- COMMAND`", refusal.Message);
+        Assert.Equal(before, specimen.Files());
+        Assert.Contains("agree on the final state", await specimen.MigrateAsync());
+        await specimen.CompareAsync();
+        Assert.Contains("needs no migration", await specimen.MigrateAsync());
+    }
+
+    [Theory]
     [InlineData("0.6.0/raft", "Book", "Book")]
     [InlineData("0.7.0/raft", "Shop", "Catalogue")]
     [InlineData("0.7.0/pbft", "Shop", "Warehouse")]
-    public Task Every_replica_of_a_stored_service_has_every_value(
-        string specimen,
-        string application,
-        string machine
-    ) => CompareAsync(specimen, applications[application], machine, Unpack(specimen));
+    public Task Every_replica_of_a_service_in_format_5_has_every_value(string name, string application, string machine) =>
+        new Specimen(name, applications[application], machine, scratch).CompareAsync();
 
     [Theory]
     [InlineData("0.3.0/backup", "Shelf", "Shelf")]
@@ -34,13 +45,12 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IClassFix
     [InlineData("0.5.0/backup", "Bank", "Branches")]
     [InlineData("0.6.0/backup", "Book", "Cabinet")]
     [InlineData("0.7.0/backup", "Shop", "Catalogue")]
-    public async Task A_service_from_a_stored_backup_has_every_value(
-        string specimen,
-        string application,
-        string machine
-    )
+    public async Task A_service_from_a_stored_backup_has_every_value(string name, string application, string machine)
     {
-        await Tool.MommieAsync(
+        var specimen = new Specimen(name, applications[application], machine, scratch);
+        var backup = Path.Combine(specimen.Keys, "backup");
+        string[] restore =
+        [
             "keys",
             "specs/Services/RaftService2.mommie",
             "--deployment",
@@ -49,30 +59,19 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IClassFix
             "--addresses",
             Scratch.FreeAddress(),
             "--restore",
-            Path.Combine(Unpack(specimen), "backup"),
+            backup,
             "-o",
-            scratch["keys"]
-        );
-        await CompareAsync(specimen, applications[application], machine, scratch["keys"]);
-    }
+            scratch["keys"],
+        ];
+        if (string.CompareOrdinal(name, "0.6.0") < 0)
+        {
+            var old = File.ReadAllBytes(backup);
+            Assert.Contains("mommie migrate", await Tool.RefusalAsync(restore));
+            await Tool.MommieAsync(specimen.Migration(backup));
+            Assert.Equal(old, File.ReadAllBytes(backup + ".before-migration"));
+        }
 
-    // The transcript ends with new writes and the whole state, which must also survive a kill.
-    private static async Task CompareAsync(string specimen, string application, string machine, string keys)
-    {
-        var transcript = File.ReadAllLines(SpecimenApplications.PathOf($"{specimen}.txt"));
-        Assert.Equal(transcript, await SpecimenApplications.PlayAsync(application, machine, keys, transcript));
-        Assert.Equal(
-            transcript[^2..],
-            await SpecimenApplications.PlayAsync(application, machine, keys, transcript[^2..])
-        );
-    }
-
-    private string Unpack(string specimen)
-    {
-        var directory = Directory.CreateDirectory(scratch["specimen"]).FullName;
-        using var file = File.OpenRead(SpecimenApplications.PathOf($"{specimen}.tar.zst"));
-        using var archive = new ZstandardStream(file, CompressionMode.Decompress);
-        TarFile.ExtractToDirectory(archive, directory, overwriteFiles: false);
-        return directory;
+        await Tool.MommieAsync(restore);
+        await specimen.CompareAsync(scratch["keys"]);
     }
 }

@@ -73,7 +73,7 @@ let entries: CatalogueEntry list =
             "proof file is for another program"
             "A proof file must be in its program's directory, have the same base name, and begin with `PROOF OF` and \
              that program's name."
-            "PROOF OF RaftService"
+            "PROOF OF RaftService2"
             "proof-files.md"
         entry
             "MOM2702"

@@ -156,7 +156,7 @@ let entries: CatalogueEntry list =
             "The service kept accepting writes after the backup. A restored service lacks them, and repeats their \
              fencing tokens. To move a running service, use `mommie backup --final`. If it is lost for good, pass \
              `--old-service-lost`. A backup `--from` one replica also lacks writes that only other replicas logged."
-            "mommie keys RaftService.mommie --deployment raft.deploy --restore monday.backup -o keys"
+            "mommie keys RaftService2.mommie --deployment raft2.deploy --restore monday.backup -o keys"
             "commands.md, keys"
         entry
             "MOM6041"
@@ -170,7 +170,7 @@ let entries: CatalogueEntry list =
             "change needs a new epoch"
             "`keys --update` changes timeouts, batch sizes and delays, addresses and limits. Tokens and write-ahead \
              logs depend on the rest of a plan, so other changes need a new epoch: use `mommie reconfigure`, or new keys."
-            "mommie keys RaftService.mommie --deployment raft.deploy --members R=5 --update -o keys"
+            "mommie keys RaftService2.mommie --deployment raft2.deploy --members R=5 --update -o keys"
             "operating.md, Changing a cluster"
         entry
             "MOM6043"
@@ -183,12 +183,19 @@ let entries: CatalogueEntry list =
         entry
             "MOM6044"
             "upgrade would break commands or state"
-            "The replicas inspected their command type and state, and found something that the new service format or \
-             application version would refuse or change. The service is unchanged. Apply each fix in the message, \
-             install that build on every replica, and repeat the command. `--force` accepts the consequences, and \
-             cannot be undone."
-            "mommie upgrade --keys keys --service-format 5"
+            "The replicas inspected their command type and state, and found something that the new application \
+             version would refuse or change. The service is unchanged. Apply each fix in the message, install that \
+             build on every replica, and repeat the command. `--force` accepts the consequences, and cannot be undone."
+            "mommie upgrade --keys keys --to 2"
             "upgrading.md, What upgrade checks"
+        entry
+            "MOM6045"
+            "service or backup is not migrated"
+            "Hosts serve only service formats 5 and 6 on the current programs, so older data needs `mommie migrate`. \
+             That refuses if a replica is running, too few directories can be read, they contradict each other, or \
+             the application cannot reproduce or convert them. The old data is then unchanged."
+            "mommie migrate keys -- dotnet Shop.dll"
+            "upgrading.md, Migrate an older service"
         entry
             "MOM6140"
             "undefined trigger in a simulated run"

@@ -107,6 +107,11 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 new("Calls", "--shell --socket"),
                 new("Monitoring", "--monitor --ready --trace")
             ),
+            "migrate" => new(
+                "migrate keys -- dotnet publish/Shop.dll",
+                new("Conversion", "--repair --force"),
+                new("Deployment", "--deployment --encrypt --timeout --mechanisms --solver")
+            ),
             "reconfigure" => new(
                 "reconfigure --keys keys --add r4/card.json --remove r1",
                 new("Service", "--keys --cancel"),

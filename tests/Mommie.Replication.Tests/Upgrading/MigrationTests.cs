@@ -1,0 +1,130 @@
+using System.Diagnostics;
+using System.Net;
+using System.Net.Sockets;
+using Mommie.Replication.Directories;
+using Xunit;
+
+namespace Mommie.Replication.Tests;
+
+/// <summary><c>mommie migrate</c> on the operator's bad day.</summary>
+[Integration]
+[Collection(nameof(SpecimenApplications))]
+public sealed class MigrationTests(SpecimenApplications applications) : IDisposable
+{
+    private readonly Scratch scratch = new();
+
+    public void Dispose() => scratch.Dispose();
+
+    [Fact]
+    public async Task A_migration_that_is_killed_at_ten_points_loses_nothing()
+    {
+        var (timed, specimen, random) = (Bank(), Bank(), new Random(134));
+        var (before, clock) = (specimen.Files(), Stopwatch.StartNew());
+        await timed.MigrateAsync();
+        var whole = clock.Elapsed;
+
+        foreach (var share in Enumerable.Range(0, 10).Select(_ => random.NextDouble()).Order())
+        {
+            using var tool = Tool.Start("mommie.dll", specimen.Migration(specimen.Keys));
+            await Task.Delay(whole * share, TestContext.Current.CancellationToken);
+            tool.Kill();
+            await tool.WaitForExitAsync(TestContext.Current.CancellationToken);
+        }
+
+        await specimen.MigrateAsync();
+        await specimen.CompareAsync();
+        Assert.Empty(before.Except(specimen.Files("before-migration")));
+    }
+
+    [Fact]
+    public async Task Raft_migrates_without_a_diverged_directory_and_gives_that_member_a_new_one()
+    {
+        var specimen = Bank();
+        File.WriteAllText(specimen["r1", "diverged"], "r1 has diverged\n");
+
+        Assert.Contains("note: r1 is left out: r1 has diverged", await specimen.MigrateAsync());
+        await specimen.CompareAsync();
+    }
+
+    [Theory]
+    [InlineData("0.4.0/raft", "Bank", "Bank")]
+    [InlineData("0.3.0/pbft", "Shelf", "Ledger")]
+    public async Task A_directory_that_is_behind_changes_no_value(string name, string application, string machine)
+    {
+        var specimen = new Specimen(name, applications[application], machine, scratch);
+        using (var log = File.OpenWrite(specimen["r1", "log"]))
+        {
+            log.SetLength(log.Length * 3 / 4);
+        }
+
+        await specimen.MigrateAsync();
+        await specimen.CompareAsync();
+    }
+
+    [Fact]
+    public async Task Pbft_leaves_out_a_directory_that_gives_another_state()
+    {
+        var specimen = new Specimen("0.3.0/pbft", applications["Shelf"], "Ledger", scratch);
+        File.WriteAllLines(specimen["r1", "skipped"], Enumerable.Range(1, 1000).Select(position => $"{position}"));
+
+        Assert.Contains("note: r1 is left out", await specimen.MigrateAsync());
+        await specimen.CompareAsync();
+    }
+
+    [Fact]
+    public async Task A_directory_of_another_service_has_no_vote_and_a_minority_is_refused()
+    {
+        var (specimen, other) = (Bank(), new Specimen("0.4.0/raft-format2", applications["Bank"], "Bank", scratch));
+        Directory.Delete(specimen["r1"], recursive: true);
+        Directory.Move(other["r1"], specimen["r1"]);
+        Directory.Move(specimen["r2"], scratch["r2"]);
+
+        Assert.Contains("it takes 2 of the 3 replicas' directories", await specimen.RefusalAsync());
+        Directory.Move(scratch["r2"], specimen["r2"]);
+        Assert.Contains("r2, r3 agree", await specimen.MigrateAsync());
+        await specimen.CompareAsync();
+    }
+
+    [Theory]
+    [InlineData("0.3.0/raft", "Shelf", "Shelf")]
+    [InlineData("0.4.0/raft", "Bank", "Branches")]
+    public async Task Another_state_machine_is_refused(string name, string application, string machine) =>
+        Assert.Contains("cannot be converted", await new Specimen(name, applications[application], machine, scratch).RefusalAsync());
+
+    [Fact]
+    public async Task A_replica_that_runs_here_or_elsewhere_is_refused()
+    {
+        var specimen = Bank();
+        using (File.Open(specimen["r2", "log.lock"], FileMode.OpenOrCreate, FileAccess.Write, FileShare.None))
+        {
+            Assert.Contains("a process is using", await Tool.RefusalAsync(specimen.Migration(specimen.Keys)));
+        }
+
+        using var listener = new TcpListener(IPEndPoint.Parse(ServiceDirectory.Read(specimen.Keys).Addresses["r3"]));
+        listener.Start();
+        Assert.Contains("the address of r3", await specimen.RefusalAsync());
+    }
+
+    [Fact]
+    public async Task The_old_directories_do_not_start_a_second_service()
+    {
+        var specimen = Bank();
+        await specimen.MigrateAsync();
+
+        Assert.Contains("migrated already", await Tool.RefusalAsync(specimen.Migration(specimen["before-migration"])));
+    }
+
+    [Fact]
+    public async Task Repair_commands_are_executed_first_and_must_succeed()
+    {
+        var specimen = new Specimen("0.3.0/raft", applications["Shelf"], "Ledger", scratch);
+        File.WriteAllText(scratch["repair"], """{"Verb":"shred","Key":"","Value":"","Tag":0}""");
+        Assert.Contains("no shred", await specimen.RefusalAsync("--repair", scratch["repair"]));
+
+        File.WriteAllText(scratch["repair"], """{"Verb":"remove","Key":"big","Value":"","Tag":0}""" + "\r\n");
+        await specimen.MigrateAsync("--repair", scratch["repair"]);
+        Assert.Equal("nothing", await specimen.AskAsync("get big"));
+    }
+
+    private Specimen Bank() => new("0.4.0/raft", applications["Bank"], "Bank", scratch);
+}
