@@ -56,15 +56,8 @@ internal static partial class ReplicationLog
     )]
     public static partial void Hangs(ILogger logger, string node, long position, long seconds);
 
-    [LoggerMessage(
-        98,
-        LogLevel.Warning,
-        "{Node} loses data: service format {Format} does not preserve {Member}. Upgrade every replica and client, then run `mommie upgrade --service-format {Next}`"
-    )]
-    private static partial void Lossy(ILogger logger, string node, string format, string member, int next);
-
-    public static void Lossy(ILogger logger, string node, int codecFormat, string member) =>
-        Lossy(logger, node, codecFormat == 1 ? "1" : "2 or 3", member, codecFormat == 1 ? 3 : 5);
+    [LoggerMessage(98, LogLevel.Warning, "{Node} loses data: service format {Format} does not preserve {Member}")]
+    public static partial void Lossy(ILogger logger, string node, int format, string member);
 
     [LoggerMessage(115, LogLevel.Warning, "{Node}: {Caution}")]
     public static partial void Caution(ILogger logger, string node, string caution);
@@ -82,13 +75,6 @@ internal static partial class ReplicationLog
         "{Node} cannot take a snapshot of its state machine, so it stores the last one with all commands since, and its snapshots keep growing: {Reason}"
     )]
     public static partial void Journaling(ILogger logger, string node, string reason, Exception cause);
-
-    [LoggerMessage(
-        99,
-        LogLevel.Information,
-        "{Node} runs a service of format 1. Once every replica is upgraded, run `mommie upgrade --service-format 3`"
-    )]
-    public static partial void OldFormat(ILogger logger, string node);
 
     [LoggerMessage(100, LogLevel.Information, "{Node} uses service format {Format} from position {Position}")]
     public static partial void FormatRaised(ILogger logger, string node, int format, long position);

@@ -118,7 +118,7 @@ internal sealed class CallLedger(World world, Lineage lineage)
         CheckValues(prefixes, seen, pages, reference);
     }
 
-    private static bool IsAtomic(History history) => ServiceFormat.Of(history.Stage.Encoding).IsAtomic;
+    private static bool IsAtomic(History history) => ServiceFormat.Of(history.Stage.Format).IsAtomic;
 
     private static bool IsSame(Operation operation, Answer expected) =>
         (expected.Status, operation.Result, operation.Error) switch
@@ -245,7 +245,7 @@ internal sealed class CallLedger(World world, Lineage lineage)
             Stage StageOf(Operation operation) =>
                 operation.Result?.Stage ?? undone.GetValueOrDefault(operation.Id, step).Stage;
             var applied = step.Parent is null ? default : reference.Apply(this[step.Call].Payload, step.Stage);
-            foreach (var operation in answered[step.Length].OrderBy(o => (StageOf(o).Encoding, StageOf(o).Version)))
+            foreach (var operation in answered[step.Length].OrderBy(o => (StageOf(o).Format, StageOf(o).Version)))
             {
                 var expected =
                     step.Parent is not null && operation.Id == step.Call ? applied

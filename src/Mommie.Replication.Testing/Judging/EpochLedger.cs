@@ -38,7 +38,7 @@ internal sealed class EpochLedger(World world, Epoch first)
         hosts
             .Values.SelectMany(host => host.Replicas)
             .Select(replica => replica.Epoch)
-            .FirstOrDefault(epoch => epoch?.Id == id);
+            .FirstOrDefault(epoch => epoch.Id == id);
 
     public void Follow(ReplicaHost host) => hosts[host.Name] = host;
 
@@ -54,8 +54,7 @@ internal sealed class EpochLedger(World world, Epoch first)
         var records = (
             from host in hosts.Values
             from replica in host.Replicas
-            where replica.View.Current is not null
-            select (host.Name, replica.View.Current!.Record)
+            select (host.Name, replica.View.Current.Record)
         ).ToList();
         records.ForEach(seen => NoteLoad(seen.Name, seen.Record));
         records.ForEach(seen => NoteSeal(seen.Record));

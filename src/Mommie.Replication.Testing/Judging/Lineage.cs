@@ -1,7 +1,7 @@
 namespace Mommie.Replication.Testing.Judging;
 
-/// <summary>The encoding and application version of a service between two upgrades.</summary>
-internal readonly record struct Stage(int Encoding, int Version);
+/// <summary>The format and application version of a service between two upgrades.</summary>
+internal readonly record struct Stage(int Format, int Version);
 
 /// <summary>A sequence of executed calls, as a node in the tree of all that any replica has executed.</summary>
 /// <param name="Number">Names it in snapshots and answers.</param>

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.Logging.Abstractions;
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Wire;
@@ -9,10 +8,9 @@ namespace Mommie.Replication.Testing.Judging;
 /// <summary>A state machine that goes through a service's upgrades, and is restored only where one re-encodes the state, or a command fails.</summary>
 /// <param name="create">Makes it.</param>
 /// <param name="stages">The service's stages, in order.</param>
-/// <param name="table">The static objects of the service's format 5, if it has reached that.</param>
-internal sealed class ReferenceMachine(Func<ICommandExecutor> create, List<Stage> stages, StaticTable? table)
+internal sealed class ReferenceMachine(Func<ICommandExecutor> create, List<Stage> stages)
 {
-    private readonly MachineRunner runner = new(create, stages[0].Encoding, "reference", NullLogger.Instance);
+    private readonly MachineRunner runner = new(create, stages[0].Format, "reference", NullLogger.Instance);
     private int reached;
 
     public Answer Apply(byte[] command, Stage stage) => Run(runner.Apply, command, stage);
@@ -22,7 +20,7 @@ internal sealed class ReferenceMachine(Func<ICommandExecutor> create, List<Stage
     public IReadOnlyList<Page> FinalSnapshot()
     {
         Reach(stages[^1]);
-        return Witness.OwnPages(runner.Snapshot(), runner.Format);
+        return Witness.OwnPages(runner.Snapshot());
     }
 
     private Answer Run(Func<Call, Answer> run, byte[] payload, Stage stage)
@@ -43,7 +41,7 @@ internal sealed class ReferenceMachine(Func<ICommandExecutor> create, List<Stage
             }
             else
             {
-                runner.RaiseFormat(next.Encoding, table);
+                runner.RaiseFormat(next.Format);
             }
         }
     }

@@ -27,7 +27,7 @@ internal sealed record Tagged(long Call, int Number, ReadOnlyMemory<byte> Payloa
             buffer.WriteInt64(value.Call);
             buffer.WriteInt32(value.Number);
             buffer.WriteBlock(value.Payload.Span);
-            buffer.WriteInt32(value.Stage.Encoding);
+            buffer.WriteInt32(value.Stage.Format);
             buffer.WriteInt32(value.Stage.Version);
             return buffer.WrittenSpan.ToArray();
         }
@@ -64,9 +64,8 @@ internal sealed class Witness(
 
     private Stage Stage => new(CodecContext.Current!.Rules.Number, version);
 
-    /// <summary>The state machine's own part of what <see cref="MachineRunner.Snapshot"/> returns in a format.</summary>
-    public static IReadOnlyList<Page> OwnPages(IReadOnlyList<Page> snapshot, int format) =>
-        ServiceFormat.Of(format).IsPortable ? [.. snapshot.Skip(1)] : snapshot;
+    /// <summary>The state machine's own part of what <see cref="MachineRunner.Snapshot"/> returns.</summary>
+    public static IReadOnlyList<Page> OwnPages(IReadOnlyList<Page> snapshot) => [.. snapshot.Skip(1)];
 
     public static (History History, IReadOnlyList<Page> Pages) Split(IReadOnlyList<Page> snapshot, Lineage lineage)
     {
@@ -74,7 +73,7 @@ internal sealed class Witness(
         return (lineage.Find(BitConverter.ToInt32(parts[0][0].Bytes.Span))!, parts[1]);
     }
 
-    public static Call CallOf(ReadOnlyMemory<byte> payload) => Call.Command(CodecContext.Current!.Format, payload);
+    public static Call CallOf(ReadOnlyMemory<byte> payload) => new(CallKind.PortableCommand, payload);
 
     public Tagged Apply(Tagged command)
     {

@@ -1,4 +1,3 @@
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Network;
 using Mommie.Replication.Testing.Judging;
 using Mommie.Replication.Testing.Worlds;
@@ -40,7 +39,6 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
     {
         using var deadline = cancelsAfter is { } time ? new Deadline(time, default) : null;
         var (call, token) = (new Tagged(operation.Id, milliseconds, operation.Payload), deadline?.Token ?? default);
-        var guardsTime = ServiceFormat.Of(cluster.Format).SessionRules.GuardsTime;
         var (machine, began) = (process.Machine, cluster.World.Now);
         try
         {
@@ -51,14 +49,11 @@ internal sealed class SimulatedCaller(Cluster cluster, SimulatedProcess process,
         catch (Exception e)
         {
             var hadWrongClock = machine.ClockLead != default || machine.ClockSetAt >= began;
-            (operation.Error, operation.IsSettledByReads) = (
-                e,
-                e is OutcomeUnknownException && guardsTime && !hadWrongClock
-            );
+            (operation.Error, operation.IsSettledByReads) = (e, e is OutcomeUnknownException && !hadWrongClock);
         }
 
         cluster.Calls.End(operation);
-        cluster.Epochs.CheckCaller(name, client.Connection.Sessions!.Chain);
+        cluster.Epochs.CheckCaller(name, client.Connection.Sessions.Chain);
     }
 }
 

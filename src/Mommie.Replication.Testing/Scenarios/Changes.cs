@@ -40,12 +40,7 @@ internal sealed class Changes(Cluster cluster, SimulatedOperator commands, Nemes
             request = request with { Absent = [absent.Name] };
         }
 
-        var revocation =
-            ServiceFormat.Of(cluster.Format).SessionRules.OrdersCredentials
-            && revoked is null
-            && Happens(Troubles.Operators, 0.15)
-                ? RevokeAsync()
-                : Task.CompletedTask;
+        var revocation = revoked is null && Happens(Troubles.Operators, 0.15) ? RevokeAsync() : Task.CompletedTask;
         var interruption = Happens(Troubles.Operators, 0.2) ? Dice.Between(Moment, Interlude) : (TimeSpan?)null;
         var rival = Happens(Troubles.Operators, 0.25) ? InterfereAsync() : Task.CompletedTask;
         var outcome = await commands.ChangeAsync(request, protocol, interruption);

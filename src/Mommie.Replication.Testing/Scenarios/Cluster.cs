@@ -17,21 +17,22 @@ namespace Mommie.Replication.Testing.Scenarios;
 internal sealed class Cluster
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RestartTime = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan RaiseTime = TimeSpan.FromSeconds(1);
 
     private readonly SortedDictionary<string, SimulatedHost> hosts = new(StringComparer.Ordinal);
     private readonly HostLimits limits;
+
+    // The highest format of the build with which hosts start.
+    private int installedFormat;
 
     public Cluster(World world, Setting setting, Troubles troubles)
     {
         (World, Setting, Troubles, Dice) = (world, setting, troubles, world.Dice.Other(2));
         Keys = Path.Combine(world.Root, "keys");
         limits = new() { LogBytes = Simulated.Limit("log", new HostLimits().LogBytes, 8 << 10) };
-        Format =
-            Has(Troubles.OldFormat) ? ServiceFormat.Sessions
-            : Has(Troubles.Format4) ? ServiceFormat.Verified
-            : ServiceFormat.Latest;
-        Stages = [new(ServiceFormat.Of(Format).Encoding, 1)];
+        Format = installedFormat = Has(Troubles.OldFormat) ? ServiceFormat.Portable : ServiceFormat.Latest;
+        Stages = [new(Format, 1)];
         Deal(setting.Protocol ?? (Dice.Chance(0.5) ? ReplicationProtocol.Raft : ReplicationProtocol.Pbft));
         Epochs = new(world, Chain.Load(Path.Combine(Keys, "c1"))!.First);
         Calls = new(world, Lineage);
@@ -101,6 +102,7 @@ internal sealed class Cluster
             Keys = Path.Combine(Keys, name),
             Replica = hosts.ContainsKey(name) ? name : null,
             Limits = limits,
+            ReportedFormat = installedFormat,
             StartsInLatestVersion = Setting.StartsInLatestVersion,
         };
 
@@ -127,29 +129,28 @@ internal sealed class Cluster
         Stages.Add(Stages[^1] with { Version = Version + 1 });
     }
 
-    /// <summary>Raises the service to any later format.</summary>
+    /// <summary>Installs a build with the latest format, and raises the service to that.</summary>
     public async Task RaiseFormatAsync()
     {
-        var target = Dice.Next(Format + 1, ServiceFormat.Portable + 1);
-        World.Log("operator", $"upgrade --service-format {target}");
-
-        // A Byzantine member can hold up a step that is not forced.
-        var isForced = Members.Any(host => host.IsByzantine);
-        await UpgradeAsync(client => client.RaiseFormatAsync(target, isForced, default));
-        Stages.Add(Stages[^1] with { Encoding = Format = target });
-        if (target == ServiceFormat.Portable)
+        installedFormat = ServiceFormat.Latest;
+        foreach (var host in Dice.Chance(0.5) ? Members : [])
         {
-            // The hosts take this step themselves, unless a member is missing or a handover is under way.
-            if (!await UntilAsync(() => Members.Any(HasLatestFormat), RaiseTime))
-            {
-                await UpgradeAsync(client => client.RaiseFormatAsync(ServiceFormat.Latest, isForced: true, default));
-            }
-
-            Stages.Add(Stages[^1] with { Encoding = Format = ServiceFormat.Latest });
+            World.Log("operator", $"restarts {host.Name} with a build of format {installedFormat}");
+            host.Terminate();
+            await UntilAsync(() => !host.IsTerminating && host.IsServing, RestartTime);
         }
 
+        // The hosts take the step themselves, unless a member is missing or has not restarted, or a handover is under way.
+        if (!await UntilAsync(() => Members.Any(HasLatestFormat), RaiseTime))
+        {
+            World.Log("operator", $"upgrade --service-format {installedFormat} --force");
+            await UpgradeAsync(client => client.RaiseFormatAsync(isForced: true, default));
+        }
+
+        Stages.Add(Stages[^1] with { Format = Format = installedFormat });
+
         static bool HasLatestFormat(SimulatedHost host) =>
-            host.Host?.Current?.View.Current?.Format == ServiceFormat.Latest;
+            host.Host?.Current?.View.Current.Format == ServiceFormat.Latest;
     }
 
     /// <summary>Runs a command of the operator in a process of its own.</summary>
@@ -161,10 +162,7 @@ internal sealed class Cluster
         started?.Invoke(process);
         var running = process.Start(async () =>
         {
-            await using var client = new OperatorClient(
-                new() { Keys = Keys, Timeout = TimeSpan.FromSeconds(30) },
-                process
-            );
+            await using var client = new OperatorClient(new() { Keys = Keys, Timeout = TimeSpan.FromSeconds(30) });
             await work(client);
         });
         await Task.WhenAny(running, process.Exited);
@@ -182,30 +180,15 @@ internal sealed class Cluster
         }
     }
 
-    // Before format 4 all callers share one table of sessions, and a shrunk one may evict the operator's at once.
     private async Task UpgradeAsync(Func<OperatorClient, Task> upgrade)
     {
-        const int MaxAttempts = 20;
-        for (var attempt = 1; ; attempt++)
+        try
         {
-            try
-            {
-                await OperateAsync(upgrade);
-                return;
-            }
-            catch (Exception e)
-                when (e is OutcomeUnknownException { HasLostSession: true } or ReconfigurationException
-                    && attempt < MaxAttempts
-                )
-            {
-                World.Log("operator", $"repeats the command, since {e.Message}");
-            }
-            catch (Exception e)
-                when (e is CommandRejectedException or ChangeRefusedException or ReconfigurationException)
-            {
-                World.Report(Advice.Upgrade, $"the upgrade is refused: {e.Message}");
-                return;
-            }
+            await OperateAsync(upgrade);
+        }
+        catch (Exception e) when (e is CommandRejectedException or ChangeRefusedException)
+        {
+            World.Report(Advice.Upgrade, $"the upgrade is refused: {e.Message}");
         }
     }
 

@@ -26,7 +26,7 @@ internal sealed class LyingStream(Stream inner, ReplicaHost host, Cluster cluste
     private int unread;
 
     // Under Raft no host may lie, so it stops before a handover to Raft.
-    private bool Lies => host.Replicas.All(replica => replica.Epoch?.Witnesses > 1) && cluster.Dice.Chance(0.5);
+    private bool Lies => host.Replicas.All(replica => replica.Epoch.Witnesses > 1) && cluster.Dice.Chance(0.5);
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
@@ -101,9 +101,9 @@ internal sealed class LyingStream(Stream inner, ReplicaHost host, Cluster cluste
 
     private IEnumerable<ChainLink> FalseLinks() =>
         from replica in host.Replicas
-        let departure = replica.View.Current?.Record.Departure
+        let departure = replica.View.Current.Record.Departure
         where departure is not null
-        let alone = Sign(replica, new(FactKind.Sealed, replica.Epoch!.Id, departure.Proposal.Epoch.Id, departure.Step))
+        let alone = Sign(replica, new(FactKind.Sealed, replica.Epoch.Id, departure.Proposal.Epoch.Id, departure.Step))
         select new ChainLink(
             departure.Proposal.Epoch,
             cluster.Dice.Chance(0.5) ? alone : alone with { Votes = [.. alone.Votes, .. alone.Votes] }
@@ -111,7 +111,7 @@ internal sealed class LyingStream(Stream inner, ReplicaHost host, Cluster cluste
 
     private IEnumerable<Certificate> FalseFacts() =>
         from replica in host.Replicas
-        let record = replica.View.Current!.Record
+        let record = replica.View.Current.Record
         let own = record.Own.Id
         from fact in (Fact[])(
             record switch
@@ -134,5 +134,5 @@ internal sealed class LyingStream(Stream inner, ReplicaHost host, Cluster cluste
         select Sign(replica, fact);
 
     private Certificate Sign(EpochReplica replica, Fact fact) =>
-        new(fact, [new(host.Name, replica.Keys!.Signing.Sign(Purpose.Fact, fact.Encode()))]);
+        new(fact, [new(host.Name, replica.Keys.Signing.Sign(Purpose.Fact, fact.Encode()))]);
 }

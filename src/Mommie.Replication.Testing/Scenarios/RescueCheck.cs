@@ -53,7 +53,7 @@ internal sealed class RescueCheck(Cluster cluster)
                 survivor = new(
                     host,
                     report.Rank,
-                    Witness.Split(Witness.OwnPages(runner.Snapshot(), runner.Format), cluster.Lineage).History
+                    Witness.Split(Witness.OwnPages(runner.Snapshot()), cluster.Lineage).History
                 );
             }
             catch (Exception e) when (e is SettingException or LogException)

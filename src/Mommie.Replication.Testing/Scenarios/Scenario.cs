@@ -110,8 +110,7 @@ internal sealed class Scenario(Cluster cluster)
     private static double ShareOf(Troubles kind) =>
         kind switch
         {
-            Troubles.OldFormat => 0.2,
-            Troubles.Format4 => 0.35,
+            Troubles.OldFormat => 0.35,
             Troubles.Impatience => 0.95,
             _ => 0.6,
         };
@@ -122,13 +121,11 @@ internal sealed class Scenario(Cluster cluster)
         cluster.Callers.IsActive = false;
         var path = Path.Combine(cluster.World.Root, "final.backup");
         await cluster.OperateAsync(client => client.BackupAsync(path, isFinal: true, default));
-        var snapshot = BackupFile.Read(path).Pages;
-        var (final, pages) = Witness.Split(Witness.OwnPages(snapshot, cluster.Format), cluster.Lineage);
-        var table = ServiceFormat.Of(cluster.Format).IsPortable ? StaticTable.Decode(snapshot[0].Bytes) : null;
+        var (final, pages) = Witness.Split(Witness.OwnPages(BackupFile.Read(path).Pages), cluster.Lineage);
         cluster.Calls.Check(
             final,
             pages,
-            new(() => cluster.Setting.Create("reference", NullLogger.Instance), cluster.Stages, table)
+            new(() => cluster.Setting.Create("reference", NullLogger.Instance), cluster.Stages)
         );
     }
 
@@ -164,7 +161,7 @@ internal sealed class Scenario(Cluster cluster)
             await changes.RepairAsync();
         }
 
-        while (cluster.Format < ServiceFormat.Latest)
+        if (cluster.Format < ServiceFormat.Latest)
         {
             await cluster.RaiseFormatAsync();
         }

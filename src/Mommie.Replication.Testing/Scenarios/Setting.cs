@@ -29,8 +29,7 @@ internal enum Troubles
     OldFormat = 1 << 18,
     SmallLimits = 1 << 19,
     Impatience = 1 << 20,
-    Format4 = 1 << 21,
-    All = (1 << 22) - 1,
+    All = (1 << 21) - 1,
 }
 
 /// <summary>What is tested, and how.</summary>

@@ -33,7 +33,7 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
     public bool WasInTime { get; set; }
 
     /// <summary>The envelope, signed unless the epoch trusts its hosts to authenticate the caller.</summary>
-    public byte[] SealFor(Epoch epoch, SigningKey key, bool namesEpoch)
+    public byte[] SealFor(Epoch epoch, SigningKey key)
     {
         if (epoch.Configuration.TrustsHostsFor(envelope.Caller))
         {
@@ -41,7 +41,7 @@ internal sealed class Delivery(Envelope envelope, int host, Func<bool> isAbandon
         }
         else
         {
-            Envelope.Sign(bytes, Digest, key, namesEpoch ? epoch : null);
+            Envelope.Sign(bytes, Digest, key, epoch);
         }
 
         WasSent = true;
@@ -76,7 +76,6 @@ internal sealed class EpochRoute : IDisposable
     private readonly Gateway[] gateways;
     private readonly Signal changed = new();
     private readonly CancellationTokenSource closing = new();
-    private volatile bool ordersQueries;
 
     // The hosts that vouched for the last accepted answer. They are asked first, so a silent or lying host does not delay every call.
     private volatile int[] lastVoters = [];
@@ -101,14 +100,14 @@ internal sealed class EpochRoute : IDisposable
     /// <summary>The index of the host that this process may run; negative if it is no member.</summary>
     public int HomeIndex { get; }
 
-    public CancellationToken Closing => closing.Token;
-
     /// <summary>The connections to hosts that have admitted this caller.</summary>
     public IEnumerable<HostConnection> Connections =>
         gateways.Select(gateway => gateway.Admission?.Connection).OfType<HostConnection>();
 
     /// <summary>Fewer hosts could be ones that have not yet executed the command that added the credential.</summary>
     public bool IsDenied => gateways.Count(gateway => gateway.IsDenied) >= Epoch.Quorum;
+
+    private CancellationToken Closing => closing.Token;
 
     /// <summary>The final answer; null if the delivery was abandoned or the epoch has ended.</summary>
     public async Task<Answer?> SubmitAsync(Delivery delivery)
@@ -191,7 +190,7 @@ internal sealed class EpochRoute : IDisposable
         {
             var host = AdmittedFrom(next).Find(h => Epoch.Witnesses == 1 || h.Admission.Connection.IsLocal);
             var isAvoided = host.Admission is null || Clock.Milliseconds < Volatile.Read(ref avoidsOwnHostUntil);
-            if (ordersQueries || IsDenied || (isAvoided && Epoch.Witnesses > 1))
+            if (IsDenied || (isAvoided && Epoch.Witnesses > 1))
             {
                 return new(AnswerStatus.Outdated, default);
             }
@@ -221,7 +220,6 @@ internal sealed class EpochRoute : IDisposable
                 || (answer?.Status == AnswerStatus.Late && Epoch.Witnesses > 1)
             )
             {
-                ordersQueries = answer.Value.Status == AnswerStatus.Outdated;
                 if (!isMissed)
                 {
                     choice.Answered(host.Index);
@@ -327,19 +325,13 @@ internal sealed class EpochRoute : IDisposable
     )
     {
         var admitted = AdmittedFrom(first);
-        if (
-            admitted.Count < Epoch.Witnesses
-            || admitted.Find(host => host.Admission.Services != Services.None) is not (var index, { } gateway)
-        )
+        if (admitted.Count < Epoch.Witnesses)
         {
             return null;
         }
 
-        // One Byzantine host must not get a signature that another service would accept.
-        var namesEpoch = gateway.TakesNames || admitted.Count(host => host.Admission.TakesNames) >= Epoch.Witnesses;
-        pending.Add(
-            AskAsync(index, gateway.Connection, Request.Submit, delivery.SealFor(Epoch, gateway.Key, namesEpoch), over)
-        );
+        var (index, gateway) = admitted[0];
+        pending.Add(AskAsync(index, gateway.Connection, Request.Submit, delivery.SealFor(Epoch, gateway.Key), over));
         admitted.RemoveAll(host => Epoch.Witnesses == 1 || host.Index == index);
         var preferred = lastVoters;
         return (index, admitted.Count == 0 ? admitted : [.. admitted.OrderBy(host => !preferred.Contains(host.Index))]);
@@ -451,19 +443,13 @@ internal sealed class EpochRoute : IDisposable
         var credential = owner.ReadCredential();
         var hello = Hello.Of(credential, Epoch, gateway.Member.Name);
         var answer = await connection.AskAsync(Request.Hello, hello, Closing).NoContext();
-
-        // A host of an upgraded service may not yet have executed this caller's enrolment.
-        gateway.IsDenied = answer.Status == AnswerStatus.Denied && !Epoch.Configuration.HasClientLanes;
-        return
-            answer is { Status: AnswerStatus.Ok, Payload.Span: [var key, var services] } && key < credential.Keys.Count
-            ? new(connection, credential.Keys[key], (Services)services)
+        gateway.IsDenied = answer.Status == AnswerStatus.Denied;
+        return answer is { Status: AnswerStatus.Ok, Payload.Span: [var key, _] } && key < credential.Keys.Count
+            ? new(connection, credential.Keys[key])
             : null;
     }
 
-    private sealed record Admission(HostConnection Connection, SigningKey Key, Services Services)
-    {
-        public bool TakesNames => Services.HasFlag(Services.NamedSignatures);
-    }
+    private sealed record Admission(HostConnection Connection, SigningKey Key);
 
     private sealed record Gateway(Member Member, int Index)
     {

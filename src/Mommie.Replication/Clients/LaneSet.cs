@@ -12,7 +12,7 @@ using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Clients;
 
-/// <summary>Runs some of the protocol's clients in this process. Each has a write-ahead log, and one op in flight.</summary>
+/// <summary>Runs a host's share of the protocol's clients. Each has a write-ahead log, and one op in flight.</summary>
 internal sealed class LaneSet : IAsyncDisposable
 {
     // Every PBFT replica verifies a signature for each batch, so a batch costs more than a caller's envelope, and lanes start
@@ -20,6 +20,7 @@ internal sealed class LaneSet : IAsyncDisposable
     private const int SignedLightLoad = 2;
 
     private readonly ServiceProtocol protocol;
+    private readonly IReadOnlyList<string> names;
     private readonly ClientGateway gateway;
     private readonly ILogger logger;
     private readonly TaskCompletionSource started = new(Tasks.Asynchronous);
@@ -38,26 +39,18 @@ internal sealed class LaneSet : IAsyncDisposable
         Func<string, object, NodeSetup> open
     )
     {
-        (protocol, this.logger, Names) = (keys.Protocol, logger, names);
-        (gateway, Limits) = OpenGateway(open);
+        (protocol, this.logger, this.names) = (keys.Protocol, logger, names);
+        (gateway, var limits) = OpenGateway(open);
         Batcher = CallBatcher.Over(
             [.. names.Select(name => (Lane)(op => SubmitAsync(new(name), op)))],
-            CallLimits.BatchBytes(Limits),
+            CallLimits.BatchBytes(limits),
             protocol.Family == ReplicationProtocol.Pbft ? SignedLightLoad : CallBatcher.DefaultLightLoad
         );
     }
 
-    public IReadOnlyList<string> Names { get; }
-
-    /// <summary>Those in effect: the plan may override the options.</summary>
-    public HostLimits Limits { get; }
-
     public CallBatcher Batcher { get; }
 
-    /// <inheritdoc cref="ClientGateway.Completion"/>
-    public Task Completion => gateway.Completion;
-
-    public bool HasFailed => !isDisposed && (Completion.IsFaulted || Batcher.HasLostLane);
+    public bool HasFailed => !isDisposed && (gateway.Completion.IsFaulted || Batcher.HasLostLane);
 
     /// <summary>Completes when the clients have recovered their logs.</summary>
     public async Task StartAsync()
@@ -76,15 +69,7 @@ internal sealed class LaneSet : IAsyncDisposable
 
     /// <summary>Has an op ordered as it is. The lanes take turns, which spreads large ops over their quotas.</summary>
     public Task SubmitAsync(PagedValue op) =>
-        SubmitAsync(new(Names[(int)((uint)Interlocked.Increment(ref turn) % Names.Count)]), op);
-
-    /// <summary>Has one call ordered through a particular lane, which the replicas then take for its author.</summary>
-    /// <exception cref="OutcomeUnknownException">No answer came.</exception>
-    public Task<Answer> AskAsync(string lane, Call call, TimeSpan timeout, CancellationToken cancellation) =>
-        CallBatcher.Over([op => SubmitAsync(new(lane), op)], call.Size).SubmitAsync(call, timeout, cancellation);
-
-    public async Task<int> ConnectedReplicasAsync() =>
-        (await gateway.StatusAsync(new(Names[0])).NoContext()).Connected.Count;
+        SubmitAsync(new(names[(int)((uint)Interlocked.Increment(ref turn) % names.Count)]), op);
 
     public ValueTask DisposeAsync()
     {
@@ -97,7 +82,7 @@ internal sealed class LaneSet : IAsyncDisposable
         var setups = new List<NodeSetup>();
         try
         {
-            foreach (var name in Names)
+            foreach (var name in names)
             {
                 var setup = open(name, protocol.Application(null, new DivergenceDetector(name, logger)));
 

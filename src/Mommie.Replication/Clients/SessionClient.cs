@@ -12,7 +12,7 @@ using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Clients;
 
-/// <summary>Calls a service of format 3 in sessions, and follows it from epoch to epoch. It stores nothing that it needs.</summary>
+/// <summary>Calls a service in sessions, and follows it from epoch to epoch. It stores nothing that it needs.</summary>
 internal sealed class SessionClient : IDisposable
 {
     private const int SessionCount = 4;
@@ -27,13 +27,8 @@ internal sealed class SessionClient : IDisposable
     private const long FirstPatienceMilliseconds = 500;
     private const long LongestPatienceMilliseconds = 8000;
 
-    // A service's clock that lags by more is advanced before a session uses it.
-    private static long MaxLagMilliseconds => SessionTable.IdleMilliseconds / 2;
-
     private static readonly TimeSpan SettlingPoll = TimeSpan.FromMilliseconds(250);
-    private static readonly TimeSpan LanePause = TimeSpan.FromMilliseconds(20);
 
-    private readonly LaneSet? lanes;
     private readonly ReadinessProbe probe;
     private readonly Meter meter = new Meter(MommieMonitoring.MeterName).UnlessSimulated();
     private readonly Lock gate = new();
@@ -49,13 +44,11 @@ internal sealed class SessionClient : IDisposable
     private (long Time, long AskedAt) clock = (0, long.MinValue / 2);
 
     /// <param name="directory">The credential.</param>
-    /// <param name="chain">The chain so far.</param>
-    /// <param name="lanes">The protocol's clients of this process, which it needs in the first epoch of an upgraded service.</param>
     /// <param name="preferred">The replica whose host is tried first.</param>
     /// <param name="limits">The limits.</param>
-    public SessionClient(CallerDirectory directory, Chain chain, LaneSet? lanes, string? preferred, HostLimits limits)
+    public SessionClient(CallerDirectory directory, string? preferred, HostLimits limits)
     {
-        (Directory, this.chain, this.lanes, credential) = (directory, chain, lanes, directory.ReadCredential());
+        (Directory, chain, credential) = (directory, directory.ReadChain(), directory.ReadCredential());
         var (start, count) = ((int)(Entropy.Number() % (1 << 20)), 0);
         HostChoice NewChoice() => new(() => route!.HomeIndex, start + count++);
         var sessions = Enumerable.Range(0, SessionCount).Select(_ => new Session(NewChoice()));
@@ -106,9 +99,6 @@ internal sealed class SessionClient : IDisposable
 
     public Chain Chain => chain;
 
-    /// <summary>Whether envelopes still go through this process's own lanes.</summary>
-    public bool UsesLanes => chain.Head.Configuration.HasClientLanes;
-
     public int Connected => route.Connections.Count();
 
     /// <summary>Pulsed when the chain has grown.</summary>
@@ -140,14 +130,6 @@ internal sealed class SessionClient : IDisposable
         Moved.Pulse();
     }
 
-    /// <summary>Has an upgraded service's first epoch order a certificate, since its hosts have no lanes.</summary>
-    public Task PresentAsync(Certificate certificate, CancellationToken cancellation) =>
-        lanes!.Batcher.SubmitAsync(
-            new(CallKind.Certificate, ServiceJson.Write(certificate)),
-            HostConnection.AnswerTime,
-            cancellation
-        );
-
     public void Dispose()
     {
         lock (gate)
@@ -163,11 +145,10 @@ internal sealed class SessionClient : IDisposable
     private static AnswerBatch ForAll(CallBatch batch, AnswerStatus status) =>
         new(default, [.. batch.Calls.Select(_ => new Answer(status, default))]);
 
-    private NodeHealth? Readiness()
+    private NodeHealth Readiness()
     {
         var (connected, members) = (Connected, chain.Head.Members.Count);
-        return UsesLanes ? null
-            : route.IsDenied ? new($"the service does not accept the credential of {Directory.Name}", [])
+        return route.IsDenied ? new($"the service does not accept the credential of {Directory.Name}", [])
             : 2 * connected <= members
                 ? new($"{Directory.Name} has no majority: it reaches {connected} of {members} replicas", [])
             : new(null, connected < members ? [$"{Directory.Name} reaches {connected} of {members} replicas"] : []);
@@ -177,7 +158,7 @@ internal sealed class SessionClient : IDisposable
     {
         if (Clock.Milliseconds - Latest().At > FreshMilliseconds)
         {
-            var refresh = await RefreshAsync(session, MaxLagMilliseconds, isAbandoned).NoContext();
+            var refresh = await RefreshAsync(session, leastTime: 0, isAbandoned).NoContext();
             if (refresh?.Status != AnswerStatus.Ok)
             {
                 return refresh is null ? new(default, []) : ForAll(batch, AnswerStatus.Denied);
@@ -266,7 +247,7 @@ internal sealed class SessionClient : IDisposable
             && now - askedAt > ServiceClock.MaxReadLag
         )
         {
-            var answer = await RefreshAsync(reader, 0, isAbandoned).NoContext();
+            var answer = await RefreshAsync(reader, ServiceClock.Local, isAbandoned).NoContext();
             Locked(() =>
                 clock.AskedAt = answer?.Status == AnswerStatus.Ok ? Math.Max(clock.AskedAt, now) : clock.AskedAt
             );
@@ -283,19 +264,16 @@ internal sealed class SessionClient : IDisposable
         }
     }
 
-    // An idle service's clock stands still until t + 1 correct hosts have stamped an envelope, which 2t + 1 hosts include. Before
-    // format 4 its jump would evict the sessions that were used meanwhile, and fail their calls.
-    private async Task<Answer?> RefreshAsync(Session session, long maxLag, Func<bool> isAbandoned)
+    // An idle service's clock stands still until t + 1 correct hosts have stamped an envelope, which 2t + 1 hosts include.
+    private async Task<Answer?> RefreshAsync(Session session, long leastTime, Func<bool> isAbandoned)
     {
-        var (least, asked) = (ServiceClock.Local - maxLag, new HashSet<int>());
+        var asked = new HashSet<int>();
         for (var (host, spare) = (session.Choice.First, 2 * chain.Head.Members.Count); ; spare--)
         {
             var (delivery, answer) = await DeliverEmptyAsync(session, host, isAbandoned).NoContext();
             var isStale =
-                answer is { Status: AnswerStatus.Ok, Payload: var receipt } && Receipt.Decode(receipt).Time < least;
-
-            // Where the lanes are the caller's own, they take the place of hosts.
-            asked.Add(UsesLanes ? spare : delivery.Host);
+                answer is { Status: AnswerStatus.Ok, Payload: var receipt } && Receipt.Decode(receipt).Time < leastTime;
+            asked.Add(delivery.Host);
             if (!isStale || spare == 0 || asked.Count > 2 * chain.Head.Configuration.MaxByzantine)
             {
                 Note(session, delivery, answer);
@@ -318,7 +296,7 @@ internal sealed class SessionClient : IDisposable
         await Signal.WaitAsync(original, TimeSpan.FromMilliseconds(patience), default);
         try
         {
-            while (chain.Head.Witnesses > 1 && !UsesLanes && !original.IsCompleted && !isAbandoned())
+            while (chain.Head.Witnesses > 1 && !original.IsCompleted && !isAbandoned())
             {
                 patience = Math.Min(2 * patience, LongestPatienceMilliseconds);
                 var limit = Clock.Milliseconds + patience;
@@ -356,12 +334,7 @@ internal sealed class SessionClient : IDisposable
         while (answer is null && !delivery.IsAbandoned())
         {
             ObjectDisposedException.ThrowIf(isDisposed, this);
-            var current = route;
-            answer = await (
-                current.Epoch.Configuration.HasClientLanes
-                    ? OrderAsync(current, delivery)
-                    : current.SubmitAsync(delivery)
-            ).NoContext();
+            answer = await route.SubmitAsync(delivery).NoContext();
         }
 
         return answer;
@@ -385,77 +358,13 @@ internal sealed class SessionClient : IDisposable
         }
 
         LinkWarmUp.Start(chain.Head);
-        if (delivery.WasInTime || (answer is not null && UsesLanes))
+        if (delivery.WasInTime)
         {
             session.Choice.Answered(delivery.Host);
         }
         else
         {
             session.Choice.Missed(delivery.Host);
-        }
-    }
-
-    // The protocol itself vouches for what a lane is answered.
-    private async Task<Answer?> OrderAsync(EpochRoute current, Delivery delivery)
-    {
-        try
-        {
-            var key = credential.KeyFor(current.Epoch.Configuration.Operator.Key) ?? credential.Keys[0];
-            var envelope = delivery.SealFor(current.Epoch, key, namesEpoch: false).ToArray();
-            Envelope.Stamp(envelope, ServiceClock.Local);
-            var own = lanes
-                ?? throw new SettingException(
-                    $"{Directory.Location} lacks the keys of the protocol's client {Directory.Name}"
-                );
-            var answer = await own
-                .Batcher.SubmitAsync(new(CallKind.Session, envelope), HostConnection.AnswerTime, current.Closing)
-                .NoContext();
-            if (answer.Status is not (AnswerStatus.Retry or AnswerStatus.Moved))
-            {
-                return answer;
-            }
-
-            await Task.WhenAny(NudgeAsync(current), Clock.DelayAsync(10 * LanePause)).NoContext();
-            await Signal.PauseAsync(LanePause, current.Closing).NoContext();
-        }
-        catch (Exception e)
-            when (e is OutcomeUnknownException { InnerException: null } || current.Closing.IsCancellationRequested)
-        {
-            // It is sent again, perhaps to the next epoch.
-        }
-
-        return null;
-    }
-
-    // Ends a freeze whose operator has gone, and learns of a seal.
-    private async Task NudgeAsync(EpochRoute current)
-    {
-        var statuses = await Task.WhenAll(current.Epoch.Members.Select(StatusAsync)).NoContext();
-        foreach (
-            var stalled in Certificate.Collect(statuses.SelectMany(facts => facts), current.Epoch, fact =>
-                fact.Kind == FactKind.Stalled
-            )
-        )
-        {
-            await PresentAsync(stalled, current.Closing).NoThrow();
-        }
-
-        async Task<IReadOnlyList<Certificate>> StatusAsync(Member member)
-        {
-            try
-            {
-                using var connection = await HostConnection
-                    .OpenAsync(Directory.AddressOf(current.Epoch, member), FrontDoor.Standby, current.Closing)
-                    .NoContext();
-                await FollowAsync(connection, current.Closing).NoContext();
-                return PeerWatch
-                    .Read(await connection.AskAsync(Request.Watch, default, current.Closing).NoContext())
-                    .Facts;
-            }
-            catch (Exception e) when (FrameStream.IsLoss(e))
-            {
-                return [];
-            }
         }
     }
 

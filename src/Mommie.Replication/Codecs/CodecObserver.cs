@@ -30,9 +30,6 @@ internal sealed class CodecObserver(Action<string> logCost, Action<string> logCa
     /// <summary>The types of the commands, results, states, keys and values seen so far.</summary>
     public IEnumerable<(Type Type, Usage Usage)> Roots => roots.Keys;
 
-    /// <summary>Whether a codec has written a static object that only format 5 gets right.</summary>
-    public bool NeedsPortableFormat { get; set; }
-
     /// <summary>What a diverged replica says about the static fields whose names it has written; null if there are none.</summary>
     /// <remarks>Only two builds side by side show which field is new. The one that was first written last is the likeliest.</remarks>
     public string? DivergenceAdvice =>

@@ -22,7 +22,7 @@ internal sealed record CallerDirectory(string Location, string Name)
             : [.. Directory.GetDirectories(root).Order(StringComparer.Ordinal).Select(Of).OfType<CallerDirectory>()];
     }
 
-    /// <summary>The credential that a process calls with; null if its directory has none, as before format 3.</summary>
+    /// <summary>The credential that a process calls with; null if its directory has none.</summary>
     public static CallerDirectory? For(ReplicationOptions options)
     {
         var all = All(options.Keys);
@@ -44,13 +44,36 @@ internal sealed record CallerDirectory(string Location, string Name)
             .FirstOrDefault();
     }
 
-    /// <summary>An operator's credential; null if there is none, as before format 3.</summary>
+    /// <summary>An operator's credential; null if there is none.</summary>
     public static CallerDirectory? OfOperator(string root) =>
         All(root) is var all && Latest(all) is { } chain
             ? chain
                 .Head.Configuration.Operators.Select(known => all.Find(caller => caller.Name == known.Name))
                 .FirstOrDefault(found => found is not null)
             : null;
+
+    /// <summary>Explains why <see cref="For"/> has found no credential.</summary>
+    /// <exception cref="SettingException">The directory holds no keys of a service.</exception>
+    public static SettingException Missing(ReplicationOptions options)
+    {
+        var all = All(options.Keys);
+        if (
+            all.Count > 0
+            && options.Clients is [var name, ..]
+            && !File.Exists(Path.Combine(options.Keys, name, KeyFiles.Plan))
+        )
+        {
+            return new(
+                $"the keys in {options.Keys} have no credential '{name}', only {string.Join(", ", all.Select(caller => caller.Name))}"
+            );
+        }
+
+        var keys = ServiceDirectory.Read(options.Keys);
+        return new(
+            $"{(all.Count > 0 ? keys.DirectoryOf(options.Clients[0]) : keys.Root)} has a service's plan, but lacks {Credential.FileName} or {Chain.FileName}. "
+                + "If an older release made it, run `mommie migrate` on the service's key directory"
+        );
+    }
 
     /// <summary>Prepares the directory of a new caller, or gives an existing one a further key.</summary>
     public static IdentityCard Join(string directory, string name, Chain chain)

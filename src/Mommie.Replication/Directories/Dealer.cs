@@ -1,5 +1,4 @@
 using System.Text;
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Protocols;
@@ -14,9 +13,9 @@ namespace Mommie.Replication.Directories;
 /// </summary>
 internal static class Dealer
 {
-    /// <summary>If some host would get no lane, one failure could cut all callers off, so the service starts in format 2.</summary>
+    /// <summary>If some host would get no lane, one failure could cut all callers off, so such a plan gets only node keys.</summary>
     public static bool HasTooFewClients(Plan plan) =>
-        HasSessions(plan) && ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
+        ServiceProtocol.Clients(plan).Count < ServiceProtocol.Replicas(plan).Count;
 
     /// <param name="plan">The plan.</param>
     /// <param name="directory">Where the directories go.</param>
@@ -26,14 +25,11 @@ internal static class Dealer
     /// </param>
     /// <returns>Null, or why nothing was made.</returns>
     public static string? Create(Plan plan, string directory, bool isHosted) =>
-        !HasSessions(plan) ? KeyDirectories.Create(plan, directory)
-        : HasTooFewClients(plan) ? KeyDirectories.Create(plan with { ServiceFormat = ServiceFormat.Exact }, directory)
-        : KeyDirectories.CreateWith(plan, directory, overwrite: false, (named, root) =>
-            Complete(named, root, isHosted)
-        );
-
-    private static bool HasSessions(Plan plan) =>
-        ServiceFormat.Of(plan.ServiceFormat ?? ServiceFormat.Legacy).HasSessions;
+        plan.ServiceFormat is null || HasTooFewClients(plan)
+            ? KeyDirectories.Create(plan, directory)
+            : KeyDirectories.CreateWith(plan, directory, overwrite: false, (named, root) =>
+                Complete(named, root, isHosted)
+            );
 
     private static void Complete(Plan plan, string root, bool isHosted)
     {

@@ -14,10 +14,7 @@ internal sealed record ReplicaFiles(string Directory)
     public long? LatestVersion => Numbers("latest-version") is [var version] ? version : null;
 
     /// <summary>The newest service format that its last start could run; null if it has not run from this directory.</summary>
-    public long? LatestFormat =>
-        Numbers("latest-format") is [var format] ? format
-        : LatestVersion is null ? null
-        : 1;
+    public long? LatestFormat => Numbers("latest-format") is [var format] ? format : null;
 
     /// <summary>The file that holds the position of the batch that the replica was executing when it last died.</summary>
     public string ExecutingPath => PathOf("executing");

@@ -1,3 +1,4 @@
+using Mommie.Replication.Codecs;
 using Mommie.Runtime.Hosting;
 
 namespace Mommie.Replication;
@@ -12,9 +13,8 @@ public sealed record ReplicationOptions
     public string? Replica { get; init; }
 
     /// <summary>
-    /// The credential with which this process calls; by default, the first in <see cref="Keys"/> other than the operator's. Before
-    /// service format 3, the protocol's clients that only this process uses; by default up to four, which are dealt out among the
-    /// replicas if <see cref="Replica"/> is set.
+    /// Its first entry names the credential with which this process calls; by default, the first in <see cref="Keys"/> other than the
+    /// operator's.
     /// </summary>
     public IReadOnlyList<string> Clients { get; init; } = [];
 
@@ -41,4 +41,7 @@ public sealed record ReplicationOptions
 
     /// <summary>False in a simulation, which takes a new service through all its application versions.</summary>
     internal bool StartsInLatestVersion { get; init; } = true;
+
+    /// <summary>The highest service format that a host reports to its peers. A simulation lowers it, to hold back their switch.</summary>
+    internal int ReportedFormat { get; init; } = ServiceFormat.Latest;
 }

@@ -16,11 +16,9 @@ namespace Mommie.Replication.Directories;
 /// <param name="Protocol">The protocol that the plan is for.</param>
 internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol Protocol)
 {
-    private const int DefaultClientCount = 4;
-
     public IReadOnlyList<string> Replicas => ServiceProtocol.Replicas(Plan);
 
-    public string Operator => AllClients[^1];
+    public string Operator => ServiceProtocol.Clients(Plan)[^1];
 
     /// <summary>The service format in which the epoch began.</summary>
     public int Format =>
@@ -33,8 +31,6 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
     public bool HasSessions => ServiceFormat.Of(Format).HasSessions;
 
     public int CodecFormat => ServiceFormat.Of(Format).Encoding;
-
-    public IReadOnlyList<string> AllClients => ServiceProtocol.Clients(Plan);
 
     /// <summary>Where the replicas listen, by name.</summary>
     public Dictionary<string, string> Addresses =>
@@ -81,28 +77,19 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
     public string DirectoryOf(string name) =>
         File.Exists(Path.Combine(Root, KeyFiles.Plan)) ? Root : Path.Combine(Root, name);
 
-    public IReadOnlyList<string> ReplicasFor(ReplicationOptions options) =>
-        options.Replica is { } name ? [Member(name, Replicas, "replica")] : Present(Replicas, "replica");
-
-    public IReadOnlyList<string> ClientsFor(ReplicationOptions options)
+    public IReadOnlyList<string> ReplicasFor(ReplicationOptions options)
     {
-        if (options.Clients.Count > 0)
+        var all = string.Join(", ", Replicas);
+        if (options.Replica is { } name)
         {
-            return [.. options.Clients.Distinct().Select(name => Member(name, AllClients, "client"))];
+            return Replicas.Contains(name)
+                ? [name]
+                : throw new SettingException($"the keys in {Root} have no replica '{name}', only {all}");
         }
 
-        var clients = AllClients.Take(Math.Max(1, AllClients.Count - 1)).ToList();
-        if (options.Replica is { } replica)
-        {
-            var index = Replicas.ToList().IndexOf(Member(replica, Replicas, "replica"));
-            clients = [.. clients.Where((_, i) => i % Replicas.Count == index)];
-        }
-
-        return clients.Count > 0
-            ? [.. Present(clients, "client").Take(DefaultClientCount)]
-            : throw new SettingException(
-                $"the keys in {Root} have no client for {options.Replica}: make them with --members C={Replicas.Count + 1} or more"
-            );
+        return Replicas.Where(one => File.Exists(Path.Combine(Root, one, KeyFiles.Plan))).ToList() is [_, ..] present
+            ? present
+            : throw new SettingException($"{Root} holds no replica's directory: expected one of {all}");
     }
 
     public NodeSetup Open(string name, object application, ReplicationOptions options) =>
@@ -135,11 +122,9 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
         };
     }
 
-    /// <summary>The largest op. From format 3 on, one may hold a whole envelope; after a handover, the largest page of a state.</summary>
+    /// <summary>The largest op. One may hold a whole envelope; after a handover, the largest page of a state.</summary>
     public int MaxOpBytes(HostLimits limits) =>
-        !HasSessions
-            ? limits.CallBytes
-            : (IsSuccessor ? Page.MaxLength : CallLimits.EnvelopeBytes(limits)) + (64 << 10);
+        (IsSuccessor ? Page.MaxLength : CallLimits.EnvelopeBytes(limits)) + (64 << 10);
 
     // Other principals' directories may belong to other users. They are an error only if none can be read.
     private static string? FirstDirectory(string root) =>
@@ -149,20 +134,6 @@ internal sealed record ServiceDirectory(string Root, Plan Plan, ServiceProtocol 
             .Prepend(root)
             .FirstOrDefault(d => File.Exists(Path.Combine(d, KeyFiles.Plan)))
         ?? (PlanFiles.DirectoriesAt(root) is [var first, ..] ? first : null);
-
-    private string Member(string name, IReadOnlyList<string> members, string role) =>
-        members.Contains(name)
-            ? name
-            : throw new SettingException(
-                $"the keys in {Root} have no {role} '{name}', only {string.Join(", ", members)}"
-            );
-
-    private List<string> Present(IReadOnlyList<string> names, string role) =>
-        names.Where(name => File.Exists(Path.Combine(Root, name, KeyFiles.Plan))).ToList() is { Count: > 0 } present
-            ? present
-            : throw new SettingException(
-                $"{Root} holds no {role}'s directory: expected one of {string.Join(", ", names)}"
-            );
 
     // Full batches fill LogBytes several times a second, and each snapshot copies the program's log to the pack files.
     private NodeHostOptions HostOptions(string name, ReplicationOptions options) =>

@@ -34,7 +34,7 @@ public static class ServiceKeys
         params IReadOnlyList<string> addresses
     ) => Create(directory, protocol, addresses, ServiceFormat.Latest, isEncrypted: false);
 
-    /// <summary>The same in any service format.</summary>
+    /// <summary>The same in a given service format.</summary>
     internal static void Create(
         string directory,
         ReplicationProtocol protocol,

@@ -25,7 +25,7 @@ internal sealed record Caller(string Name, byte[]? Key)
     [JsonIgnore]
     public bool IsRevocation => Key is null or [];
 
-    /// <summary>In format 4, the key that a rotation replaces. If an ordered command has changed that since, the command wins.</summary>
+    /// <summary>The key that a rotation replaces. If an ordered command has changed that since, the command wins.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public byte[]? Replaces { get; init; }
 }
@@ -59,7 +59,7 @@ internal sealed record Configuration
     /// <summary>The caller that may back up and upgrade the service, and signs the next configuration.</summary>
     public required Caller Operator { get; init; }
 
-    /// <summary>Others with the same rights, from service format 4 on.</summary>
+    /// <summary>Others with the same rights.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<Caller>? MoreOperators { get; init; }
 

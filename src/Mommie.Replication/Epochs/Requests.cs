@@ -3,7 +3,7 @@ namespace Mommie.Replication.Epochs;
 /// <summary>What a replica's host is asked over TLS. The server name of the connection selects the epoch.</summary>
 internal enum Request : byte
 {
-    /// <summary>A <see cref="Epochs.Hello"/>. Answer: the index of the valid signature, and <see cref="Services"/>.</summary>
+    /// <summary>A <see cref="Epochs.Hello"/>. Answer: the index of the valid signature, and a byte of flags.</summary>
     Hello,
 
     /// <summary>An envelope, from an admitted caller. Answer: the replicas'.</summary>
@@ -30,11 +30,8 @@ internal enum Request : byte
     /// <summary>Answer: the epoch's <see cref="Epochs.Blueprint"/>.</summary>
     Blueprint,
 
-    /// <summary>An <see cref="EnlistRequest"/>. Answer: an <see cref="Enlistment"/>.</summary>
-    Enlist,
-
     /// <summary>A <see cref="Messages.CallBatch"/> of queries, from an admitted caller. Answer: this replica's answers.</summary>
-    Query,
+    Query = 10,
 
     /// <summary>Answer: <c>Ok</c> if the replica has begun to run queries of this connection, and has not answered them yet.</summary>
     Progress,
@@ -56,17 +53,6 @@ internal enum Request : byte
 
     /// <summary>A session and a sequence number, from an admitted caller. Answer: this replica's <see cref="Messages.Prose"/>.</summary>
     Explain,
-}
-
-/// <summary>What a host offers a caller. Those of format 3 take any other value than none for <see cref="Lanes"/>.</summary>
-[Flags]
-internal enum Services : byte
-{
-    None = 0,
-    Lanes = 1,
-
-    /// <summary>The replicas accept signatures that name the epoch.</summary>
-    NamedSignatures = 2,
 }
 
 /// <summary>Authenticates a connection.</summary>
@@ -92,13 +78,13 @@ internal sealed record Hello(string Name, bool IsMember, IReadOnlyList<byte[]> S
 /// <param name="Number">The number of the latest epoch in its chain.</param>
 /// <param name="Epochs">The ids of the epochs in which it runs a replica.</param>
 /// <param name="Facts">Each with its own vote.</param>
-/// <param name="Hitches">What keeps it from being ready in proposed epochs; null from a host of format 3.</param>
+/// <param name="Hitches">What keeps it from being ready in proposed epochs.</param>
 /// <param name="Build">Its report for the latest epoch in which it has a replica.</param>
 internal sealed record HostStatus(
     int Number,
     IReadOnlyList<string> Epochs,
     IReadOnlyList<Certificate> Facts,
-    IReadOnlyList<Hitch>? Hitches = null,
+    IReadOnlyList<Hitch> Hitches,
     BuildReport? Build = null
 );
 
@@ -166,9 +152,3 @@ internal sealed record HandoverReport(
 
 /// <summary>Links of the chain, and perhaps an epoch that the receiver has made a card for.</summary>
 internal sealed record Introduction(IReadOnlyList<ChainLink> Links, Proposal? Proposal = null);
-
-/// <summary>Asks a replica of an older service for the keys with which it will sign and serve TLS.</summary>
-internal sealed record EnlistRequest(byte[] Nonce);
-
-/// <summary>Those keys, with a proof by the keys that the replica shares with the operator.</summary>
-internal sealed record Enlistment(byte[] SigningKey, string TlsPin, byte[] Proof);

@@ -23,8 +23,6 @@ namespace Mommie.Replication.Epochs;
 [JsonSerializable(typeof(Configuration))]
 [JsonSerializable(typeof(ConstantDigests))]
 [JsonSerializable(typeof(CredentialFile))]
-[JsonSerializable(typeof(Enlistment))]
-[JsonSerializable(typeof(EnlistRequest))]
 [JsonSerializable(typeof(EpochRecord))]
 [JsonSerializable(typeof(HandoverProgress))]
 [JsonSerializable(typeof(Hello))]

@@ -1,30 +1,15 @@
 using Microsoft.Extensions.Hosting;
 using Mommie.Replication.Clients;
-using Mommie.Runtime.Hosting;
-using Mommie.Runtime.Modules.Platform;
 
 namespace Mommie.Replication.Hosting;
 
-/// <summary>Fails the host's start if the clients cannot recover, and ends the host once all of them have had to stop.</summary>
-internal sealed class ClientService(ServiceConnection connection, IHostApplicationLifetime lifetime) : IHostedService
+/// <summary>Has the host construct a client at its start, which therefore fails if the credential cannot be read.</summary>
+internal sealed class ClientService : IHostedService
 {
-    public async Task StartAsync(CancellationToken cancellationToken)
-    {
-        await connection.Started.WaitAsync(cancellationToken).NoContext();
-        _ = WatchAsync();
-    }
+    public ClientService(ServiceConnection connection, IHostApplicationLifetime lifetime) => _ = (connection, lifetime);
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
     // The container disposes of the client later, when the host's requests have drained.
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-
-    private async Task WatchAsync()
-    {
-        var completion = connection.Completion;
-        await completion.NoThrow();
-        if (completion.IsFaulted)
-        {
-            Environment.ExitCode = NodeService.ExitCodeAfter(completion.Exception);
-            lifetime.StopApplication();
-        }
-    }
 }

@@ -12,6 +12,7 @@ using Mommie.Replication.Sessions;
 using Mommie.Runtime.Hosting;
 using Mommie.Runtime.Hosting.Chunks;
 using Mommie.Runtime.Modules.Platform;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Hosting;
 
@@ -33,25 +34,24 @@ internal sealed class EpochReplica : IAsyncDisposable
     private readonly int firstVersion;
     private readonly ServiceProtocol protocol;
     private (EpochRecord? Record, bool IsStalled, IReadOnlyList<Certificate> Facts) signed = (null, false, []);
-    private MemberKeys? keys;
     private long ticked;
     private volatile Advance? advance;
 
-    /// <exception cref="Runtime.Nodes.SettingException">The directory or the state machine cannot be used.</exception>
+    /// <exception cref="SettingException">The directory or the state machine cannot be used.</exception>
     public EpochReplica(ReplicaHost host, EpochSlot slot, FrontDoor door, MachineOwnership.Lease lease)
     {
-        Lease = lease;
-        (Slot, name, View) = (slot, host.Name, new(host.Wake.Pulse) { Prose = host.Prose });
-        Pinned = new(View);
+        (Slot, Lease, name) = (slot, lease, host.Name);
         var (application, directory) = (host.Application, ServiceDirectory.Read(slot.Location));
-        var initial = HostDirectory.InitialRecord(directory, host.Chain);
+        var initial = HostDirectory.InitialRecord(directory, host.Chain)!;
+        Epoch = initial.Own;
+        Keys = MemberKeys.Load(slot.Location)
+            ?? throw new SettingException($"{slot.Location} lacks {MemberKeys.FileName}");
         var tag = slot.Proposal?.Epoch.Tag;
         NodeSetup Placed(NodeSetup setup) =>
             setup with
             {
                 Route = tag is null ? null : FrontDoor.RouteOf(tag),
-                IsProbed = () =>
-                    (Epoch?.Number ?? 0) == host.Number && (Epoch is null || host.Chain?.Contains(Epoch) != false),
+                IsProbed = () => Epoch.Id == host.Chain.Head.Id,
             };
 
         var handoff = new PageHandoff(new(name));
@@ -72,10 +72,13 @@ internal sealed class EpochReplica : IAsyncDisposable
             Lease = lease,
         };
         state.Begin(initial);
+        View = new(EpochView.Of(state), host.Wake.Pulse) { Prose = host.Prose };
+        Pinned = new(View);
         firstVersion =
             directory.Plan.Backup is null && application.Options.StartsInLatestVersion
                 ? state.Machine.LatestVersion
                 : 1;
+        Build = BuildReport.Sign(name, Keys.Signing, Epoch, application.Options.ReportedFormat, firstVersion);
         var setup = ReplicaSetup.Open(
             directory,
             name,
@@ -91,14 +94,10 @@ internal sealed class EpochReplica : IAsyncDisposable
         MaxEnvelopeBytes = CallLimits.EnvelopeBytes(setup.Limits);
         try
         {
-            if (initial?.Own.Configuration.Find(name)?.Lanes is { Count: > 0 } lanes)
-            {
-                Lanes = new(directory, lanes, application.Logger, (lane, externs) =>
-                    Joined(Placed(directory.OpenLane(lane, externs, application.Options)))
-                );
-                View.Answers.Added = TickIfDue;
-            }
-
+            Lanes = new(directory, Epoch.Configuration.Find(name)!.Lanes, application.Logger, (lane, externs) =>
+                Joined(Placed(directory.OpenLane(lane, externs, application.Options)))
+            );
+            View.Answers.Added = TickIfDue;
             Node = new(setup);
         }
         catch
@@ -117,8 +116,7 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     public Proposal? Proposal => Slot.Proposal;
 
-    /// <summary>Null before format 3.</summary>
-    public Epoch? Epoch => View.Current?.Record.Own;
+    public Epoch Epoch { get; }
 
     public ReplicaView View { get; }
 
@@ -128,20 +126,15 @@ internal sealed class EpochReplica : IAsyncDisposable
 
     public ReplicaSupervisor Supervisor { get; }
 
-    /// <summary>The protocol clients through which this host submits calls, or null if it has none.</summary>
-    public LaneSet? Lanes { get; }
+    /// <summary>The protocol clients through which this host submits calls.</summary>
+    public LaneSet Lanes { get; }
 
-    public MemberKeys? Keys => keys ??= MemberKeys.Load(Slot.Location);
+    public MemberKeys Keys { get; }
 
-    /// <summary>Null if it has no epoch yet. One thread at a time may ask.</summary>
-    public BuildReport? Build =>
-        field ??=
-            Epoch is { } epoch && Keys is { } own
-                ? BuildReport.Sign(name, own.Signing, epoch, ServiceFormat.Latest, firstVersion)
-                : null;
+    public BuildReport Build { get; }
 
     /// <summary>Whether the service is new, and may yet start in a later application version, for which callers should wait.</summary>
-    public bool AwaitsFirstVersion => firstVersion > 1 && View.Current is { IsNew: true };
+    public bool AwaitsFirstVersion => firstVersion > 1 && View.Current.IsNew;
 
     public int MaxEnvelopeBytes { get; }
 
@@ -151,46 +144,32 @@ internal sealed class EpochReplica : IAsyncDisposable
     /// <summary>The step of a handover at which its host sees no point in waiting any longer.</summary>
     public (long Serial, long Step)? Hopeless { get; set; }
 
-    /// <summary>Whether its program has leadership transfer.</summary>
-    public bool CanTransfer => protocol.Transfer is not null;
-
-    /// <summary>
-    /// The clock that this host reports to the service. PBFT needs no confirmation, as it takes t + 1 reports. Nor does format 3,
-    /// whose reads settle no calls.
-    /// </summary>
+    /// <summary>The clock that this host reports to the service. PBFT needs no confirmation, as it takes t + 1 reports.</summary>
     public long ReportedTime =>
-        View.Current
-            is { Record.Own: { Witnesses: 1, Members.Count: > 1 } }
-                and ({ Rules.GuardsTime: true } or { Staged: not null })
-            ? View.HostClock.Now ?? 0
-            : ServiceClock.Local;
+        Epoch is { Witnesses: 1, Members.Count: > 1 } ? View.HostClock.Now ?? 0 : ServiceClock.Local;
 
     public CancellationToken Stopping => stopping.Token;
 
     /// <summary>Whether the node, or every lane, had to stop.</summary>
-    public bool HasFailed => Node.Completion.IsFaulted || Lanes?.HasFailed == true;
+    public bool HasFailed => Node.Completion.IsFaulted || Lanes.HasFailed;
 
     public Task StartAsync()
     {
         LeaderWarmUp.Start(protocol);
-        return Task.WhenAll(Node.StartAsync(), Lanes?.StartAsync() ?? Task.CompletedTask);
+        return Task.WhenAll(Node.StartAsync(), Lanes.StartAsync());
     }
 
     /// <summary>What the replica vouches for now. One thread at a time may ask.</summary>
     public IReadOnlyList<Certificate> Facts()
     {
-        var record = View.Current?.Record;
+        var record = View.Current.Record;
         var patience = record is { Phase: Phase.Frozen, Departure.Thaws: var thaws }
             ? FreezeTime * (1 << thaws)
             : CopyTime;
         var isStalled =
-            record?.Departure is { } departure
+            record.Departure is { } departure
             && (View.StepAge > patience || Hopeless == (record.Serial, departure.Step));
-        if (
-            record is not null
-            && Keys is { } own
-            && (!ReferenceEquals(record, signed.Record) || isStalled != signed.IsStalled)
-        )
+        if (!ReferenceEquals(record, signed.Record) || isStalled != signed.IsStalled)
         {
             if (record.Arrival is { IsLoaded: true, Target: { Kind: FactKind.Frozen, Step: var step } })
             {
@@ -199,7 +178,7 @@ internal sealed class EpochReplica : IAsyncDisposable
 
             var facts = record
                 .Facts(isStalled)
-                .Select(fact => new Certificate(fact, [new(name, own.Signing.Sign(Purpose.Fact, fact.Encode()))]));
+                .Select(fact => new Certificate(fact, [new(name, Keys.Signing.Sign(Purpose.Fact, fact.Encode()))]));
             signed = (record, isStalled, [.. facts]);
         }
 
@@ -210,7 +189,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     public async Task<Answer> SubmitAsync(string caller, CallKind kind, byte[] envelope, CancellationToken cancellation)
     {
         if (
-            View.Current?.Record.Departure?.Rounds - FirstThrottledRound is >= 0 and var excess
+            View.Current.Record.Departure?.Rounds - FirstThrottledRound is >= 0 and var excess
             && View.StepAge < ThrottleTime
         )
         {
@@ -230,22 +209,12 @@ internal sealed class EpochReplica : IAsyncDisposable
     }
 
     /// <summary>
-    /// Runs queries at this replica, after a round of reads or, under PBFT, a barrier. The answer is
-    /// <see cref="AnswerStatus.Outdated"/> if they have to be ordered instead. It is <see cref="AnswerStatus.Late"/> if the
-    /// service's time lags, and this host cannot advance it alone.
+    /// Runs queries at this replica, after a round of reads or, under PBFT, a barrier. The answer is <see cref="AnswerStatus.Late"/>
+    /// if the service's time lags, and this host cannot advance it alone.
     /// </summary>
     public async Task<Answer> QueryAsync(PendingRead read, CancellationToken cancellation)
     {
-        // A follower of RaftService would wait for the next heartbeat to reach a barrier.
-        if (protocol.Read is null && (protocol.Family == ReplicationProtocol.Raft || Lanes is null))
-        {
-            return new(AnswerStatus.Outdated, default);
-        }
-
-        read.Time =
-            View.Current!.Rules.GuardsTime && Lanes is not null && read.Queries.Count > 0
-                ? ServiceClock.Local - ServiceClock.MaxReadLag
-                : 0;
+        read.Time = read.Queries.Count > 0 ? ServiceClock.Local - ServiceClock.MaxReadLag : 0;
         if (read.Time > ReportedTime)
         {
             return new(AnswerStatus.Late, default);
@@ -293,10 +262,10 @@ internal sealed class EpochReplica : IAsyncDisposable
     }
 
     /// <summary>Asks the replica to hand over its leadership.</summary>
-    /// <returns>False if it does not lead, has no successor, or its program cannot.</returns>
+    /// <returns>False if it does not lead, or has no successor.</returns>
     public bool BeginTransfer()
     {
-        if (!CanTransfer || View.Leader != name || Node.Completion.IsCompleted || !Supervisor.HasSuccessor())
+        if (View.Leader != name || Node.Completion.IsCompleted || !Supervisor.HasSuccessor())
         {
             return false;
         }
@@ -312,8 +281,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await Tasks.CancelAsync(stopping).NoContext();
-        await Task.WhenAll(Node.DisposeAsync().AsTask(), Lanes?.DisposeAsync().AsTask() ?? Task.CompletedTask)
-            .NoContext();
+        await Task.WhenAll(Node.DisposeAsync().AsTask(), Lanes.DisposeAsync().AsTask()).NoContext();
         Lease.End();
     }
 
@@ -321,9 +289,7 @@ internal sealed class EpochReplica : IAsyncDisposable
     {
         try
         {
-            return Lanes is null
-                ? new(AnswerStatus.Retry, default)
-                : await Lanes.Batcher.SubmitAsync(call, timeout, cancellation).NoContext();
+            return await Lanes.Batcher.SubmitAsync(call, timeout, cancellation).NoContext();
         }
         catch (OutcomeUnknownException)
         {

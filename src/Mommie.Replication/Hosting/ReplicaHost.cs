@@ -35,10 +35,9 @@ internal sealed record HostedApplication(
 /// <remarks>
 /// <para>The mover, the sessions of callers and peers, and the .NET host all call it concurrently. It has two locks.</para>
 /// <para>
-/// <c>gate</c> guards <c>firstAddresses</c>, the extension of <c>chain</c>, and the writing of cards, enlistments and the host's
+/// <c>gate</c> guards <c>firstAddresses</c>, the extension of <c>chain</c>, and the writing of cards and the host's
 /// credential. A longer chain is saved before it is published, so a shorter one never overwrites it, and no epoch is erased because
-/// of a link that a crash could lose. Readers need no lock, as a chain is immutable. Nor does the mover when it sets the first
-/// chain: until then <see cref="Extend"/> does nothing.
+/// of a link that a crash could lose. Readers need no lock, as a chain is immutable.
 /// </para>
 /// <para>
 /// <c>installing</c> lets one epoch at a time be installed or erased, and is held across awaits. Two introductions of one epoch
@@ -70,8 +69,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     private readonly CancellationTokenSource stopping = new();
     private readonly SemaphoreSlim installing = new(1);
     private readonly Lock gate = new();
-    private volatile Chain? chain;
-    private volatile byte[] status = ServiceJson.Write(new HostStatus(0, [], []));
+    private volatile Chain chain;
+    private volatile byte[] status = ServiceJson.Write(new HostStatus(0, [], [], []));
     private volatile IReadOnlyList<string> waiting = [];
     private ImmutableList<EpochSlot> slots;
     private ImmutableList<EpochReplica> replicas = [];
@@ -83,12 +82,16 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <exception cref="SettingException">The directory or the state machine cannot be used.</exception>
     public ReplicaHost(HostDirectory directory, HostedApplication application)
     {
-        (this.directory, Application, chain) = (directory, application, Chain.Load(directory.Location));
+        (this.directory, Application) = (directory, application);
+        chain = Chain.Load(directory.Location)
+            ?? throw new SettingException(
+                $"{directory.Location} lacks {Chain.FileName}: copy it from another replica's directory. Keys with fewer clients than replicas have none, and cannot be hosted"
+            );
         staging = new(directory);
         Machine = new(directory, application, link => Extend([link]));
         Constants = new(this);
         server = new(this, application.Options.Limits);
-        door = new(application.Options.Limits, server.Accept, () => chain is not null);
+        door = new(application.Options.Limits, server.Accept);
         slots = [.. directory.Slots()];
         var first =
             slots is [{ Proposal: null }, ..] || directory.Address is null
@@ -127,11 +130,10 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <inheritdoc cref="Replicas.ReplicaView.Prose"/>
     public Replicas.AnswerBoard Prose { get; } = new();
 
-    /// <summary>Null before format 3.</summary>
-    public Chain? Chain => chain;
+    public Chain Chain => chain;
 
     /// <summary>The number of the latest epoch that is known to have been chosen.</summary>
-    public int Number => chain?.Links.Count ?? 0;
+    public int Number => chain.Links.Count;
 
     public IReadOnlyList<EpochSlot> Slots => slots;
 
@@ -202,7 +204,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         foreach (var replica in replicas)
         {
-            if (replica != except && replica.View.Current?.Pinned is not null && replica.Pinned.Find(id) is { } chunk)
+            if (replica != except && replica.View.Current.Pinned is not null && replica.Pinned.Find(id) is { } chunk)
             {
                 return chunk;
             }
@@ -222,7 +224,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         lock (gate)
         {
             var proposal = replicas
-                .Select(r => r.Proposal ?? r.View.Current?.Record.Departure?.Proposal)
+                .Select(r => r.Proposal ?? r.View.Current.Record.Departure?.Proposal)
                 .LastOrDefault(p => p?.Epoch.Number == 1);
             if (proposal is not null && !ReferenceEquals(proposal.Blueprint, firstAddresses.Blueprint))
             {
@@ -238,7 +240,8 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     {
         lock (gate)
         {
-            if (chain?.Extend(links) is not { } longer || ReferenceEquals(longer, chain))
+            var longer = chain.Extend(links);
+            if (ReferenceEquals(longer, chain))
             {
                 return;
             }
@@ -255,28 +258,19 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     public bool IsAbandoned(EpochSlot slot) =>
         !IsChosen(slot)
         && staging.HasGivenUp(slot.Proposal!.Epoch)
-        && slot.IsDispensableAt(
-            replicas.Find(replica => replica.Slot == slot)?.View.Current?.Record.Arrival?.Step ?? 0
-        );
+        && slot.IsDispensableAt(replicas.Find(replica => replica.Slot == slot)?.View.Current.Record.Arrival?.Step ?? 0);
 
     /// <summary>Brings the chain and the status up to date with the replicas. Only the mover calls it.</summary>
     public HostStatus Publish()
     {
-        if (chain is null && replicas.FirstOrDefault()?.Epoch is { } adopted)
-        {
-            var first = new Chain(adopted, []);
-            first.Save(directory.Location);
-            chain = first;
-        }
-
         var facts = replicas.SelectMany(FactsOf).ToList();
 
         // This follows the facts, so that an epoch is said to have opened only by a host that has stored its link.
         Extend(
             replicas
-                .Select(r => r.View.Current?.Record)
-                .Where(r => r?.Origin is not null)
-                .Select(r => new ChainLink(r!.Own, r.Origin!))
+                .Select(r => r.View.Current.Record)
+                .Where(r => r.Origin is not null)
+                .Select(r => new ChainLink(r.Own, r.Origin!))
         );
         var own = new HostStatus(
             Number,
@@ -288,7 +282,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         status = ServiceJson.Write(own);
         Changed.Pulse();
         NoteCurrent();
-        if (Current is { CanTransfer: true, View: { Leader: not null, Current.Record.Phase: Phase.Serving } } serving)
+        if (Current is { View: { Leader: not null, Current.Record.Phase: Phase.Serving } } serving)
         {
             WarmUp.Once(this, () => HostSession.WarmUpAsync(this, serving));
         }
@@ -301,9 +295,9 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     /// <exception cref="SettingException">This host cannot run the plan, or lacks the space.</exception>
     public Card MakeCard(Signed signed)
     {
+        var head = chain.Head;
         if (
-            chain?.Head is not { } head
-            || !head.Configuration.IsSignedByOperator(Purpose.CardRequest, signed.Text, signed.Signature)
+            !head.Configuration.IsSignedByOperator(Purpose.CardRequest, signed.Text, signed.Signature)
             || ServiceJson.Read<CardRequest>(signed.Text) is var request
                 && (request.Predecessor, request.Name) != (head.Id, Name)
         )
@@ -321,17 +315,6 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         lock (gate)
         {
             return directory.SaveCard(secrets);
-        }
-    }
-
-    /// <summary>Makes the keys that an older service's replica needs for format 3.</summary>
-    public Enlistment Enlist(EnlistRequest request)
-    {
-        lock (gate)
-        {
-            return chain is null
-                ? Enlistments.Create(directory, request)
-                : throw new InvalidDataException("the service has format 3 already");
         }
     }
 
@@ -393,10 +376,10 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         }
     }
 
-    private bool IsChosen(EpochSlot slot) => slot.Proposal is null || chain?.Contains(slot.Proposal.Epoch) == true;
+    private bool IsChosen(EpochSlot slot) => slot.Proposal is null || chain.Contains(slot.Proposal.Epoch);
 
     private bool IsNew(Proposal proposal) =>
-        chain is { } known
+        chain is var known
         && proposal.Epoch.Number > 0
         && (
             known.Head.Id == proposal.Epoch.Id
@@ -411,7 +394,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
         {
             directory.SaveAddress(Address);
             var slot =
-                staging.HasGivenUp(proposal.Epoch) && !chain!.Contains(proposal.Epoch)
+                staging.HasGivenUp(proposal.Epoch) && !chain.Contains(proposal.Epoch)
                     ? null
                     : directory.Install(proposal);
             if (slot is null && proposal.Epoch.Configuration.Seated.Any(member => member.Name == Name))
@@ -525,13 +508,13 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
     // A proposed epoch has no types of its own yet, so its predecessor is asked.
     private async Task CompareTypesAsync(EpochReplica replica)
     {
-        var epoch = IsChosen(replica.Slot) ? replica.Epoch : chain?.Head;
-        if (Machine.Types.NeedsMembers && epoch is not null && replica.Keys is { } keys)
+        var epoch = IsChosen(replica.Slot) ? replica.Epoch : chain.Head;
+        if (Machine.Types.NeedsMembers)
         {
             var survey = new TypeSurvey(
                 epoch,
                 member => AddressOf(epoch, member),
-                member => Hello.OfMember(Name, keys, epoch, member.Name)
+                member => Hello.OfMember(Name, replica.Keys, epoch, member.Name)
             );
             Machine.Types.Compare(
                 await survey.TakeAsync(Name, SurveyTime, stopping.Token).NoContext(),
@@ -587,7 +570,7 @@ internal sealed class ReplicaHost : IHostedService, IAsyncDisposable
 
         if (slots.IsEmpty && IsChosen(erased))
         {
-            var isUnseated = chain!.Head.Configuration.Find(Name) is { SigningKey: null };
+            var isUnseated = chain.Head.Configuration.Find(Name) is { SigningKey: null };
             (isUnseated ? (Action<ILogger, string>)ReplicationLog.Unseated : ReplicationLog.Removed)(
                 Application.Logger,
                 Name

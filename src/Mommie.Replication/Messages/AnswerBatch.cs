@@ -62,12 +62,6 @@ internal readonly record struct Answer(AnswerStatus Status, ReadOnlyMemory<byte>
 
     public int Size => 1 + sizeof(int) + Payload.Length;
 
-    /// <summary>Whether the replicas have rejected the call for its kind, and so have not executed it.</summary>
-    public bool RejectsKind =>
-        Status == AnswerStatus.Rejected
-        && Encoding.UTF8.GetString(Payload.Span) is var message
-        && (message == UnknownKind || message.StartsWith(OperatorOnly, StringComparison.Ordinal));
-
     /// <summary>Whether this replica lacked the memory for the command. Others may have executed it.</summary>
     public bool IsOutOfMemory =>
         Status == AnswerStatus.Failed

@@ -14,8 +14,7 @@ namespace Mommie.Replication.Network;
 /// </summary>
 /// <param name="limits">Bound the connections that have not yet sent their preamble.</param>
 /// <param name="serve">Takes over a connection to the host's own server.</param>
-/// <param name="hasChain">The answer to a probe.</param>
-internal sealed class FrontDoor(HostLimits limits, Action<IDisposable> serve, Func<bool> hasChain) : IDisposable
+internal sealed class FrontDoor(HostLimits limits, Action<IDisposable> serve) : IDisposable
 {
     /// <summary>The TLS server name of a host that is not yet a member.</summary>
     public const string Standby = "standby";
@@ -28,8 +27,6 @@ internal sealed class FrontDoor(HostLimits limits, Action<IDisposable> serve, Fu
     private IDisposable? listener;
 
     public static byte[] ServicePreamble { get; } = [.. "MOMMIE\0s"u8];
-
-    public static byte[] ProbePreamble { get; } = [.. "MOMMIE\0?"u8];
 
     private static ReadOnlySpan<byte> EpochPreamble => "MOMMIE\0e"u8;
 
@@ -54,12 +51,11 @@ internal sealed class FrontDoor(HostLimits limits, Action<IDisposable> serve, Fu
     /// <param name="head">Its first bytes, which are still unread.</param>
     public void Dispatch(IDisposable connection, Stream stream, ReadOnlySpan<byte> head)
     {
-        var isForEpoch = head.StartsWith(EpochPreamble);
-        var (isForHost, isProbe) = (head.StartsWith(ServicePreamble), head.StartsWith(ProbePreamble));
+        var (isForEpoch, isForHost) = (head.StartsWith(EpochPreamble), head.StartsWith(ServicePreamble));
         stream.ReadExactly(
             stackalloc byte[
                 isForEpoch ? RouteBytes
-                : isForHost || isProbe ? PreambleBytes
+                : isForHost ? PreambleBytes
                 : 0
             ]
         );
@@ -67,11 +63,6 @@ internal sealed class FrontDoor(HostLimits limits, Action<IDisposable> serve, Fu
         if (isForHost)
         {
             serve(connection);
-        }
-        else if (isProbe)
-        {
-            stream.Write([hasChain() ? (byte)1 : (byte)0]);
-            connection.Dispose();
         }
         else if (entrances.GetValueOrDefault(tag)?.Offer(connection) != true)
         {

@@ -42,7 +42,7 @@ internal abstract class HostConnection(string pin) : IDisposable
         Stream? stream = null;
         try
         {
-            stream = await ConnectAsync(address, FrontDoor.ServicePreamble, deadline.Token).NoContext();
+            stream = await ConnectAsync(address, deadline.Token).NoContext();
             var (secured, pin) = await Tls.Current.ConnectAsync(stream, serverName, deadline.Token).NoContext();
             stream = null;
             return new TlsConnection(secured, pin);
@@ -54,23 +54,6 @@ internal abstract class HostConnection(string pin) : IDisposable
         finally
         {
             await (stream?.DisposeAsync() ?? default).NoContext();
-        }
-    }
-
-    /// <summary>Whether the host at an address says that its service has format 3. It takes no handshake.</summary>
-    public static async Task<bool> ProbeAsync(string address, CancellationToken cancellation)
-    {
-        using var deadline = new Deadline(ConnectTime, cancellation);
-        try
-        {
-            using var stream = await ConnectAsync(address, FrontDoor.ProbePreamble, deadline.Token).NoContext();
-            var answer = new byte[1];
-            await stream.FillAsync(answer, deadline.Token).NoContext();
-            return answer is [1];
-        }
-        catch (Exception e) when (FrameStream.IsLoss(e))
-        {
-            return false;
         }
     }
 
@@ -109,12 +92,12 @@ internal abstract class HostConnection(string pin) : IDisposable
 
     public abstract void Dispose();
 
-    private static async Task<Stream> ConnectAsync(string address, byte[] preamble, CancellationToken cancellation)
+    private static async Task<Stream> ConnectAsync(string address, CancellationToken cancellation)
     {
         if (Simulated.Process is { } process)
         {
             var stream = await process.ConnectAsync(address, cancellation).NoContext();
-            stream.Write(preamble);
+            stream.Write(FrontDoor.ServicePreamble);
             return stream;
         }
 
@@ -125,7 +108,7 @@ internal abstract class HostConnection(string pin) : IDisposable
             // Options are set afterwards: a socket that has some cannot try several addresses on Unix.
             await socket.ConnectAsync(host, port, cancellation).NoContext();
             FrameStream.Configure(socket);
-            await socket.SendAsync(preamble, cancellation).NoContext();
+            await socket.SendAsync(FrontDoor.ServicePreamble, cancellation).NoContext();
             return new NetworkStream(socket, ownsSocket: true);
         }
         catch

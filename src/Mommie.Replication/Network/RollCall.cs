@@ -1,4 +1,3 @@
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 
 namespace Mommie.Replication.Network;
@@ -18,6 +17,9 @@ internal sealed record RollCall(
     bool IsBehind
 )
 {
+    /// <summary>What lets the old epoch go on; null while somebody is not ready.</summary>
+    public Certificate? Unanimous => Waiting.Count > 0 ? null : Loaded;
+
     /// <param name="next">The proposed epoch.</param>
     /// <param name="step">The step.</param>
     /// <param name="statusOf">What a member's host says; null if it does not answer.</param>
@@ -43,7 +45,7 @@ internal sealed record RollCall(
         {
             var hitch = status is null
                 ? new(next.Id, "does not answer", IsFinal: false)
-                : status.Hitches?.FirstOrDefault(own => own?.Epoch == next.Id);
+                : status.Hitches.FirstOrDefault(own => own?.Epoch == next.Id);
             if (hitch is not null || loaded?.Votes.Any(vote => vote.Signer == name) != true)
             {
                 waiting.Add(
@@ -56,12 +58,6 @@ internal sealed record RollCall(
 
         return new(loaded, waiting, failures, isBehind && waiting.Count > 0);
     }
-
-    /// <summary>What lets the old epoch go on; null while somebody is not ready. Before format 4 it holds only t + 1 votes.</summary>
-    public Certificate? CertificateFor(Epoch next, SessionRules rules) =>
-        Waiting.Count > 0 || Loaded is null ? null
-        : rules.NeedsUnanimity ? Loaded
-        : Loaded with { Votes = [.. Loaded.Votes.Take(next.Witnesses)] };
 
     // A Byzantine host chooses the text.
     private static string Printable(string text) =>

@@ -16,7 +16,7 @@ internal sealed class TypeSurvey(Epoch epoch, Func<Member, string> addressOf, Fu
     /// <summary>How many members include one that is not faulty: f + 1.</summary>
     public int Witnesses => epoch.Witnesses > 1 ? epoch.Witnesses : epoch.Quorum;
 
-    /// <summary>The answers that come in time. A member gives none if it is down, has no description, or runs a release before 0.7.0.</summary>
+    /// <summary>The answers that come in time. A member gives none if it is down, or has no description.</summary>
     public async Task<List<(string Member, TypeDescription Types)>> TakeAsync(
         string? except,
         TimeSpan patience,

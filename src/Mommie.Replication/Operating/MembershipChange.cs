@@ -39,7 +39,7 @@ internal sealed class MembershipChange(
     /// <summary>Whether the request concerns a replica or an operator.</summary>
     public bool NeedsHandover { get; private set; }
 
-    /// <summary>The changes that an ordered command can make in format 4. Revocations are known at once, and new keys after <see cref="Prepare"/>.</summary>
+    /// <summary>The changes that an ordered command can make. Revocations are known at once, and new keys after <see cref="Prepare"/>.</summary>
     public IReadOnlyList<Caller> Named => changed.FindAll(caller => named.Contains(caller.Name));
 
     /// <summary>The other changes to credentials, but for the operators'.</summary>
@@ -226,7 +226,7 @@ internal sealed class MembershipChange(
         var local = CallerDirectory.All(root).FindAll(caller => valid.Contains(caller.Name));
         foreach (var caller in local)
         {
-            var old = known.Revoked is null ? null : known.Callers.FirstOrDefault(c => c.Name == caller.Name)?.Key;
+            var old = known.Callers.FirstOrDefault(c => c.Name == caller.Name)?.Key;
             SetKey(
                 new(caller.Name, Credential.Renew(caller.Location).Keys[^1].Public) { Replaces = old },
                 isOperator: false
@@ -260,17 +260,12 @@ internal sealed class MembershipChange(
             return;
         }
 
-        if (isOperator && (card.Address is not null || IsCaller(card.Name) || known.Revoked is null))
+        if (isOperator && (card.Address is not null || IsCaller(card.Name)))
         {
-            throw known.Revoked is null
-                ? Refused(
-                    "a second operator needs service format 4 or later",
-                    "Run `mommie upgrade --service-format 4` first."
-                )
-                : Refused(
-                    $"{card.Name} is a replica or a caller, and cannot be an operator",
-                    "Choose a new name, without an address."
-                );
+            throw Refused(
+                $"{card.Name} is a replica or a caller, and cannot be an operator",
+                "Choose a new name, without an address."
+            );
         }
 
         if (replaces && !isMember && !isCaller)

@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using Microsoft.Extensions.Logging;
 using Mommie.Replication.Clients;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
@@ -7,13 +6,16 @@ using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Runtime.Modules.Platform;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Replication.Operating;
 
-/// <summary>Backs up or upgrades a service, as its operator's client.</summary>
-internal sealed class OperatorClient(ReplicationOptions options, ILogger logger) : IAsyncDisposable
+/// <summary>Backs up or upgrades a service, with an operator's credential.</summary>
+internal sealed class OperatorClient(ReplicationOptions options) : IAsyncDisposable
 {
-    public ServiceConnection Connection { get; } = ServiceConnection.OfOperator(options, logger);
+    public ServiceConnection Connection { get; } = new(CredentialIn(options), options);
+
+    public SessionClient Sessions => Connection.Sessions;
 
     /// <summary>Receives the warnings about an upgrade, before the switch. They hold text from untrusted members.</summary>
     public Action<string> Noted { private get; set; } = _ => { };
@@ -25,59 +27,31 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         var step = UpgradeStep.ToVersion(version);
         await RequireSupportAsync(step, cancellation).NoContext();
         await PingAsync(cancellation).NoContext();
-        if (Connection.Sessions is not null)
-        {
-            await ReviewAsync(step, isForced: false, cancellation).NoContext();
-            await MemberTypes.RequireEqualAsync(Connection.Sessions, version, cancellation).NoContext();
-        }
+        var epoch = Sessions.Chain.Head;
+        var members = await MemberInspection.CollectAsync(Sessions.Directory, epoch, step, cancellation).NoContext();
+        new UpgradeReview(version, members, epoch.Witnesses).Approve(Noted);
+        await MemberTypes.RequireEqualAsync(Sessions, version, cancellation).NoContext();
     }
 
     /// <summary>Switches to an application version, without <see cref="CheckVersionAsync"/>.</summary>
     public Task UpgradeAsync(int version, CancellationToken cancellation) =>
         PingAndCallAsync(Call.Of(CallKind.Upgrade, version), cancellation);
 
-    /// <summary>Checks the members, and raises the service format. It does nothing if the service has reached that format.</summary>
-    /// <exception cref="ChangeRefusedException">The step is neither safe nor forced.</exception>
-    /// <exception cref="ReconfigurationException">Too few members answer, or the service has to reach format 3 first.</exception>
-    public async Task RaiseFormatAsync(int format, bool isForced, CancellationToken cancellation)
+    /// <summary>Checks the members, and raises the service to the latest format. That changes no encoding, so nothing is inspected.</summary>
+    /// <exception cref="ChangeRefusedException">A member may lack the format, and the step is not forced.</exception>
+    public async Task RaiseFormatAsync(bool isForced, CancellationToken cancellation)
     {
-        // Adoption asks the replicas by itself.
-        if (!isForced && format != ServiceFormat.Sessions)
+        if (!isForced)
         {
-            await RequireSupportAsync(UpgradeStep.ToFormat(format), cancellation).NoContext();
+            await RequireSupportAsync(UpgradeStep.ToFormat(ServiceFormat.Latest), cancellation).NoContext();
         }
 
-        await PingAsync(cancellation).NoContext();
-        var step = (format, await FormatAsync(cancellation).NoContext()) switch
-        {
-            (> ServiceFormat.Sessions, null) => throw new ReconfigurationException(
-                "the service has no sessions yet: run `mommie upgrade --service-format 3` first"
-            ),
-            (ServiceFormat.Sessions, null) => Adoption.RunAsync(
-                Connection,
-                ServiceDirectory.Read(options.Keys),
-                isForced,
-                cancellation
-            ),
-            (_, null) => Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation),
-            (_, var current) when Math.Min(format, ServiceFormat.Portable) is var encoding && current < encoding =>
-                ReviewAndRaiseAsync(encoding, isForced, cancellation),
-            _ => Task.CompletedTask,
-        };
-        await step.NoContext();
-
-        // This step changes no encoding, so there is nothing to inspect.
-        if (ServiceFormat.Of(format).IsAtomic)
-        {
-            await Connection.CallAsync(Call.Of(CallKind.RaiseFormat, format), cancellation).NoContext();
-        }
+        await PingAndCallAsync(Call.Of(CallKind.RaiseFormat, ServiceFormat.Latest), cancellation).NoContext();
     }
 
-    /// <summary>The service's format; null if it is below 3.</summary>
-    public async Task<int?> FormatAsync(CancellationToken cancellation) =>
-        Connection.Sessions is null
-            ? null
-            : Math.Max(ServiceFormat.Sessions, await Connection.AskFormatAsync(cancellation).NoContext());
+    /// <summary>Asks for the service's format.</summary>
+    public async Task<int> FormatAsync(CancellationToken cancellation) =>
+        (await Connection.CallAsync(Call.Of(CallKind.AskFormat), cancellation).NoContext()).Span[0];
 
     /// <exception cref="TimeoutException">The service does not answer.</exception>
     public async Task PingAsync(CancellationToken cancellation)
@@ -88,9 +62,8 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
         }
         catch (OutcomeUnknownException e) when (e is { InnerException: null, HasLostSession: false })
         {
-            var connected = await Connection.ConnectedReplicasAsync().NoContext();
             throw new TimeoutException(
-                $"the service does not answer, and nothing was changed: {connected} of {Connection.ReplicaCount} replicas are connected"
+                $"the service does not answer, and nothing was changed: {Sessions.Connected} of {Sessions.Chain.Head.Members.Count} replicas are connected"
             );
         }
     }
@@ -104,9 +77,7 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
     {
         var begun = PingAndCallAsync(Call.Of(CallKind.BeginBackup, isFinal ? 1 : 0), cancellation);
         var header = BackupHeader.Decode(await begun.NoContext());
-        var types = Connection.Sessions is { } sessions
-            ? await MemberTypes.AgreedAsync(sessions, header.Version, cancellation).NoContext()
-            : null;
+        var types = await MemberTypes.AgreedAsync(Sessions, header.Version, cancellation).NoContext();
         var hash = await BackupFile.WriteAsync(path, header, ReadAsync(header, cancellation)).NoContext();
         TypeFile.Beside(path).Write(types);
         return (header, hash);
@@ -114,31 +85,20 @@ internal sealed class OperatorClient(ReplicationOptions options, ILogger logger)
 
     public ValueTask DisposeAsync() => Connection.DisposeAsync();
 
+    private static CallerDirectory CredentialIn(ReplicationOptions options) =>
+        CallerDirectory.OfOperator(options.Keys)
+        ?? throw (
+            CallerDirectory.All(options.Keys) is [var other, ..]
+                ? new SettingException(
+                    $"{options.Keys} has no operator's credential: name the directory of {string.Join(" or ", other.ReadChain().Head.Configuration.Operators.Select(known => known.Name))}"
+                )
+                : CallerDirectory.Missing(options)
+        );
+
     private Task RequireSupportAsync(UpgradeStep step, CancellationToken cancellation) =>
-        new UpgradeSupport(options.Keys, step).RequireAsync(Connection.Sessions, cancellation);
+        new UpgradeSupport(options.Keys, step).RequireAsync(Sessions, cancellation);
 
-    private async Task ReviewAndRaiseAsync(int format, bool isForced, CancellationToken cancellation)
-    {
-        var needsTable = ServiceFormat.Of(format).IsPortable;
-        var review =
-            needsTable || !isForced
-                ? await ReviewAsync(UpgradeStep.ToFormat(format), isForced, cancellation).NoContext()
-                : null;
-        var raise = needsTable ? Call.ToPortableFormat(review!.Table) : Call.Of(CallKind.RaiseFormat, format);
-        await Connection.CallAsync(raise, cancellation).NoContext();
-    }
-
-    private async Task<UpgradeReview> ReviewAsync(UpgradeStep step, bool isForced, CancellationToken cancellation)
-    {
-        var (caller, epoch) = (Connection.Sessions!.Directory, Connection.Sessions.Chain.Head);
-        var members = await MemberInspection.CollectAsync(caller, epoch, step, cancellation).NoContext();
-        var review = new UpgradeReview(step, members, epoch.Quorum, epoch.Configuration.MaxByzantine);
-        review.Approve(isForced, Noted);
-        return review;
-    }
-
-    // Before format 3, an unanswered call stays in this client's log, and runs at its next start. One that cannot be undone is
-    // therefore only sent to a service that answers.
+    // The outcome of an unanswered call is unknown. One that cannot be undone is therefore only sent to a service that answers.
     private async Task<ReadOnlyMemory<byte>> PingAndCallAsync(Call call, CancellationToken cancellation)
     {
         await PingAsync(cancellation).NoContext();

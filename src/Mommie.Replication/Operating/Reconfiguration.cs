@@ -1,6 +1,5 @@
 using System.Text;
 using Mommie.Replication.Clients;
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Handovers;
 using Mommie.Replication.Messages;
@@ -57,23 +56,22 @@ internal sealed class ReconfigurationException(string message) : Exception(messa
 }
 
 /// <summary>The operator's part in a handover: it collects cards, proposes an epoch, and then only watches.</summary>
-/// <param name="connection">The operator's connection to a service of format 3 or later.</param>
+/// <param name="connection">The operator's connection.</param>
 /// <param name="host">Is told what is being waited for.</param>
 internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost host)
 {
     private static readonly TimeSpan RetryPause = TimeSpan.FromMilliseconds(200);
 
     /// <summary>The epoch that it hands over: the latest when it began. A change that was worked out for it fits no other.</summary>
-    public Epoch Head { get; } = connection.Sessions!.Chain.Head;
+    public Epoch Head { get; } = connection.Sessions.Chain.Head;
 
-    private SessionClient Client => connection.Sessions!;
+    private SessionClient Client => connection.Sessions;
 
-    /// <summary>What the service says of itself, without the revoked credentials that format 3 still lists.</summary>
+    /// <summary>What the service says of itself.</summary>
     public async Task<HandoverProgress> DescribeAsync(CancellationToken cancellation)
     {
         var answer = await connection.CallAsync(Call.Of(CallKind.Describe), cancellation).NoContext();
-        var progress = ServiceJson.Read<HandoverProgress>(answer.Span);
-        return progress with { Callers = [.. progress.Callers.Where(caller => !caller.IsRevocation)] };
+        return ServiceJson.Read<HandoverProgress>(answer.Span);
     }
 
     /// <summary>The current members, as candidates for the next epoch.</summary>
@@ -182,28 +180,14 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
 
     /// <summary>Waits until the proposed epoch serves.</summary>
     /// <exception cref="ReconfigurationException">It has been abandoned or replaced.</exception>
-    public async Task FinishAsync(Epoch proposed, int format, CancellationToken cancellation)
+    public async Task FinishAsync(Epoch proposed, CancellationToken cancellation)
     {
-        var changed = new Signal();
-        using var done = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        using var peers = new PeerWatch(() => Client.Chain.Links.Count, Client.Extend, changed.Pulse);
+        using var peers = new PeerWatch(() => Client.Chain.Links.Count, Client.Extend, () => { });
         peers.Track([
             .. Members().Select(member => member.Address).Concat(proposed.Members.Select(member => member.Address)),
         ]);
-        var relay = Client.UsesLanes ? RelayAsync(proposed, format, peers, changed, done.Token) : Task.CompletedTask;
-        try
-        {
-            await WatchAsync(proposed, peers, cancellation).NoContext();
-        }
-        finally
-        {
-            await Tasks.CancelAsync(done).NoContext();
-            await relay.NoContext();
-        }
+        await WatchAsync(proposed, peers, cancellation).NoContext();
     }
-
-    private static RollCall RollOf(Epoch proposed, long step, PeerWatch peers) =>
-        RollCall.Take(proposed, step, member => peers.StatusOf(member.Address));
 
     private static string TextOf(HandoverProgress progress, RollCall roll)
     {
@@ -229,7 +213,7 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
             var progress = await TryDescribeAsync(cancellation).NoContext();
             if (progress?.Successor == proposed.Id)
             {
-                var roll = RollOf(proposed, progress.Step, peers);
+                var roll = RollCall.Take(proposed, progress.Step, member => peers.StatusOf(member.Address));
                 reasons = roll.IsBehind ? roll.Waiting : [];
                 host.Wait(TextOf(progress, roll));
             }
@@ -282,31 +266,6 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
                 $"the service does not answer: {Client.Connected} of {Client.Chain.Head.Members.Count} replicas are connected"
             );
             return null;
-        }
-    }
-
-    // In the first epoch of an upgraded service, hosts have no lanes, so the operator presents the certificates.
-    private async Task RelayAsync(Epoch proposed, int format, PeerWatch peers, Signal changed, CancellationToken done)
-    {
-        var presented = new HashSet<Fact>();
-        for (var pulse = changed.Next; !done.IsCancellationRequested && Client.UsesLanes; pulse = changed.Next)
-        {
-            var certificates = Certificate
-                .Collect(peers.Facts, proposed, fact => fact.Kind == FactKind.Loaded)
-                .Select(loaded =>
-                    RollOf(proposed, loaded.Fact.Step, peers)
-                        .CertificateFor(proposed, ServiceFormat.Of(format).SessionRules)
-                )
-                .OfType<Certificate>()
-                .Concat(Certificate.Collect(peers.Facts, Head, fact => fact.Kind == FactKind.Stalled));
-            foreach (var certificate in certificates.Where(c => !presented.Contains(c.Fact)).ToList())
-            {
-                var presenting = Client.PresentAsync(certificate, done);
-                await presenting.NoThrow();
-                presented.UnionWith(presenting.IsCompletedSuccessfully ? [certificate.Fact] : []);
-            }
-
-            await Signal.WaitAsync(pulse, RetryPause, done);
         }
     }
 }

@@ -1,5 +1,4 @@
 using Mommie.Replication.Clients;
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
@@ -52,25 +51,14 @@ internal interface IChangeHost
 /// <param name="host">Proves and reports.</param>
 internal sealed class ServiceChange(OperatorClient client, string root, IChangeHost host)
 {
-    private static readonly TimeSpan EnrolmentTime = TimeSpan.FromSeconds(12);
-    private static readonly TimeSpan EnrolmentPoll = TimeSpan.FromMilliseconds(500);
-
-    private SessionClient Sessions =>
-        client.Connection.Sessions
-        ?? throw new ChangeRefusedException(
-            "MOM8001",
-            root,
-            "the service has a service format older than 3, which cannot be reconfigured",
-            "Upgrade every replica, then run `mommie upgrade --service-format 3`."
-        );
+    private SessionClient Sessions => client.Sessions;
 
     /// <summary>Abandons a handover that has not been sealed.</summary>
     public async Task CancelAsync(CancellationToken stop)
     {
         await client.PingAsync(stop).NoContext();
-        var sessions = Sessions;
         await client.Connection.CallAsync(Call.Of(CallKind.Abandon), stop).NoContext();
-        host.Say($"no handover is in progress: {Describe(sessions.Chain.Head)}");
+        host.Say($"no handover is in progress: {Describe(Sessions.Chain.Head)}");
     }
 
     /// <summary>Makes the change, unless the proof fails. Afterwards the client is closed.</summary>
@@ -79,49 +67,38 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
     public async Task RunAsync(ChangeRequest request, CancellationToken stop)
     {
         await client.PingAsync(stop).NoContext();
-        var sessions = Sessions;
         var handover = new Reconfiguration(client.Connection, host);
-        var (known, unenrolled) = await CallersAsync(handover, stop).NoContext();
-        var change = new MembershipChange(root, sessions.Directory.Name, sessions.Chain, handover.Members(), known);
-        change.Apply(sessions.Chain.Head == handover.Head ? request : throw ReconfigurationException.Overtaken());
+        var known = await handover.DescribeAsync(stop).NoContext();
+        var change = new MembershipChange(root, Sessions.Directory.Name, Sessions.Chain, handover.Members(), known);
+        change.Apply(Sessions.Chain.Head == handover.Head ? request : throw ReconfigurationException.Overtaken());
 
         // A leaked credential must not have to wait for a proof, or for a handover that may fail.
-        var ordersCredentials = known.Revoked is not null;
-        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => caller.IsRevocation)] : [], stop)
-            .NoContext();
-        if (ordersCredentials && !change.NeedsHandover && !sessions.UsesLanes)
+        await AdmitAsync([.. change.Named.Where(caller => caller.IsRevocation)], stop).NoContext();
+        if (!change.NeedsHandover)
         {
             change.Prepare();
             await AdmitAsync([.. change.Named.Where(caller => !caller.IsRevocation)], stop).NoContext();
         }
-        else if (!await HandOverAsync(handover, change, ordersCredentials, stop).NoContext())
+        else if (!await HandOverAsync(handover, change, stop).NoContext())
         {
             return;
         }
 
         await client.DisposeAsync().NoContext();
-        change.Complete(sessions.Chain);
-        host.Say(Describe(sessions.Chain.Head));
-        change.Notes.Concat(NotesOn(sessions.Chain.Head, unenrolled)).ToList().ForEach(host.Say);
+        change.Complete(Sessions.Chain);
+        host.Say(Describe(Sessions.Chain.Head));
+        change.Notes.Concat(NotesOn(Sessions.Chain.Head)).ToList().ForEach(host.Say);
     }
 
     private static string Describe(Epoch epoch) =>
         $"epoch {epoch.Number} runs {epoch.Configuration.Program} on {string.Join(", ", epoch.Members.Select(member => member.Name))}";
 
-    private IEnumerable<string> NotesOn(Epoch epoch, List<string> unenrolled) =>
+    private IEnumerable<string> NotesOn(Epoch epoch) =>
         epoch
             .Members.Except(epoch.Configuration.Seated)
             .Select(member =>
                 $"{member.Name} was absent, so its seat is vacant and it counts as failed; to bring it back, stop its host, delete its directory, "
                 + $"and run: mommie reconfigure --keys {root} --replace {member.Name}"
-            )
-            .Concat(
-                unenrolled.Count == 0
-                    ? []
-                    :
-                    [
-                        $"{string.Join(", ", unenrolled)} did not run since the upgrade; to call again, each needs `mommie card` and --add",
-                    ]
             );
 
     private async Task AdmitAsync(List<Caller> callers, CancellationToken stop)
@@ -138,12 +115,7 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
     }
 
     // False if the proof has failed.
-    private async Task<bool> HandOverAsync(
-        Reconfiguration handover,
-        MembershipChange change,
-        bool ordersCredentials,
-        CancellationToken stop
-    )
+    private async Task<bool> HandOverAsync(Reconfiguration handover, MembershipChange change, CancellationToken stop)
     {
         var blueprint = await handover.BlueprintAsync(stop).NoContext();
         var current = blueprint is null ? FirstPlan() : Blueprint.PlanOf(blueprint.Plan);
@@ -153,26 +125,15 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
         }
 
         change.Prepare();
-        await AdmitAsync(ordersCredentials ? [.. change.Named.Where(caller => !caller.IsRevocation)] : [], stop)
-            .NoContext();
+        await AdmitAsync([.. change.Named.Where(caller => !caller.IsRevocation)], stop).NoContext();
         foreach (var member in change.Members.Where(member => member.IsNew))
         {
             host.Say($"start the host of {member.Name} at {member.Address}, unless it is running");
         }
 
-        var format = ordersCredentials
-            ? await client.Connection.AskFormatAsync(stop).NoContext()
-            : ServiceFormat.Sessions;
-        var next = new NextEpoch(
-            plan,
-            source,
-            change.Members,
-            ordersCredentials ? change.Unnamed : [.. change.Named, .. change.Unnamed],
-            change.Operators
-        );
-        await handover
-            .FinishAsync(await handover.ProposeAsync(next, format, stop).NoContext(), format, stop)
-            .NoContext();
+        var format = await client.FormatAsync(stop).NoContext();
+        var next = new NextEpoch(plan, source, change.Members, change.Unnamed, change.Operators);
+        await handover.FinishAsync(await handover.ProposeAsync(next, format, stop).NoContext(), stop).NoContext();
         return true;
     }
 
@@ -181,27 +142,4 @@ internal sealed class ServiceChange(OperatorClient client, string root, IChangeH
         Sessions.Chain.Links.Count == 0 && Chain.Load(Sessions.Directory.Location)?.Links.Count is not > 0
             ? ServiceDirectory.Read(Sessions.Directory.Location).Plan
             : throw ReconfigurationException.Overtaken();
-
-    // The running clients of a service that has just been upgraded enrol within seconds.
-    private async Task<(HandoverProgress Known, List<string> Unenrolled)> CallersAsync(
-        Reconfiguration handover,
-        CancellationToken stop
-    )
-    {
-        for (var start = Clock.Timestamp; ; await Clock.DelayAsync(EnrolmentPoll, stop).NoContext())
-        {
-            var known = await handover.DescribeAsync(stop).NoContext();
-            var clients = Sessions.UsesLanes
-                ? ServiceDirectory.Read(Sessions.Directory.Location).AllClients.SkipLast(1)
-                : [];
-            var unenrolled = clients
-                .Except(known.Callers.Select(caller => caller.Name))
-                .Except(known.Revoked ?? [])
-                .ToList();
-            if (unenrolled.Count == 0 || Clock.Since(start) > EnrolmentTime)
-            {
-                return (known, unenrolled);
-            }
-        }
-    }
 }

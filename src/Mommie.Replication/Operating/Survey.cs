@@ -91,8 +91,7 @@ internal sealed record Survey(Chain Chain, IReadOnlyList<MemberFinding> Members)
         }
 
         bool IsSettled(Survey survey) =>
-            survey.Chain.Head.Configuration is var head
-            && (head.HasClientLanes || callers.Exists(caller => head.FindOperator(caller.Name) is not null));
+            callers.Exists(caller => survey.Chain.Head.Configuration.FindOperator(caller.Name) is not null);
 
         var survey = await TakeAsync(first, first.ReadChain(), cancellation).NoContext();
         if (!IsSettled(survey) && survey.Members.Count(member => member.HasAnswered) < survey.Chain.Head.Quorum)

@@ -25,12 +25,11 @@ internal sealed class ConfirmedClock
             )
             : null;
 
-    /// <param name="peer">A peer's clock; null if its release reports none, which counts as agreement.</param>
-    public void Note(long? peer)
+    /// <summary>Takes a peer's clock.</summary>
+    public void Note(long peer)
     {
         var (local, monotonic) = (ServiceClock.Local, Clock.Milliseconds);
-        var theirs = peer ?? local;
-        var agrees = theirs >= local - ServiceClock.MaxSkew;
-        Volatile.Write(ref offset, Math.Max(theirs - monotonic, agrees ? local - monotonic : offset));
+        var agrees = peer >= local - ServiceClock.MaxSkew;
+        Volatile.Write(ref offset, Math.Max(peer - monotonic, agrees ? local - monotonic : offset));
     }
 }

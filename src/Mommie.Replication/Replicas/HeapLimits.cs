@@ -25,7 +25,7 @@ internal sealed class HeapLimits(string name, ILogger logger)
         + string.Concat(peers.Select(peer => $", {peer.Key} {peer.Value >> 20}"));
 
     /// <param name="peer">The peer.</param>
-    /// <param name="limit">Its limit, or 0 if it runs a release before 0.7.0.</param>
+    /// <param name="limit">Its limit, or 0 if the report gives none.</param>
     public void Note(string peer, long limit)
     {
         if (limit <= 0)

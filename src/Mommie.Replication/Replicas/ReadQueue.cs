@@ -106,7 +106,7 @@ internal sealed class ReadQueue(
         }
 
         var answer =
-            state.Epoch?.Record.Phase != Phase.Serving ? new Answer(AnswerStatus.Retry, default)
+            state.Epoch!.Record.Phase != Phase.Serving ? new Answer(AnswerStatus.Retry, default)
             : state.Sessions.Clock.Now < read.Time ? new(AnswerStatus.Late, default)
             : read.TryBegin() ? Run(read)
             : new(AnswerStatus.Retry, default);

@@ -23,11 +23,6 @@ internal static class ReplicaSetup
         ILogger logger
     )
     {
-        if (EpochView.Of(state) is { } first)
-        {
-            view.Show(first);
-        }
-
         var supervisor = new ReplicaSupervisor(keys, name, state, view, types, logger);
         var setup = keys.Open(name, keys.Protocol.Application(supervisor, null), options);
         try
@@ -86,10 +81,7 @@ internal static class ReplicaSetup
             }
 
             state.LoadOrigin();
-            if (!state.Machine.IsLegacy)
-            {
-                state.Machine.Snapshot();
-            }
+            state.Machine.Snapshot();
         }
     }
 

@@ -18,7 +18,7 @@ using Mommie.Runtime.Wire;
 namespace Mommie.Replication.Replicas;
 
 /// <summary>
-/// Stands between a replica's node and its state. From format 2 on, it compares what the state does with the replica's own
+/// Stands between a replica's node and its state. It compares what the state does with the replica's own
 /// write-ahead log and with its peers, and stops the replica if it differs. It shows the host only what is durable.
 /// </summary>
 internal sealed class ReplicaSupervisor(
@@ -74,7 +74,7 @@ internal sealed class ReplicaSupervisor(
 
     private ExtensionHost Host => host ?? throw new InvalidOperationException("the replica has no node");
 
-    private bool IsChecked => !state.IsLegacy;
+    private EpochRecord Record => state.Epoch!.Record;
 
     public void Attach(ExtensionHost host)
     {
@@ -112,7 +112,7 @@ internal sealed class ReplicaSupervisor(
         );
         host.Meter.CreateObservableGauge(
             "mommie.service.epoch",
-            () => (long)(view.Current?.Record.Own.Number ?? 0),
+            () => (long)view.Current.Record.Own.Number,
             null,
             "Number of the replica's epoch"
         );
@@ -139,7 +139,7 @@ internal sealed class ReplicaSupervisor(
     {
         state.LoadOrigin();
         var result = Watched(client, op);
-        if (IsChecked && AnswerBatch.OutcomeOf(result) is { } outcome)
+        if (AnswerBatch.OutcomeOf(result) is { } outcome)
         {
             RequireRepeated(outcome);
             Host.Witness(outcome.Answers ^ outcome.State);
@@ -163,7 +163,7 @@ internal sealed class ReplicaSupervisor(
     /// <inheritdoc cref="ReplicatedState.Inspect"/>
     public T Inspect<T>(Func<MachineRunner, T> work)
     {
-        (IsChecked ? busy : null)?.Begin();
+        busy?.Begin();
         try
         {
             return state.Inspect(work);
@@ -217,17 +217,14 @@ internal sealed class ReplicaSupervisor(
     public bool MayBeAbsent(Principal peer) => !peers.Contains(peer);
 
     public long? SizeLimitOf(string type) =>
-        IsChecked && keys.Protocol.HasByzantineClients && type == ServiceProtocol.OpType
-            ? keys.MaxOpBytes(Host.Setup.Limits)
-            : null;
+        keys.Protocol.HasByzantineClients && type == ServiceProtocol.OpType ? keys.MaxOpBytes(Host.Setup.Limits) : null;
 
     public void Published(WireStatement statement) => followed = keys.Protocol.FollowedBy(statement) ?? followed;
 
-    // A replica of the first release cannot run format 2, and closes a link on which a report comes.
     public byte[]? GreetingFor(Principal peer)
     {
         hasNewLink = true;
-        return IsChecked && peers.Contains(peer) ? Report(state.Position) : null;
+        return peers.Contains(peer) ? Report(state.Position) : null;
     }
 
     public void Receive(Principal peer, ReadOnlySpan<byte> report)
@@ -237,22 +234,23 @@ internal sealed class ReplicaSupervisor(
             busy?.Receive(peer, Leader);
         }
         else if (
-            IsChecked
-            && peers.Contains(peer)
+            peers.Contains(peer)
             && report.Length <= MaxReportedOutcomes * Outcome.Size
             && report.Length % Outcome.Size == 0
         )
         {
-            long? clock = null;
             for (var cursor = new ByteCursor(report.ToArray()); !cursor.IsAtEnd; )
             {
                 var outcome = Outcome.Read(ref cursor);
-                clock = outcome is { Position: 0, Answers: > 0 } ? outcome.Answers : clock;
-                heaps.Note(peer.Name, outcome.Position == 0 ? outcome.State : 0);
+                if (outcome is { Position: 0, Answers: > 0 })
+                {
+                    view.HostClock.Note(outcome.Answers);
+                    heaps.Note(peer.Name, outcome.State);
+                }
+
                 Note(peer.Name, outcome);
             }
 
-            view.HostClock.Note(clock);
             view.ShowDisputed(digests.Disputed);
             WithdrawIfOutvoted();
         }
@@ -267,25 +265,16 @@ internal sealed class ReplicaSupervisor(
             Replayed();
         }
 
-        if (reported is null && !IsChecked)
+        view.Digested = digested;
+        DigestIfDue(now, isIdle: reported == state.Position);
+        view.ShowDisputed(digests.Disputed);
+        if (digests.Disputed is > 0 and var disputed && disputeLimiter.Allows(now))
         {
-            ReplicationLog.OldFormat(logger, name);
+            ReplicationLog.Disputed(logger, name, disputed);
         }
 
-        if (IsChecked)
-        {
-            view.Digested = digested;
-            DigestIfDue(now, isIdle: reported == state.Position);
-            view.ShowDisputed(digests.Disputed);
-            if (digests.Disputed is > 0 and var disputed && disputeLimiter.Allows(now))
-            {
-                ReplicationLog.Disputed(logger, name, disputed);
-            }
-
-            Host.Send(peers.Contains, Report(Math.Min(state.Position, (reported ?? state.Position) + 1)));
-            WithdrawIfOutvoted();
-        }
-
+        Host.Send(peers.Contains, Report(Math.Min(state.Position, (reported ?? state.Position) + 1)));
+        WithdrawIfOutvoted();
         reported = state.Position;
         view.ShowFigures(state);
         ShowPeers();
@@ -334,7 +323,7 @@ internal sealed class ReplicaSupervisor(
         types.Confirm(machine);
 
         // A peer's checkpoint may come before this replica's first. It must find the restored pages, or they are fetched and kept twice.
-        if (!isRecovered && Host.Setup is { Plan.Backup: not null, Content: { } content } && !machine.IsLegacy)
+        if (!isRecovered && Host.Setup is { Plan.Backup: not null, Content: { } content })
         {
             content.Intern(machine.Capture().Pages);
         }
@@ -349,7 +338,7 @@ internal sealed class ReplicaSupervisor(
             return;
         }
 
-        if (types.IsPending && !state.IsLegacy)
+        if (types.IsPending)
         {
             state.Inspect(Confirm);
         }
@@ -359,7 +348,7 @@ internal sealed class ReplicaSupervisor(
 
     private void Vouch(byte[] envelope, Answer answer)
     {
-        if (state.Epoch?.Record.Own.Witnesses > 1)
+        if (Record.Own.Witnesses > 1)
         {
             var digest = answer.Digest();
             Host.AfterFlush(() => view.Answers.Add(envelope, digest));
@@ -369,17 +358,13 @@ internal sealed class ReplicaSupervisor(
     private void ShowPeers()
     {
         hasNewLink = false;
-        view.ShowPeers([
-            .. Host.HeardWithin(IsChecked ? SilenceTime : TimeSpan.MaxValue)
-                .Where(peers.Contains)
-                .Select(peer => peer.Name),
-        ]);
+        view.ShowPeers([.. Host.HeardWithin(SilenceTime).Where(peers.Contains).Select(peer => peer.Name)]);
     }
 
     private void Show()
     {
         view.ShowFigures(state);
-        if (EpochView.Of(state) is { } current && !current.IsSameAs(shown))
+        if (EpochView.Of(state) is var current && !current.IsSameAs(shown))
         {
             shown = current;
             Host.AfterFlush(() => view.Show(current));
@@ -389,7 +374,7 @@ internal sealed class ReplicaSupervisor(
     private PagedValue Watched(string client, PagedValue op)
     {
         watch!.Begin(state.Position + 1);
-        (IsChecked ? busy : null)?.Begin();
+        busy?.Begin();
         try
         {
             var result = state.Execute(client, op);
@@ -424,7 +409,7 @@ internal sealed class ReplicaSupervisor(
         if (!state.IsStaging && state.Machine.TakeOutOfMemory() is { } cause)
         {
             IEnumerable<string> members = watch!.DiedAt == state.Position ? [] : replicas;
-            heaps.RanOut(state.Position, cause, members, state.Epoch?.Record.Own.Quorum ?? replicas.Count);
+            heaps.RanOut(state.Position, cause, members, Record.Own.Quorum);
         }
     }
 
@@ -449,7 +434,7 @@ internal sealed class ReplicaSupervisor(
         var pause = isIdle || digestPause > BusyDigestPeriod ? digestPause : BusyDigestPeriod;
         if (
             state.Position == digested
-            || state.Epoch?.Record.Phase is not (null or Phase.Serving)
+            || Record.Phase != Phase.Serving
             || (now - digestedAt < pause && !(isIdle && digests.Disputed > 0))
         )
         {
@@ -465,7 +450,7 @@ internal sealed class ReplicaSupervisor(
         Note(name, outcome);
     }
 
-    // The host's clock and heap limit travel as the outcome of position 0, which earlier releases ignore.
+    // The host's clock and heap limit travel as the outcome of position 0.
     private byte[] Report(long from)
     {
         var report = new ArrayBufferWriter<byte>();

@@ -1,4 +1,3 @@
-using Mommie.Replication.Codecs;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Handovers;
@@ -15,28 +14,23 @@ internal sealed record EpochView(
     PagedValue? Pinned,
     StagedState? Staged,
     CallerRegistry Callers,
-    SessionRules Rules,
     int Format,
     bool IsNew
 )
 {
-    public static EpochView? Of(ReplicatedState state) =>
-        state.Epoch is { } epoch
-            ? new(
-                epoch.Record,
-                epoch.Pinned,
-                epoch.Staged,
-                state.Sessions.Callers,
-                state.Sessions.Rules,
-                state.Format,
-                state.IsNew
-            )
-            : null;
+    public static EpochView Of(ReplicatedState state) =>
+        new(
+            state.Epoch!.Record,
+            state.Epoch.Pinned,
+            state.Epoch.Staged,
+            state.Sessions.Callers,
+            state.Format,
+            state.IsNew
+        );
 
     public bool IsSameAs(EpochView? other) =>
         ReferenceEquals(Record, other?.Record)
         && ReferenceEquals(Callers, other.Callers)
-        && Rules == other.Rules
         && Format == other.Format
         && IsNew == other.IsNew;
 
@@ -45,21 +39,21 @@ internal sealed record EpochView(
 }
 
 /// <summary>Carries a replica's durable state from its event loop to its host.</summary>
+/// <param name="initial">The state in which its epoch began.</param>
 /// <param name="changed">Called on the event loop after each change.</param>
-internal sealed class ReplicaView(Action changed)
+internal sealed class ReplicaView(EpochView initial, Action changed)
 {
-    private volatile EpochView? current;
+    private volatile EpochView current = initial;
     private volatile string? leader;
     private volatile IReadOnlyList<string> peers = [];
-    private long stepBegan;
+    private long stepBegan = Clock.Timestamp;
     private long position;
     private long time;
     private long stateBytes;
     private long digested;
     private long disputed;
 
-    /// <summary>Null before format 3.</summary>
-    public EpochView? Current => current;
+    public EpochView Current => current;
 
     /// <summary>The replica that leads, as far as this one knows.</summary>
     public string? Leader => leader;
@@ -105,7 +99,7 @@ internal sealed class ReplicaView(Action changed)
             Volatile.Write(ref stepBegan, Clock.Timestamp);
         }
 
-        var hasOtherCallers = !ReferenceEquals(view.Callers, current?.Callers);
+        var hasOtherCallers = !ReferenceEquals(view.Callers, current.Callers);
         current = view;
         if (hasOtherCallers)
         {
@@ -148,5 +142,5 @@ internal sealed class ReplicaView(Action changed)
         }
     }
 
-    private static (long?, long?) StepOf(EpochView? view) => (view?.Record.Serial, view?.Record.Departure?.Step);
+    private static (long, long?) StepOf(EpochView view) => (view.Record.Serial, view.Record.Departure?.Step);
 }

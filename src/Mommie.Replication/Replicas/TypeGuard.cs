@@ -88,7 +88,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
     /// <exception cref="SettingException">A stored value is unreadable.</exception>
     public void Confirm(MachineRunner machine)
     {
-        if (isConfirmed || machine.IsLegacy)
+        if (isConfirmed)
         {
             return;
         }

@@ -160,10 +160,10 @@ internal static class KeysCommand
         var (message, fix) =
             Dealer.HasTooFewClients(plan)
                 ? (
-                    $"with {Words.Count(clients, "client")} for {replicas} replicas, a service on Mommie.Replication would start in service format 2, which can lose data, has no sessions, and cannot be reconfigured",
-                    $"For such a service, pass --members C={DefaultClients(plan)}{(isHosted ? "" : ", and leave out `--hosted false`")}."
+                    $"with {Words.Count(clients, "client")} for {replicas} replicas, Mommie.Replication cannot host these keys, because each host submits calls through a client of its own",
+                    $"For a service on Mommie.Replication, pass --members C={DefaultClients(plan)}{(isHosted ? "" : ", and leave out `--hosted false`")}."
                 )
-            : isHosted || plan.ServiceFormat is null ? default
+            : isHosted ? default
             : (
                 "the clients' directories contain the keys with which replica hosts submit calls, so a caller can impersonate a host",
                 "Leave out `--hosted false`, unless you will run those clients with `mommie node`."

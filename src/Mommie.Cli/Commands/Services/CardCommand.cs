@@ -72,8 +72,7 @@ internal static class CardCommand
 
     private static Chain ReadChain(string path)
     {
-        const string Fix =
-            "Copy service.json from a replica's or a caller's directory. The file exists in service format 3 and later.";
+        const string Fix = "Copy service.json from a replica's or a caller's directory.";
         try
         {
             return (Directory.Exists(path) ? Chain.Load(path) : ServiceJson.Load<Chain>(path))

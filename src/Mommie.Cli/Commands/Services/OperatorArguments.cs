@@ -1,11 +1,9 @@
 using System.CommandLine;
-using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
 using Mommie.Replication;
 using Mommie.Replication.Operating;
 using Mommie.Runtime.Hosting;
-using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 using Mommie.Tooling.Input;
 
@@ -85,11 +83,10 @@ internal sealed class OperatorArguments(bool isRequired = true)
         {
             validate(keys);
             await Survey.LearnOperatorsAsync(keys, Timeout, cancel);
-            await using var client = new OperatorClient(new() { Keys = keys, Timeout = Timeout }, NullLogger.Instance);
-            await client.Connection.Started;
+            await using var client = new OperatorClient(new() { Keys = keys, Timeout = Timeout });
             return await work(client, renderer, cancel);
         }
-        catch (Exception e) when (e is SettingException or LogException)
+        catch (SettingException e)
         {
             throw new InputException("MOM6006", keys, $"the operator's client failed to start: {e.Message}", null);
         }

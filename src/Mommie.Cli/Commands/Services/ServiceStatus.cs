@@ -55,7 +55,9 @@ internal sealed record ServiceStatus(Survey Survey)
                     "MOM8002",
                     root,
                     "this directory contains no service credential",
-                    "Name a caller's or a replica's directory. Credentials exist in service format 3 and later."
+                    ServiceDirectory.Exists(root)
+                        ? "If an older release made it, run `mommie migrate` on the service's key directory."
+                        : "Name a caller's or a replica's directory."
                 );
             return TakeAsync(caller, progress, stop).GetAwaiter().GetResult();
         });

@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Mommie.Replication.Operating;
-using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Commands;
 
@@ -22,21 +21,13 @@ internal static class TransferCommand
     private static async Task<string> TransferAsync(OperatorClient client, CancellationToken stop)
     {
         await client.PingAsync(stop);
-        var sessions = client.Connection.Sessions ?? throw TooOld();
+        var sessions = client.Sessions;
         var survey = await Survey.TakeAsync(sessions.Directory, sessions.Chain, stop);
         var leader = survey.Leader ?? throw new TimeoutException("none of the reachable replicas is the leader");
         return await survey.TransferAsync(sessions.Directory, leader, stop) is { } next
             ? $"{next} leads instead of {leader.Member.Name}"
             : throw new TimeoutException(
-                $"no replica has taken over from {leader.Member.Name}: its successor is down or behind, or the service runs the first version of its protocol, which cannot transfer leadership"
+                $"no replica has taken over from {leader.Member.Name}: its successor is down or behind"
             );
     }
-
-    private static InputException TooOld() =>
-        new(
-            "MOM8001",
-            "",
-            "leadership transfer needs service format 3 or later",
-            "Upgrade every replica, then run `mommie upgrade --service-format 3`."
-        );
 }

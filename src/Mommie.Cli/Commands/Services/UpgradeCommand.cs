@@ -19,7 +19,7 @@ internal static class UpgradeCommand
         };
         var format = new Option<int?>("--service-format")
         {
-            Description = "Instead of --to: move the service to this service format, re-encoding its state",
+            Description = "Instead of --to: raise the service to this service format, if it has a lower one",
             HelpName = "N",
         };
         var force = new Option<bool>("--force")
@@ -59,7 +59,7 @@ internal static class UpgradeCommand
 
     private static void Validate(int? format)
     {
-        if (format is < ServiceFormat.Exact or > ServiceFormat.Latest)
+        if (format is < 1 or > ServiceFormat.Latest)
             throw new InputException(
                 "MOM8001",
                 "",
@@ -88,7 +88,7 @@ internal static class UpgradeCommand
         CancellationToken cancel
     )
     {
-        await client.RaiseFormatAsync(format, isForced, cancel);
-        return $"format {Math.Max(format, await client.FormatAsync(cancel) ?? 0)}";
+        await (format == ServiceFormat.Latest ? client.RaiseFormatAsync(isForced, cancel) : client.PingAsync(cancel));
+        return $"format {await client.FormatAsync(cancel)}";
     }
 }

@@ -155,7 +155,7 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         {
             var signature =
                 connection.Pin == member.TlsPin
-                    ? replica.Keys!.Signing.Sign(Purpose.Hello, MemberKeys.HelloText(old, member.Name))
+                    ? replica.Keys.Signing.Sign(Purpose.Hello, MemberKeys.HelloText(old, member.Name))
                     : throw new InvalidDataException(
                         $"{member.Name} presented a TLS key other than the one in the service's configuration"
                     );
@@ -187,7 +187,7 @@ internal sealed class Importer(ReplicaHost host, EpochReplica replica, Certifica
         opBytes = 0;
         var start = Clock.Timestamp;
         await replica
-            .Lanes!.SubmitAsync(new([.. batch.Pages, .. branches.Concat(leaves).Select(chunk => chunk.Page)]))
+            .Lanes.SubmitAsync(new([.. batch.Pages, .. branches.Concat(leaves).Select(chunk => chunk.Page)]))
             .WaitAsync(cancellation)
             .NoContext();
         if (!isLast && offer.Fact.Kind == FactKind.Pinned)

@@ -67,7 +67,7 @@ internal sealed class Mover : IDisposable
             }
 
             var isBusy = host.Replicas.Any(r =>
-                r.AwaitsFirstVersion || r.View.Current?.Record is { Arrival: not null } or { Departure: not null }
+                r.AwaitsFirstVersion || r.View.Current.Record is { Arrival: not null } or { Departure: not null }
             );
             await Signal.WaitAsync(woken, isBusy ? BusyPeriod : IdlePeriod, stop);
         }
@@ -86,12 +86,7 @@ internal sealed class Mover : IDisposable
 
         status = host.Publish();
         facts = [.. status.Facts, .. peers.Facts];
-        if (host.Chain is not { } chain)
-        {
-            return;
-        }
-
-        var records = host.Replicas.Select(r => r.View.Current?.Record).OfType<EpochRecord>().ToList();
+        var (chain, records) = (host.Chain, host.Replicas.Select(r => r.View.Current.Record).ToList());
         var epochs = records
             .Select(r => r.Own)
             .Concat(records.Select(r => r.Departure?.Proposal.Epoch).OfType<Epoch>())
@@ -137,7 +132,7 @@ internal sealed class Mover : IDisposable
     // proposed epoch may erase it sooner; EpochSlot.IsDispensableAt says when.
     private bool IsOver(EpochSlot slot)
     {
-        var chain = host.Chain!;
+        var chain = host.Chain;
         var (epoch, head) = (slot.Proposal?.Epoch ?? chain.First, chain.Head);
         return chain.Contains(epoch)
             ? head.Number > epoch.Number + 1
@@ -152,11 +147,7 @@ internal sealed class Mover : IDisposable
     private void Advance(EpochReplica replica)
     {
         replica.Pinned.Refresh();
-        if (replica.View.Current?.Record is not { } record)
-        {
-            return;
-        }
-
+        var record = replica.View.Current.Record;
         if (record is { Departure: not null } or { Arrival: not null })
         {
             LinkWarmUp.Start(record.Own);
@@ -196,8 +187,8 @@ internal sealed class Mover : IDisposable
     // A report counts only if it comes from its signer's host, so that a Byzantine one cannot crowd out the others'.
     private void Switch(EpochReplica replica, EpochRecord record)
     {
-        var isOld = replica.View.Current!.Format == ServiceFormat.Portable;
-        if (replica.Lanes is null || record.Departure is not null || !(isOld || replica.AwaitsFirstVersion))
+        var isOld = replica.View.Current.Format == ServiceFormat.Portable;
+        if (record.Departure is not null || !(isOld || replica.AwaitsFirstVersion))
         {
             return;
         }
@@ -254,7 +245,7 @@ internal sealed class Mover : IDisposable
 
         Present(
             replica,
-            roll.CertificateFor(successor, replica.View.Current!.Rules)
+            roll.Unanimous
                 ?? Find(record.Own, f =>
                     (f.Kind, f.Successor, f.Step) == (FactKind.Stalled, successor.Id, departure.Step)
                 )
@@ -289,16 +280,12 @@ internal sealed class Mover : IDisposable
 
         objected = (time, Clock.Timestamp);
         ReplicationLog.Skew(logger, host.Name, (time - clock) / 1000);
-        if (replica.View.Current!.Rules.GuardsTime)
-        {
-            Once(CallKind.Rewind, ObjectAsync);
-        }
+        Once(CallKind.Rewind, ObjectAsync);
 
         async Task ObjectAsync()
         {
             while (
-                replica.Lanes is not null
-                && (
+                (
                     await replica.OrderAsync(Call.Of(CallKind.Rewind, ServiceClock.Local), replica.Stopping).NoContext()
                 ).Status == AnswerStatus.Retry
             )
@@ -310,7 +297,7 @@ internal sealed class Mover : IDisposable
 
     private void Arrive(EpochReplica replica, Epoch own, Arrival arrival)
     {
-        if (host.Chain!.Contains(own))
+        if (host.Chain.Contains(own))
         {
             Present(replica, host.Chain.Links[own.Number - 1].Sealed);
         }
@@ -337,7 +324,7 @@ internal sealed class Mover : IDisposable
     // also tells Raft's followers of its commit, which they would otherwise learn from the next heartbeat.
     private void Probe(EpochReplica replica) =>
         Once(
-            (replica.Epoch!.Id, replica.View.Current?.Record.Arrival is { IsLoaded: true } loaded ? loaded.Step : -1),
+            (replica.Epoch.Id, replica.View.Current.Record.Arrival is { IsLoaded: true } loaded ? loaded.Step : -1),
             () => replica.OrderAsync(Call.Of(CallKind.Tick, replica.ReportedTime), stop)
         );
 
@@ -372,9 +359,9 @@ internal sealed class Mover : IDisposable
 
     private void Present(EpochReplica replica, Certificate? certificate)
     {
-        if (certificate is not null && replica.Lanes is not null)
+        if (certificate is not null)
         {
-            Once((replica.Epoch!.Id, certificate.Fact), () =>
+            Once((replica.Epoch.Id, certificate.Fact), () =>
                 replica.OrderAsync(new(CallKind.Certificate, ServiceJson.Write(certificate)), stop)
             );
         }
@@ -395,7 +382,7 @@ internal sealed class Mover : IDisposable
             }
             else if (peers.StatusOf(member.Address) is { } peer && !peer.Epochs.Contains(epoch.Id))
             {
-                var introduction = new Introduction(host.Chain!.After(Math.Max(peer.Number, 0)), proposal);
+                var introduction = new Introduction(host.Chain.After(Math.Max(peer.Number, 0)), proposal);
                 Once((epoch.Id, member.Name), () => TellAsync(member.Address, introduction));
             }
         }

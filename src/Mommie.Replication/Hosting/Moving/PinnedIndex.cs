@@ -15,7 +15,7 @@ internal sealed class PinnedIndex(ReplicaView view)
         lock (gate)
         {
             Refresh();
-            if (view.Current?.Pinned is { } pinned)
+            if (view.Current.Pinned is { } pinned)
             {
                 Add(TreeNode.RootOf(pinned));
             }

@@ -48,7 +48,7 @@ internal sealed partial class ConstantWatch(ReplicaHost host)
         117,
         LogLevel.Warning,
         "{Node} and {Peer} have different contents for the constant {Constant}, which is stored and sent by name. "
-            + "If it is a per-process setting, mark it [StoredByName(false)], with AddedIn = the next application version in service format 5. "
+            + "If it is a per-process setting, mark it [StoredByName(false)], with AddedIn = the next application version. "
             + "If a new build changes it, replicas may diverge until all run that build"
     )]
     private static partial void LogDifference(ILogger logger, string node, string peer, string constant);
@@ -78,7 +78,7 @@ internal sealed partial class ConstantWatch(ReplicaHost host)
         }
     }
 
-    // Returns null if the peer is down, or runs a release before 0.6.0.
+    // Returns null if the peer is down.
     private async Task<ConstantDigests?> AskAsync(Epoch epoch, MemberKeys keys, Member peer, CancellationToken stop)
     {
         try

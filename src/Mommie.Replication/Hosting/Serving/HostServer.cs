@@ -45,7 +45,7 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
 
     private LocalConnection? Connect(Epoch epoch, Member member)
     {
-        if (host.Name != member.Name || host.Replicas.FirstOrDefault(r => r.Epoch?.Id == epoch.Id) is not { } replica)
+        if (host.Name != member.Name || host.Replicas.FirstOrDefault(r => r.Epoch.Id == epoch.Id) is not { } replica)
         {
             return null;
         }
@@ -100,7 +100,7 @@ internal sealed class HostServer(ReplicaHost host, HostLimits limits) : IDisposa
         EpochReplica? replica = null;
         MemberKeys Select(string serverName)
         {
-            replica = host.Replicas.FirstOrDefault(r => r.Epoch?.Tag == serverName);
+            replica = host.Replicas.FirstOrDefault(r => r.Epoch.Tag == serverName);
             return replica?.Keys ?? host.StandbyKeys();
         }
 

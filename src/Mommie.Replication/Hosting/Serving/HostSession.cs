@@ -23,6 +23,9 @@ namespace Mommie.Replication.Hosting;
 /// <param name="admit">Is given the name under which the other end has authenticated, and says whether there is room for it.</param>
 internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<string, bool> admit)
 {
+    // A caller of 0.7.0 needs both bits: the host has lanes, and its replicas accept signatures that name the epoch.
+    private const byte HelloFlags = 0b11;
+
     private static readonly TimeSpan HoldTime = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CatchUpTime = TimeSpan.FromMilliseconds(25);
     private static readonly TimeSpan ProseTime = TimeSpan.FromMilliseconds(100);
@@ -43,12 +46,12 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
     /// <summary>The largest request; null until the other end has authenticated.</summary>
     public int? RequestBytes => isCaller || successor is not null ? replica!.MaxEnvelopeBytes : null;
 
-    private EpochRecord? Record => replica?.View.Current?.Record;
+    private EpochRecord? Record => replica?.View.Current.Record;
 
     private bool IsRevoked =>
         successor is null
         && greeted.Task is { IsCompleted: true, Result: var (name, key) }
-        && !key.AsSpan().SequenceEqual(replica!.View.Current!.KeyOf(name));
+        && !key.AsSpan().SequenceEqual(replica!.View.Current.KeyOf(name));
 
     // An operator is still answered, and so can take a backup or replace a member.
     private bool IsSilent =>
@@ -122,14 +125,11 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
                     Chunks(payload),
                 Request.Watch => await WatchAsync(payload, ended).NoContext(),
                 Request.Chain => Answer.Ok(
-                    ServiceJson.Write(
-                        new Introduction(host.Chain?.After((int)new ByteCursor(payload).ReadInt64()) ?? [])
-                    )
+                    ServiceJson.Write(new Introduction(host.Chain.After((int)new ByteCursor(payload).ReadInt64())))
                 ),
                 Request.Introduce => await host.IntroduceAsync(ServiceJson.Read<Introduction>(payload)).NoContext(),
                 Request.Card => Answer.Ok(ServiceJson.Write(host.MakeCard(ServiceJson.Read<Signed>(payload)))),
                 Request.Blueprint when replica?.Proposal is { } proposal => Answer.Ok(proposal.Blueprint),
-                Request.Enlist => Answer.Ok(ServiceJson.Write(host.Enlist(ServiceJson.Read<EnlistRequest>(payload)))),
                 _ => Denied,
             };
         }
@@ -162,7 +162,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
 
         // An ordered command may just have added the credential, and this replica not know yet.
         var proof = Verify(hello);
-        if (proof is null && !hello.IsMember && replica?.View.Current?.Rules.OrdersCredentials == true)
+        if (proof is null && !hello.IsMember && replica is not null)
         {
             await replica
                 .View.CallersChanged.UntilAsync(() => (proof = Verify(hello)) is not null, HoldTime, ended)
@@ -180,15 +180,11 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
             return Retry;
         }
 
-        var view = replica!.View.Current!;
-        attested = !hello.IsMember && view.Record.Own.Configuration.TrustsHostsFor(hello.Name) ? key : null;
+        attested = !hello.IsMember && replica!.Epoch.Configuration.TrustsHostsFor(hello.Name) ? key : null;
         successor = next;
         greeted.SetResult(new(hello.Name, key));
         isCaller = !hello.IsMember;
-        var services = replica.Lanes is null
-            ? Services.None
-            : Services.Lanes | (view.Rules.SignsEpoch ? Services.NamedSignatures : 0);
-        return Answer.Ok(new[] { (byte)index, (byte)services });
+        return Answer.Ok(new[] { (byte)index, HelloFlags });
     }
 
     // The index of the valid signature, its key and, for a member, the id of its epoch.
@@ -232,7 +228,7 @@ internal sealed class HostSession(ReplicaHost host, EpochReplica? replica, Func<
 
     private HostReport Report()
     {
-        var (figures, view) = (replica!.View, replica.View.Current!);
+        var (figures, view) = (replica!.View, replica.View.Current);
         var handover = view.Record is { Departure: { } departure, Phase: var phase }
             ? new HandoverReport(
                 phase,

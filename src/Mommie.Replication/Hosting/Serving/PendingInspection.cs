@@ -20,14 +20,9 @@ internal sealed class PendingInspection(EpochReplica replica, UpgradeStep step, 
             : new(AnswerStatus.Retry, default);
     }
 
-    private static Inspection Inspect(MachineRunner machine, UpgradeStep step)
-    {
-        var (current, latest) = step.IsFormat
-            ? (machine.Format, ServiceFormat.Latest)
-            : (machine.Version, machine.LatestVersion);
-        return step.Target > latest ? throw new NotSupportedException($"its build lacks {step}")
-            : step.Target <= current ? new([], [], new Dictionary<string, string>())
-            : step.IsFormat ? machine.Inspect(step.Target, machine.Version)
-            : machine.Inspect(machine.Format, step.Target);
-    }
+    // The step to format 6 changes no encoding, so only a version can break anything.
+    private static Inspection Inspect(MachineRunner machine, UpgradeStep step) =>
+        step.IsFormat || step.Target <= machine.Version ? new([], [], new Dictionary<string, string>())
+        : step.Target > machine.LatestVersion ? throw new NotSupportedException($"its build lacks {step}")
+        : machine.Inspect(machine.Format, step.Target);
 }

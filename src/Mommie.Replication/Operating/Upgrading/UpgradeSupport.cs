@@ -16,14 +16,10 @@ internal sealed class UpgradeSupport(string root, UpgradeStep step)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     /// <exception cref="ChangeRefusedException">A replica lacks the version or format, or may lack it.</exception>
-    public async Task RequireAsync(SessionClient? sessions, CancellationToken cancellation)
+    public async Task RequireAsync(SessionClient sessions, CancellationToken cancellation)
     {
-        var builds = sessions is null
-            ? ServiceDirectory
-                .Read(root)
-                .Replicas.Select(name => new Build(name, Recorded(name), "it cannot be asked before service format 3"))
-            : BuildsOf(await Survey.TakeAsync(sessions.Directory, sessions.Chain, Patience, cancellation).NoContext());
-        Require([.. builds]);
+        var survey = await Survey.TakeAsync(sessions.Directory, sessions.Chain, Patience, cancellation).NoContext();
+        Require([.. BuildsOf(survey)]);
     }
 
     private IEnumerable<Build> BuildsOf(Survey survey) =>

@@ -221,7 +221,6 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
 
         if (mark.Name is not null && !Portable.Constants.Contains(value) && ApplicationTypes.IsOwned(typeof(T)))
         {
-            observer.NeedsPortableFormat = true;
             observer.Caution(
                 $"service format 4 writes only the name of {mark.Name}, which may stand for another value in another process or build: {Cautions.RaiseFormat}"
             );
@@ -233,7 +232,6 @@ internal sealed class StaticInstances<T>(ShapeSet shapes, Shape shape, ObjectLay
             && Portable.Constants.Contains(value)
         )
         {
-            observer.NeedsPortableFormat = true;
             observer.Caution(
                 $"service format 4 copies {StaticObjects.NameOf(StoredMember.OfStatic(field))}, so the restored object is not == to the static field, and dictionary lookups miss it: {Cautions.RaiseFormat}"
             );
