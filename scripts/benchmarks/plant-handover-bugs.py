@@ -52,7 +52,7 @@ BUGS: dict[str, list[Edit]] = {
     ],
     "seals-on-one-load": [
         (STEPS, "certificate.IsUnanimous(successor)", "certificate.Votes.Count > 0"),
-        ("Network/RollCall.cs", "Waiting.Count > 0 || Loaded is null", "!(Loaded?.Votes.Count >= next.Witnesses)"),
+        ("Network/RollCall.cs", "Waiting.Count > 0 ? null : Loaded", "Loaded"),
     ],
     "never-thaws": [(STEPS, "fact.Kind == FactKind.Stalled &&", "!isFrozen && fact.Kind == FactKind.Stalled &&")],
 }

@@ -127,9 +127,9 @@ public sealed class BackupTests : IDisposable
     private string[] Restore() =>
         [
             "keys",
-            "specs/Services/PbftService.mommie",
+            "specs/Services/PbftService2.mommie",
             "--deployment",
-            "specs/Services/pbft.deploy",
+            "specs/Services/pbft2.deploy",
             "--members",
             "C=5",
             "--addresses",

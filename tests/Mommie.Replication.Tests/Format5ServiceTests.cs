@@ -1,3 +1,4 @@
+using System.Drawing;
 using System.Text;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
@@ -92,12 +93,26 @@ public sealed class Format5ServiceTests
         );
     }
 
-    private static string Send(MachineRunner machine, int format, Request request)
+    [Fact]
+    public void A_command_that_format_4_would_refuse_passes_from_format_3_to_5()
+    {
+        var machine = DirectReplica.Of(() => new Painting(), log, ServiceFormat.Exact).Machine;
+        Assert.Equal("Red", Send(machine, ServiceFormat.Exact, new Stroke(Color.Red)));
+        Assert.Contains(machine.Inspect(ServiceFormat.Verified, 1).Obstacles, text => text.Contains("Ink"));
+        Assert.Empty(machine.Inspect(ServiceFormat.Portable, 1).Obstacles);
+        machine.RaiseFormat(ServiceFormat.Portable);
+        Assert.Equal("RedBlue", Send(machine, ServiceFormat.Portable, new Stroke(Color.Blue)));
+    }
+
+    private static string Send(MachineRunner machine, int format, Request request) =>
+        Send<Request>(machine, format, request);
+
+    private static string Send<T>(MachineRunner machine, int format, T request)
     {
         Call call;
         using (new CodecContext(format).ForCall(format, isInput: false).Enter())
         {
-            call = Call.Command(format, new JsonCodec<Request>(Usage.Command).Encode(request));
+            call = Call.Command(format, new JsonCodec<T>(Usage.Command).Encode(request));
         }
 
         using var scope = machine.Enter();
@@ -109,6 +124,8 @@ public sealed class Format5ServiceTests
     private sealed record Request(string Verb, int Key = 0, Owner? Owner = null, Role? Role = null);
 
     private sealed record Tag(HashCode Seen);
+
+    private sealed record Stroke(Color? Ink);
 
     private sealed class Owner(string name)
     {
@@ -132,6 +149,11 @@ public sealed class Format5ServiceTests
     private sealed class Tagging() : StateMachine<int, Tag, int>(0)
     {
         public override int Apply(Tag command) => ++State;
+    }
+
+    private sealed class Painting() : StateMachine<string, Stroke, string>("")
+    {
+        public override string Apply(Stroke command) => State += command.Ink?.Name;
     }
 
     private sealed class Locks : IStateMachine<Request, string>

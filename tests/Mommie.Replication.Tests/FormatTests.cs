@@ -1,15 +1,18 @@
 using System.Numerics;
 using System.Text;
 using Mommie.Replication.Codecs;
+using Mommie.Replication.Epochs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
+using Mommie.Replication.Sessions;
+using Mommie.Replication.Tests.Reconfiguring;
 using Mommie.Runtime.Wire;
 using Xunit;
 using static Mommie.Replication.Tests.DirectReplica;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>Service formats 1 and 2, and the move between them.</summary>
+/// <summary>Service formats 1 and 2, and the moves from them.</summary>
 public sealed class FormatTests
 {
     private readonly TestLog log = new();
@@ -26,6 +29,38 @@ public sealed class FormatTests
         var other = Of(() => new Bank(), log, ServiceFormat.Legacy);
         other.Restore(replica.Snapshot());
         Assert.Equal(["200"], Send(other, "read"));
+    }
+
+    [Fact]
+    public void Adoption_keeps_the_values_of_format_1_and_a_client_enrols_to_call_in_sessions()
+    {
+        var replica = Of(() => new Undo(), log, ServiceFormat.Legacy);
+        Send(replica, "a", "b");
+        var dealt = new DirectEpoch().Epoch.Configuration;
+        var first = Epoch.Sign(
+            dealt with
+            {
+                Members = [.. dealt.Members.Select(member => member with { Lanes = [] })],
+                Callers = [],
+            },
+            DirectEpoch.OperatorKey
+        );
+        Execute(replica, Operator, new Call(CallKind.Adopt, ServiceJson.Write(first)))[0].PayloadOrThrow();
+        Assert.Equal(ServiceFormat.Sessions, replica.Format);
+
+        Call command = new(CallKind.ExactCommand, Codec.Json<string>().Encode("c"));
+        var envelope = new Envelope("c1", Guid.Empty, 1, 0, [command]).Encode();
+        Envelope.Sign(envelope, Envelope.DigestOf(envelope), DirectEpoch.CallerKey, epoch: null);
+        Call[] calls =
+        [
+            new(CallKind.Session, envelope),
+            new(CallKind.Enrol, DirectEpoch.CallerKey.Public),
+            new(CallKind.Session, envelope),
+        ];
+        var answers = AnswerBatch
+            .Decode(replica.Execute("c1", new CallBatch(-1, default, [.. calls]).Encode()))
+            .Answers;
+        Assert.Equal(["Denied", "cba"], [DirectEpoch.Text(answers[0]), DirectEpoch.Text(answers[2])]);
     }
 
     [Fact]

@@ -1,5 +1,6 @@
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
+using Mommie.Runtime.Nodes;
 using Xunit;
 
 namespace Mommie.Replication.Tests;
@@ -33,6 +34,33 @@ public sealed class HostedKeysTests : IDisposable
     {
         Assert.Contains("error MOM6043", await Tool.RefusalAsync(Command("Raft", "--members", "C=2")));
         Assert.False(Directory.Exists(Keys));
+    }
+
+    [Fact]
+    public async Task Too_few_clients_get_node_keys_that_the_library_cannot_host()
+    {
+        var said = await Tool.MommieAsync(Command("Raft", "--members", "C=2", "--hosted", "false"));
+        Assert.Matches("warning MOM6043.*cannot host these keys", said);
+        await using var service = new LocalService(Keys);
+        var refusal = await Assert.ThrowsAsync<SettingException>(() => service.StartAsync<TestMachine>("r1"));
+        Assert.Contains("cannot be hosted", refusal.Message);
+    }
+
+    [Fact]
+    public async Task A_directory_with_a_plan_and_no_credential_is_sent_to_the_migration()
+    {
+        const string Advice = "run `mommie migrate` on the service's key directory";
+        var service = LocalService.Create(Keys, ReplicationProtocol.Raft);
+        string RefusalOf(params string[] clients) =>
+            Assert.Throws<SettingException>(() => service.Connect(clients: clients)).Message;
+        Assert.Contains("no credential 'c9', only c1, c2", RefusalOf("c9"));
+
+        File.Delete(Path.Combine(Keys, "c2", "secret", "caller.key"));
+        Assert.EndsWith(Advice, RefusalOf("c2"));
+        Array.ForEach(Directory.GetFiles(Keys, "caller.key", SearchOption.AllDirectories), File.Delete);
+        Assert.EndsWith(Advice, RefusalOf());
+        Assert.Contains(Advice, await Tool.RefusalAsync("reconfigure", "--keys", Keys));
+        Assert.Contains(Advice, await Tool.RefusalAsync("status", "--service", Keys));
     }
 
     [Theory]

@@ -46,15 +46,5 @@ public sealed class QueryTests : IDisposable
         }
     }
 
-    [Fact]
-    public async Task The_first_version_of_Raft_orders_queries()
-    {
-        await using var service = LocalService.CreateInFormat1(scratch["keys"], ReplicationProtocol.Raft);
-        await service.StartAsync<TestMachine>();
-        await using var client = service.Connect();
-        await client.InvokeAsync(new("put", "a", "1"), Cancel);
-        Assert.Equal("1", await client.QueryAsync(new("get", "a"), Cancel));
-    }
-
     public void Dispose() => scratch.Dispose();
 }

@@ -164,27 +164,6 @@ public sealed class RobustnessTests : IDisposable
         );
     }
 
-    [Fact]
-    [Integration]
-    public async Task Clients_follow_a_raised_format_and_lose_no_call()
-    {
-        await using var service = LocalService.CreateInFormat1(scratch["keys"], ReplicationProtocol.Raft);
-        await service.StartAsync<TestMachine>();
-        await using var client = service.Connect();
-        var raising = Tool.MommieAsync("upgrade", "--keys", scratch["keys"], "--service-format", "2");
-        var count = 0;
-        do
-        {
-            Assert.Equal($"{++count}", await client.InvokeAsync(new("count"), Cancel));
-        } while (!raising.IsCompleted);
-
-        Assert.Contains("the service runs format 2", await raising);
-        await service.StopAsync();
-        await service.StartAsync<TestMachine>();
-        Assert.Equal($"{count}", await client.InvokeAsync(new("get"), Cancel));
-        Assert.DoesNotContain("differ", $"{service.Log}");
-    }
-
     public void Dispose() => scratch.Dispose();
 
     private sealed class Dice() : StateMachine<Random, int, int>(new(1))

@@ -213,7 +213,7 @@ internal sealed class ReplicaSupervisor(
         Show();
     }
 
-    // An operator connects only for a command. A lane is absent only with its host, whose replica is reported.
+    // A lane is absent only with its host, whose replica is reported.
     public bool MayBeAbsent(Principal peer) => !peers.Contains(peer);
 
     public long? SizeLimitOf(string type) =>

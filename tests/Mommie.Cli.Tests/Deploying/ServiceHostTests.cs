@@ -11,7 +11,7 @@ public sealed class ServiceHostTests : IDisposable
 {
     private const string Host = "/opt/shop/Shop";
 
-    private static readonly string Program = Repository.PathOf("specs", "Services", "RaftService.mommie");
+    private static readonly string Program = Repository.PathOf("specs", "Services", "RaftService2.mommie");
 
     private readonly Scratch scratch = new();
 
@@ -96,7 +96,7 @@ public sealed class ServiceHostTests : IDisposable
         scratch.Write(
             "shop.deploy",
             System.Text.RegularExpressions.Regex.Replace(
-                File.ReadAllText(Repository.PathOf("specs", "Services", "raft.deploy")),
+                File.ReadAllText(Repository.PathOf("specs", "Services", "raft2.deploy")),
                 @"(r(\d)) : Replica;",
                 $"$1 : Replica @ {address};"
             )

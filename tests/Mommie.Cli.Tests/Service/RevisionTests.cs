@@ -73,8 +73,8 @@ public sealed class RevisionTests
 
     [Theory]
     [Long]
-    [InlineData("RaftService.mommie", "raft.deploy", "electionTimeout=1500ms")]
-    [InlineData("PbftService.mommie", "pbft.deploy", "requestTimeout=3s")]
+    [InlineData("RaftService2.mommie", "raft2.deploy", "electionTimeout=1500ms")]
+    [InlineData("PbftService2.mommie", "pbft2.deploy", "requestTimeout=3s")]
     public async Task A_timeout_changes_node_by_node_under_load(string file, string deploy, string timeout)
     {
         var (program, deployment) = (

@@ -105,7 +105,7 @@ public sealed class SwitchTests : IDisposable
 
         await service.StartAsync<TestMachine>(service.Replicas[^1]);
         using var patience = new CancellationTokenSource(TimeSpan.FromSeconds(60));
-        while (service.Replicas.Any(name => service.HostOf(name).Current!.View.Current!.Format != ServiceFormat.Atomic))
+        while (service.Replicas.Any(name => service.HostOf(name).Current!.View.Current.Format != ServiceFormat.Atomic))
         {
             await Task.Delay(20, patience.Token);
         }

@@ -3,9 +3,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Hosting;
-using Mommie.Replication.Protocols;
 using Mommie.Runtime.Hosting;
-using Mommie.Runtime.Modules.Keys;
 using Xunit;
 
 namespace Mommie.Replication.Tests;
@@ -24,18 +22,6 @@ internal sealed class LocalService(string keys, IReadOnlyList<string>? replicas 
 
     /// <summary>The limits of the replicas that are started next.</summary>
     public HostLimits Limits { get; set; } = new();
-
-    /// <summary>A service with the keys of the first release.</summary>
-    public static LocalService CreateInFormat1(string keys, ReplicationProtocol protocol)
-    {
-        ServiceKeys.Create(keys, protocol, Scratch.FreeAddress());
-        var plan = ServiceProtocol.All.First(version => version.Family == protocol).DefaultPlan() with
-        {
-            Principals = ServiceDirectory.Read(keys).Plan.Principals,
-        };
-        Assert.Null(KeyDirectories.Create(plan, keys, overwrite: true));
-        return new(keys);
-    }
 
     public static LocalService Create(string keys, ReplicationProtocol protocol)
     {

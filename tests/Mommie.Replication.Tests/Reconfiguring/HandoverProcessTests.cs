@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Mommie.Replication.Codecs;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Execution;
 using Xunit;
@@ -243,11 +244,11 @@ public sealed class HandoverProcessTests(ITestOutputHelper output)
             values[key] = value;
         }
 
-        var content = new PinnedSnapshot(1, values.Snapshot());
+        var content = new PinnedSnapshot(1, [new(StaticTable.Empty.Encode()), .. values.Snapshot()]);
         var parts = Enumerable.Range(0, (int)(content.Length >> 20) + 1).Select(part => content.Read((long)part << 20));
         return BackupFile.WriteAsync(
             path,
-            new(1, 1, IsFinal: true, content.Length, Format: 2),
+            new(1, 1, IsFinal: true, content.Length, ServiceFormat.Latest),
             parts.ToAsyncEnumerable()
         );
     }

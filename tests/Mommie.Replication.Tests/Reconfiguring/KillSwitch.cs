@@ -28,7 +28,7 @@ internal static class KillSwitch
         while (true)
         {
             var woken = host.Wake.Next;
-            var records = host.Replicas.Select(replica => replica.View.Current?.Record).OfType<EpochRecord>().ToList();
+            var records = host.Replicas.Select(replica => replica.View.Current.Record).ToList();
             foreach (
                 var step in Enum.GetValues<HandoverStep>().Where(step => records.Exists(record => IsAt(record, step)))
             )

@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
@@ -84,14 +83,15 @@ public sealed class ReconfigureTests : IDisposable
         await service.StopAsync();
         Assert.Contains("unknown whether spare has become an operator", await Tool.RefusalAsync(upgrade));
         await service.StartAsync<TestMachine>();
-        Assert.Contains("the service runs format 5", await Tool.MommieAsync(upgrade));
+        Assert.Contains("the service runs format 6", await Tool.MommieAsync(upgrade));
     }
 
     [Fact]
     [Long]
-    public async Task An_older_service_is_upgraded_gets_a_new_replica_and_becomes_encrypted_PBFT_without_a_stop()
+    public async Task A_service_gets_a_new_replica_and_becomes_encrypted_PBFT_without_a_stop()
     {
-        await using var service = LocalService.CreateInFormat1(Keys, ReplicationProtocol.Raft);
+        ServiceKeys.CreateUnencrypted(Keys, ReplicationProtocol.Raft, Scratch.FreeAddress());
+        await using var service = new LocalService(Keys);
         foreach (var name in (string[])["c1", "c2"])
         {
             Directory.Move(Path.Combine(Keys, name), scratch[name]);
@@ -102,8 +102,6 @@ public sealed class ReconfigureTests : IDisposable
         await using var idle = Connect(scratch["c2"], "c2");
         await using var load = new CountingLoad(busy);
         await load.ProgressAsync();
-        Assert.Contains("--service-format 3", await Tool.RefusalAsync("reconfigure", "--keys", Keys));
-        await Tool.MommieAsync("upgrade", "--keys", Keys, "--service-format", "3");
         await service.StopAsync("r2");
         Directory.Delete(Path.Combine(Keys, "r2"), recursive: true);
         var r4 = $"r4={Scratch.FreeAddress()}";
@@ -186,9 +184,9 @@ public sealed class ReconfigureTests : IDisposable
         await Tool.MommieAsync("backup", "--from", Path.Combine(Keys, "r2"), "-o", scratch["rescued.backup"]);
         await Tool.MommieAsync(
             "keys",
-            "specs/Services/RaftService.mommie",
+            "specs/Services/RaftService2.mommie",
             "--deployment",
-            "specs/Services/raft.deploy",
+            "specs/Services/raft2.deploy",
             "--old-service-lost",
             "--members",
             "C=3",
@@ -237,7 +235,7 @@ public sealed class ReconfigureTests : IDisposable
                     await caller.InvokeAsync(new("count"), cancel);
                 }
             );
-            await using var client = new OperatorClient(new() { Keys = Keys }, NullLogger.Instance);
+            await using var client = new OperatorClient(new() { Keys = Keys });
             await new ServiceChange(client, Keys, new SamePlan()).RunAsync(new(), Cancel);
             await callers;
             if (round % 10 == 0)

@@ -65,21 +65,6 @@ public sealed class CallTests
             Assert.True(cluster.HasLogged("s ahead of its own clock"));
         });
 
-    // In format 3 the next tick would otherwise end a session that has only just begun.
-    [Fact]
-    public void The_clock_of_an_idle_PBFT_service_is_set_before_the_first_call() =>
-        Run(
-            ReplicationProtocol.Pbft,
-            async cluster =>
-            {
-                await SecondsAsync(SessionTable.IdleMilliseconds / 1500.0);
-                cluster.Members.ToList().ForEach(host => host.Host!.Current!.View.Answers.Added = null);
-                Assert.Equal("1", await cluster.Callers.Probe().SendAsync("count"));
-                Assert.InRange(ServiceClock.Local - cluster.Leader().Host!.Current!.View.Time, 0, 1000);
-            },
-            Troubles.OldFormat
-        );
-
     [Fact]
     public void A_slow_command_or_query_is_answered_once_and_costs_no_election() =>
         Run(ReplicationProtocol.Raft, async cluster =>

@@ -46,6 +46,24 @@ public sealed class CampaignTests(ITestOutputHelper output)
     }
 
     [Fact]
+    public void A_service_keeps_format_5_through_a_handover_until_it_is_raised() =>
+        Script.Run(
+            ReplicationProtocol.Raft,
+            async cluster =>
+            {
+                var caller = cluster.Callers.Probe();
+                Assert.Equal("1", await caller.SendAsync("count"));
+                Assert.Null((await new SimulatedOperator(cluster).ChangeAsync(new())).Error);
+                await Script.SecondsAsync(10);
+                Assert.False(cluster.HasLogged("uses service format 6"));
+                await cluster.RaiseFormatAsync();
+                Assert.Equal("2", await caller.SendAsync("count"));
+                Assert.True(cluster.HasLogged("uses service format 6"));
+            },
+            Troubles.OldFormat
+        );
+
+    [Fact]
     public void A_calm_waits_for_a_host_that_is_still_shutting_down() =>
         Script.Run(ReplicationProtocol.Raft, async cluster =>
         {

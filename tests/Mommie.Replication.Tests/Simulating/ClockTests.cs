@@ -14,42 +14,34 @@ public sealed class ClockTests
     [InlineData(false)]
     [InlineData(true)]
     public void A_timeout_is_settled_after_one_host_was_ahead_for_a_call(bool startsAhead) =>
-        Run(
-            ReplicationProtocol.Raft,
-            async cluster =>
+        Run(ReplicationProtocol.Raft, async cluster =>
+        {
+            var (lone, writer) = await BeginAsync(cluster);
+            var wrong = cluster.Members.Single(host => host != lone && host != cluster.Leader());
+            wrong.Machine.ClockLead = Hour;
+            if (startsAhead)
             {
-                var (lone, writer) = await BeginAsync(cluster);
-                var wrong = cluster.Members.Single(host => host != lone && host != cluster.Leader());
-                wrong.Machine.ClockLead = Hour;
-                if (startsAhead)
-                {
-                    await wrong.ShutDownAsync();
-                    wrong.Start();
-                    await Cluster.UntilAsync(() => wrong.IsServing, Hour);
-                }
+                await wrong.ShutDownAsync();
+                wrong.Start();
+                await Cluster.UntilAsync(() => wrong.IsServing, Hour);
+            }
 
-                Assert.Equal("1", await cluster.CallerAt(wrong).SendAsync("count"));
-                wrong.Machine.ClockLead = default;
-                await writer.SendAsync("get");
-                await OvertakeAsync(cluster, lone, writer);
-            },
-            Troubles.Format4
-        );
+            Assert.Equal("1", await cluster.CallerAt(wrong).SendAsync("count"));
+            wrong.Machine.ClockLead = default;
+            await writer.SendAsync("get");
+            await OvertakeAsync(cluster, lone, writer);
+        });
 
     [Fact]
     public void A_timeout_is_settled_after_the_caller_was_behind_for_a_call() =>
-        Run(
-            ReplicationProtocol.Raft,
-            async cluster =>
-            {
-                var (lone, writer) = await BeginAsync(cluster);
-                lone.Machine.ClockLead = -Hour;
-                Assert.Equal("1", await writer.SendAsync("count"));
-                lone.Machine.ClockLead = default;
-                await OvertakeAsync(cluster, lone, writer);
-            },
-            Troubles.Format4
-        );
+        Run(ReplicationProtocol.Raft, async cluster =>
+        {
+            var (lone, writer) = await BeginAsync(cluster);
+            lone.Machine.ClockLead = -Hour;
+            Assert.Equal("1", await writer.SendAsync("count"));
+            lone.Machine.ClockLead = default;
+            await OvertakeAsync(cluster, lone, writer);
+        });
 
     [Fact]
     public void A_timeout_is_settled_once_the_time_has_been_rewound() => Run(ReplicationProtocol.Raft, async cluster =>

@@ -76,16 +76,16 @@ public sealed class SharedStateTests
         {
             await cluster.Callers.Probe().SendAsync("count");
             var host = cluster["r2"];
-            var (before, running) = (host.Host!.Chain!, host.Host);
+            var (before, running) = (host.Host!.Chain, host.Host);
             var change = new SimulatedOperator(cluster).ChangeAsync(new());
-            while (running.Replicas[^1].View.Current!.Record.Origin is null)
+            while (running.Replicas[^1].View.Current.Record.Origin is null)
             {
                 await running.Wake.Next;
             }
 
             await host.ShutDownAsync();
             await change;
-            (hasLink ? running.Chain! : before).Save(host.Location);
+            (hasLink ? running.Chain : before).Save(host.Location);
             host.Start();
             while (host.Host is null)
             {
@@ -101,10 +101,7 @@ public sealed class SharedStateTests
     [Campaign(Campaigns.Services)]
     public void Handovers_under_steady_writes_lose_none_even_if_abandoned()
     {
-        var setting = SimulatedService.Setting with
-        {
-            Possible = Troubles.OldFormat | Troubles.Format4 | Troubles.SmallLimits,
-        };
+        var setting = SimulatedService.Setting with { Possible = Troubles.OldFormat | Troubles.SmallLimits };
         Seeded.Each(1, seed => SimulatedService.Judge(setting, seed, ChurnAsync));
     }
 

@@ -1,11 +1,8 @@
-using System.Drawing;
-
 namespace Mommie.Replication.Tests;
 
 /// <summary>A machine on the default codec whose statics come from its process's environment.</summary>
 internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine.Order, string>(new())
 {
-    public const string RateVariable = "LOAN_RATE";
     public const string BranchVariable = "LOAN_BRANCH";
 
     public override int LatestVersion => 2;
@@ -13,7 +10,7 @@ internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine
     public override string Apply(Order command)
     {
         State.Loan = command.IsPromoted ? Promotion() : command.Terms ?? State.Loan;
-        return command.IsSilent ? "" : $"{State.Loan?.Rate}";
+        return $"{State.Loan?.Rate}";
     }
 
     // The branch "new" stands for a build that has moved these terms into a static field.
@@ -22,19 +19,9 @@ internal sealed class LoanMachine() : StateMachine<LoanMachine.Book, LoanMachine
     internal static class Defaults
     {
         public static readonly Terms Promoted = new("1%");
-        public static readonly Terms Usual = new(
-            Environment.GetEnvironmentVariable(RateVariable) ?? "the caller's rate"
-        );
-        public static readonly Terms Local = new($"the rate of process {Environment.ProcessId}");
     }
 
-    internal sealed record Order(
-        Terms? Terms = null,
-        Branch? Branch = null,
-        Color? Ink = null,
-        bool IsPromoted = false,
-        bool IsSilent = false
-    );
+    internal sealed record Order(Terms? Terms = null, Branch? Branch = null, bool IsPromoted = false);
 
     internal sealed class Terms(string rate)
     {

@@ -39,15 +39,14 @@ internal sealed class LoanService : IDisposable
     public ReplicatedClient<LoanMachine.Order, string> Connect() =>
         new(new() { Keys = Keys, Timeout = TimeSpan.FromSeconds(90) });
 
-    public Task StartAllAsync(string rate) =>
-        Task.WhenAll(ServiceKeys.ReplicasIn(Keys).Select(name => StartAsync(name, rate)));
+    public Task StartAllAsync() => Task.WhenAll(ServiceKeys.ReplicasIn(Keys).Select(name => StartAsync(name)));
 
-    public Task StartAsync(string name, string rate, string branch = "north")
+    public Task StartAsync(string name, string branch = "north")
     {
         var start = new ProcessStartInfo("dotnet", [Tool.PathOf(Tool.TestAssembly), "loans", name, Keys])
         {
             RedirectStandardOutput = true,
-            Environment = { [LoanMachine.RateVariable] = rate, [LoanMachine.BranchVariable] = branch },
+            Environment = { [LoanMachine.BranchVariable] = branch },
         };
         var process = running[name] = Process.Start(start)!;
         var id = process.Id;

@@ -15,72 +15,25 @@ public sealed class RemoteUpgradeTests
 
     [Fact]
     [Long]
-    public async Task A_format_that_would_reject_a_command_is_refused()
+    public async Task A_step_needs_every_member_unless_it_is_forced()
     {
-        using var service = new LoanService(ServiceFormat.Sessions);
-        await service.StartAllAsync("4%");
+        using var service = new LoanService(ServiceFormat.Portable);
+        await Task.WhenAll(service.StartAsync("r1"), service.StartAsync("r2"));
         await using var client = service.Connect();
-        var order = new LoanMachine.Order(new("5%"), Ink: System.Drawing.Color.Red);
-        Assert.Matches("MOM6044.*Ink", await Tool.RefusalAsync(service.Upgrade("--service-format", "4")));
-        Assert.Equal("5%", await client.InvokeAsync(order, Cancel));
-        Assert.Contains("the service runs format 5", await Tool.MommieAsync(service.Upgrade("--service-format", "5")));
-        Assert.Equal("5%", await client.InvokeAsync(order, Cancel));
-    }
-
-    [Fact]
-    [Long]
-    public async Task Format_5_stores_the_contents_on_which_the_members_agree()
-    {
-        using var service = new LoanService(ServiceFormat.Verified);
-        await service.StartAllAsync("4%");
-        await using var client = service.Connect();
-
-        // r3 will replay this with another rate. If the answer showed that, r3 could stop as diverged before it is inspected.
-        await client.InvokeAsync(new(LoanMachine.Defaults.Usual, IsSilent: true), Cancel);
-        var raise = service.Upgrade("--service-format", "5");
-
-        await service.StopAsync("r3");
+        await client.InvokeAsync(new(new("5%")), Cancel);
+        var raise = service.Upgrade("--service-format", "6");
         Assert.Contains("installed on r3 (it does not answer", await Tool.RefusalAsync(raise));
-        await service.StartAsync("r3", "9%");
-        Assert.Matches(@"(?s)Usual \(r1, r2 against r3\).*the service refuses.*Usual", await Tool.RefusalAsync(raise));
+        Assert.Contains("the service runs format 5", await Tool.MommieAsync(service.Upgrade("--service-format", "4")));
+        Assert.Contains("the service runs format 6", await Tool.MommieAsync([.. raise, "--force"]));
 
-        await service.StopAsync("r3");
-        await service.StartAsync("r3", "4%");
-        var said = await Tool.MommieAsync(raise);
-        Assert.Contains("Local (r1 against r2 against r3)", said);
-        Assert.DoesNotContain("the rate of process", said);
-        Assert.Contains("the service runs format 5", said);
-
-        await service.StopAsync("r1", "r2", "r3");
-        await service.StartAllAsync("9%");
-        Assert.Equal("4%", await client.InvokeAsync(new(), Cancel));
-        Assert.Equal("the caller's rate", await client.InvokeAsync(new(LoanMachine.Defaults.Usual), Cancel));
-    }
-
-    [Fact]
-    [Long]
-    public async Task A_member_that_missed_a_forced_step_takes_the_agreed_contents()
-    {
-        using var service = new LoanService(ServiceFormat.Verified);
-        await service.StartAllAsync("4%");
-        await using var client = service.Connect();
-        await client.InvokeAsync(new(LoanMachine.Defaults.Usual), Cancel);
+        await service.StartAsync("r3");
         Assert.Contains(
             "version 3 is not installed on r1, r2, r3",
             await Tool.RefusalAsync(service.Upgrade("--to", "3"))
         );
         Assert.Contains("the service runs version 2", await Tool.MommieAsync(service.Upgrade("--to", "2")));
-
-        await service.StopAsync("r3");
-        Assert.Contains(
-            "note: r3 has not inspected",
-            await Tool.MommieAsync(service.Upgrade("--service-format", "5", "--force"))
-        );
-        await service.StartAsync("r3", "9%");
-        await service.StopAsync("r1", "r2");
-        await service.StartAsync("r2", "9%");
-        Assert.Equal("4%", await client.InvokeAsync(new(), Cancel));
-        Assert.DoesNotContain(service.Log, line => line.Contains("differ at"));
+        await service.StopAsync("r1");
+        Assert.Equal("5%", await client.InvokeAsync(new(), Cancel));
     }
 
     [Fact]
@@ -88,9 +41,9 @@ public sealed class RemoteUpgradeTests
     public async Task A_constant_that_differs_after_a_restart_is_logged_once_by_each_host()
     {
         using var service = new LoanService(ServiceFormat.Portable);
-        await service.StartAllAsync("4%");
+        await service.StartAllAsync();
         await service.StopAsync("r3");
-        await service.StartAsync("r3", "4%", branch: "south");
+        await service.StartAsync("r3", branch: "south");
         foreach (var sides in (string[])["r1 and r3", "r2 and r3", "r3 and r"])
         {
             await service.LoggedAsync(sides, "Branch.Own", "[StoredByName(false)]");
@@ -104,11 +57,7 @@ public sealed class RemoteUpgradeTests
     public async Task A_replica_that_diverges_over_a_new_static_field_names_it_and_the_fix()
     {
         using var service = new LoanService(ServiceFormat.Portable);
-        await Task.WhenAll(
-            service.StartAsync("r1", "4%"),
-            service.StartAsync("r2", "4%"),
-            service.StartAsync("r3", "4%", branch: "new")
-        );
+        await Task.WhenAll(service.StartAsync("r1"), service.StartAsync("r2"), service.StartAsync("r3", branch: "new"));
         await using var client = service.Connect();
         Assert.Equal("1%", await client.InvokeAsync(new(IsPromoted: true), Cancel));
         await service.LoggedAsync("r3 has diverged", "Defaults.Promoted", "[Versioned(AddedIn = N)]");

@@ -1,12 +1,11 @@
 using System.Text;
 using Mommie.Replication.Codecs;
-using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
 using Xunit;
 
 namespace Mommie.Replication.Tests;
 
-/// <summary>The step to format 5 under PBFT, when one of four members lies or members are silent.</summary>
+/// <summary>The switch to a version under PBFT, when one of four members lies or members are silent.</summary>
 public sealed class UpgradeReviewTests
 {
     private static readonly Inspection Honest = Holding("4%");
@@ -14,45 +13,26 @@ public sealed class UpgradeReviewTests
     [Theory]
     [InlineData("9%")]
     [InlineData(null)]
-    public void One_member_cannot_drop_a_static_without_the_operators_consent(string? lie)
+    public void A_version_is_refused_if_a_static_that_gains_a_member_differs(string? other)
     {
-        var refusal = Assert.Throws<ChangeRefusedException>(() =>
-            Approve(isForced: false, Honest, Honest, Honest, Holding(lie))
-        );
-        Assert.Contains("Defaults.Terms (r1, r2, r3 against r4)", Assert.Single(refusal.Causes));
-        Assert.Equal(refusal.Causes, Approve(isForced: true, Honest, Honest, Honest, Holding(lie)));
-    }
-
-    [Fact]
-    public void A_version_is_refused_if_a_static_that_gains_a_member_differs()
-    {
-        var review = new UpgradeReview(UpgradeStep.ToVersion(2), [new("r1", Honest), new("r2", Holding("9%"))], 2, 0);
-        var refusal = Assert.Throws<ChangeRefusedException>(() => review.Approve(isForced: false, _ => { }));
+        var refusal = Assert.Throws<ChangeRefusedException>(() => Approve(Honest, Honest, Honest, Holding(other)));
         Assert.Contains("Defaults.Terms gains a member", Assert.Single(refusal.Causes));
     }
-
-    [Fact]
-    public void A_per_process_static_is_only_a_note_which_hides_its_contents() =>
-        Assert.DoesNotContain(
-            "%",
-            Assert.Single(Approve(isForced: false, Holding("1%"), Holding("2%"), Holding("3%"), Honest))
-        );
 
     [Fact]
     public void An_obstacle_that_one_member_reports_names_that_member()
     {
         var refusal = Assert.Throws<ChangeRefusedException>(() =>
-            Approve(isForced: false, Honest, Honest with { Obstacles = ["invented"] }, Honest, Honest)
+            Approve(Honest, Honest with { Obstacles = ["invented"] }, Honest, Honest)
         );
         Assert.Equal(["according to r2 only: invented"], refusal.Causes);
     }
 
     [Fact]
-    public void A_forced_table_still_needs_an_honest_member()
+    public void A_switch_needs_the_answer_of_an_honest_member()
     {
-        Assert.Throws<ReconfigurationException>(() => Approve(isForced: false, Honest, Honest, Honest, null));
-        Assert.Equal(2, Approve(isForced: true, Honest, Honest, null, null).Count);
-        Assert.Throws<ReconfigurationException>(() => Approve(isForced: true, Holding("9%"), null, null, null));
+        Assert.Equal(2, Approve(Honest, Honest, null, null).Count);
+        Assert.Throws<ReconfigurationException>(() => Approve(Honest, null, null, null));
     }
 
     [Theory]
@@ -68,14 +48,11 @@ public sealed class UpgradeReviewTests
     private static Inspection Holding(string? terms) =>
         new([], [], terms is null ? [] : new Dictionary<string, string> { ["Defaults.Terms"] = terms });
 
-    private static List<string> Approve(bool isForced, params Inspection?[] results)
+    private static List<string> Approve(params Inspection?[] results)
     {
         var notes = new List<string>();
         var members = results.Select((result, i) => new MemberInspection($"r{i + 1}", result)).ToList();
-        new UpgradeReview(UpgradeStep.ToFormat(ServiceFormat.Portable), members, quorum: 3, maxByzantine: 1).Approve(
-            isForced,
-            notes.Add
-        );
+        new UpgradeReview(2, members, witnesses: 2).Approve(notes.Add);
         return notes;
     }
 }
