@@ -2,6 +2,7 @@ using System.Net.Sockets;
 using Mommie.Replication.Directories;
 using Mommie.Replication.Epochs;
 using Mommie.Replication.Operating;
+using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
 using Mommie.Runtime.Modules.Keys;
 using Mommie.Runtime.Modules.Plans;
@@ -158,8 +159,8 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
 
         // The protocol's clients were callers before format 3, and after it until the first handover.
         var configuration = authority.Chain.Head.Configuration;
-        var newCallers = record is null ? keys.AllClients
-            : configuration.HasClientLanes ? [.. keys.AllClients.SkipLast(1).Except(state.Outcome.Callers.Select(caller => caller.Name)).Except(state.Outcome.Revoked)]
+        var newCallers = record is null ? ServiceProtocol.Clients(keys.Plan)
+            : configuration.HasClientLanes ? [.. ServiceProtocol.Clients(keys.Plan).SkipLast(1).Except(state.Outcome.Callers.Select(caller => caller.Name)).Except(state.Outcome.Revoked)]
             : [];
         var chain = new Successor(root, swap.Arriving, state).Write(
             authority,
