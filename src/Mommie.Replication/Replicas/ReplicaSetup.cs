@@ -81,7 +81,7 @@ internal static class ReplicaSetup
             }
 
             state.LoadOrigin();
-            state.Machine.Snapshot();
+            state.Machine.Capture();
         }
     }
 
