@@ -62,12 +62,12 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
     }
 
     [Fact]
-    public async Task Pbft_leaves_out_a_directory_that_gives_another_state()
+    public async Task Pbft_leaves_out_a_directory_that_does_not_reproduce_its_log()
     {
         var specimen = new Specimen("0.3.0/pbft", applications["Shelf"], "Ledger", scratch);
-        File.WriteAllLines(specimen["r1", "skipped"], Enumerable.Range(1, 1000).Select(position => $"{position}"));
+        File.WriteAllLines(specimen["r2", "skipped"], Enumerable.Range(1, 1000).Select(position => $"{position}"));
 
-        Assert.Contains("note: r1 is left out", await specimen.MigrateAsync());
+        Assert.Contains("note: r2 is left out", await specimen.MigrateAsync());
         await specimen.CompareAsync();
     }
 
