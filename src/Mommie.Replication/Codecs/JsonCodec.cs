@@ -173,6 +173,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
         {
             return usage == Usage.State && bytes is [ExactMark, ..] ? DecodeExact(bytes[1..], usage)
                 : context.IsMigrating ? Migrate(bytes)
+                : context.IsRestoring ? context.Legacy.DecodeWhole<T>(bytes)
                 : context.Legacy.Decode<T>(bytes);
         }
 
@@ -268,7 +269,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
 
         return Reproduces(text => ValueReader.Read(ExactShape, text, ExactCoding(Usage.General)), bytes, out value)
             ? value
-            : LegacyJson.Format1.Decode<T>(bytes);
+            : LegacyJson.Format1.DecodeWhole<T>(bytes);
     }
 
     private static bool Reproduces(Func<ReadOnlySpan<byte>, T> decode, ReadOnlySpan<byte> bytes, out T value)

@@ -11,6 +11,7 @@ namespace Mommie.Replication.Codecs;
 internal sealed class LegacyJson
 {
     private readonly JsonSerializerOptions writing;
+    private JsonSerializerOptions? strict;
 
     private LegacyJson(JsonSerializerOptions reading)
     {
@@ -49,6 +50,23 @@ internal sealed class LegacyJson
     public byte[] Encode<T>(T value) => JsonSerializer.SerializeToUtf8Bytes(value, writing);
 
     public T Decode<T>(ReadOnlySpan<byte> bytes) => JsonSerializer.Deserialize<T>(bytes, Options)!;
+
+    /// <summary>Decodes stored data, of which no member may be dropped.</summary>
+    public T DecodeWhole<T>(ReadOnlySpan<byte> bytes)
+    {
+        var value = Decode<T>(bytes);
+        try
+        {
+            JsonSerializer.Deserialize<T>(bytes, strict ??= new(Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow });
+            return value;
+        }
+        catch (JsonException e)
+        {
+            throw new UnsupportedValueException(
+                $"the stored member at {e.Path} is no part of {TypeNames.Short(typeof(T))}, so its value would be lost: put it back, with [JsonIgnore] if it may go"
+            );
+        }
+    }
 
     /// <summary>The encoding of a value if it decodes to an equal object; otherwise null.</summary>
     public byte[]? EncodeIfExact<T>(T value)

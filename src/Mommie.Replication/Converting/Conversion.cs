@@ -10,6 +10,7 @@ using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
 using Mommie.Replication.Protocols;
 using Mommie.Replication.Replicas;
+using Mommie.Replication.State;
 using Mommie.Runtime.Modules.Logs;
 using Mommie.Runtime.Nodes;
 
@@ -22,9 +23,7 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
     private const string Node = "the migration";
 
     private readonly LastException log = new();
-
-    // A state machine that is constructed before format 5 declares too little. The first host describes them instead.
-    private bool isUndescribed;
+    private long confirmed;
 
     /// <summary>Loads the binding of a superseded program from the assembly that the tool has compiled.</summary>
     public static ServiceProtocol LoadBinding(string assembly) =>
@@ -33,25 +32,22 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
     public ConversionOutcome Run()
     {
         var backup = File.Exists(job.Source) ? BackupFile.Read(job.Source) : null;
-
-        // The guard replaces its file, so it gets a copy.
-        var types = new TypeGuard(Node, TypeFile.Beside(files.Backup), options.AcceptChangedTypes, log);
-        TypeFile.Beside(files.Backup).Write((backup is null ? TypeFile.In(job.Source) : TypeFile.Beside(job.Source)).Read());
+        var described = backup is null ? TypeFile.In(job.Source) : TypeFile.Beside(job.Source);
+        var types = new TypeGuard(Node, described, options.AcceptChangedTypes, log);
         var state = backup is null ? Recover(types) : Load(backup, types);
         var (machine, oldFormat, record) = (state.Machine, state.Format, state.Epoch?.Record);
+        var replayed = machine.Applied - confirmed;
         job.Repairs.ToList().ForEach(command => Repair(machine, command));
         var inspection = Convert(machine);
-        types.Confirm(machine);
-        if (isUndescribed)
-        {
-            TypeFile.Beside(files.Backup).Write(null);
-        }
+        TypeFile.Beside(files.Backup).Write(options.AcceptChangedTypes ? null : described.Read());
 
         // The form of a rescue has room for sessions, a closure and a journal.
         var header = new BackupHeader(backup?.Header.Position ?? state.Position, machine.Version, backup?.Header.IsFinal ?? false, 0, machine.Format, IsRescue: true);
         return new(null)
         {
             Hash = BackupFile.Write(files.Backup, header, new Rescue(null, state.Carry(), [], null).ToPages()).Hash,
+            Position = state.Position,
+            Unchecked = replayed,
             OldFormat = oldFormat,
             NewFormat = machine.Format,
             Record = record is null ? null : ServiceJson.Write(record),
@@ -80,8 +76,16 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
 
     private ReplicatedState Create(int format, string operatorName, TypeGuard types)
     {
-        var machine = new MachineRunner(() => create(log), format, Node, log);
-        isUndescribed = !machine.Rules.IsPortable;
+        // As at a host, the claim's snapshot finds the dictionaries that the description counts.
+        ICommandExecutor Claimed()
+        {
+            using var claim = new DictionaryClaim(Node);
+            var executor = create(log);
+            claim.Take(() => executor.Snapshot());
+            return executor;
+        }
+
+        var machine = new MachineRunner(Claimed, format, Node, log);
         types.Admit(machine, hasData: true);
         return new(machine, Node, operatorName, log);
     }
@@ -108,12 +112,6 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         }
 
         Replay(keys, state);
-        state.LoadOrigin();
-        foreach (var batch in Rescue.Of(BackupFile.Read(files.Tail).Pages).Batches)
-        {
-            state.Execute(batch.Client, batch.Op);
-        }
-
         if (state.IsStaging)
         {
             state.Execute("", LoggedBatch.Opening(chain!, initial!.Own).Op);
@@ -126,16 +124,19 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
     private void Replay(ServiceDirectory keys, ReplicatedState state)
     {
         using var replica = StoppedReplica.Open(keys, job.Source);
-        using var check = new ReplayCheck(state);
+        using var check = new ReplayCheck(state, trustsClients: !keys.Protocol.HasByzantineClients);
         try
         {
             _ = replica.HasStarted && replica.Recover(check, state.CaptureReset, files.Scratch, _ => true, default);
+            state.LoadOrigin();
+            Rescue.Of(BackupFile.Read(files.Tail).Pages).Batches.ForEach(batch => check.ExecuteUnlogged(batch.Client, batch.Op));
+            confirmed = check.Confirmed;
         }
         catch (LogException e)
         {
             throw new InvalidDataException(
-                $"the application does not reproduce what the replica logged, by position {state.Position}. It is not the one that wrote the log, "
-                    + "or it computes differently on this machine or version of .NET. Start the old build, and stop it cleanly once it is idle, so that it leaves nothing to replay",
+                $"the application does not reproduce what the replica logged, by position {state.Position}. Its code, its configuration "
+                    + "(such as the appsettings.json in its working directory) or the version of .NET differs from the replica's",
                 e
             );
         }

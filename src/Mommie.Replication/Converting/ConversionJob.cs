@@ -24,6 +24,12 @@ internal sealed record ConversionOutcome(string? Failure)
     /// <summary>The hash of the converted state's backup.</summary>
     public string Hash { get; init; } = "";
 
+    /// <summary>How many batches led to that state.</summary>
+    public long Position { get; init; }
+
+    /// <summary>How many commands were executed here after the last state that the source holds, or has a digest of.</summary>
+    public long Unchecked { get; init; }
+
     /// <summary>The service format before the conversion.</summary>
     public int OldFormat { get; init; }
 

@@ -120,7 +120,8 @@ internal sealed record CallerDirectory(string Location, string Name)
                 chain.Save(Location);
             }
 
-            if (chain.Links.Count > 0 && !IsHost)
+            // A caller that was the protocol's client needs its keys and log to go back from the migration that ended the first epoch.
+            if (chain.Links.Count > (chain.First.Configuration.HasClientLanes ? 1 : 0) && !IsHost)
             {
                 HostDirectory.EraseNode(Location);
             }

@@ -98,6 +98,9 @@ internal sealed class MachineRunner
     /// <inheritdoc cref="CodecObserver.DivergenceAdvice"/>
     public string? DivergenceAdvice => observer.DivergenceAdvice;
 
+    /// <summary>How many commands this process has applied.</summary>
+    public long Applied { get; private set; }
+
     /// <inheritdoc cref="CommandJournal.Restored"/>
     public IReadOnlyList<Answer> JournalAnswers => journal?.Restored ?? [];
 
@@ -106,6 +109,8 @@ internal sealed class MachineRunner
 
     public Answer Apply(Call command)
     {
+        Applied++;
+
         // An earlier call of the batch may have raised the version.
         using var scope = context.Enter();
         return journal is null ? machine.Apply(command) : journal.Apply(command);

@@ -14,6 +14,9 @@ namespace Mommie.Replication.Migrating;
 /// </summary>
 internal sealed class Agreement(Converter converter, Workspace workspace, StoredService service, ServiceDirectory keys, CancellationToken cancellation)
 {
+    private const string FailureFix =
+        $"Run the application as its replica ran. If a replay still differs: {Converter.CleanStop} If only this directory is damaged, move it away.";
+
     private const string RescueFix =
         "If they are lost for good, save the best one with `mommie backup --from`, and migrate and restore that backup.";
 
@@ -43,9 +46,12 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
 
         var agreeing = Choose(results, logs);
         results.Keys.Except(agreeing).ToList().ForEach(name => problems[name] = results[name].Outcome.Failure ?? "its state differs from the others'");
-        Causes.ToList().ForEach(cause => converter.Host.Say($"note: {cause}"));
-        converter.Host.Say(agreeing.Count > 1 ? $"{string.Join(", ", agreeing)} agree on the final state" : $"the final state is that of {agreeing[0]}");
-        return results[agreeing[0]];
+        Causes.ToList().ForEach(converter.Host.Warn);
+        var state = agreeing.Select(name => results[name]).MinBy(result => result.Outcome.Unchecked)!;
+        converter.Host.Say(
+            (agreeing.Count > 1 ? $"{string.Join(", ", agreeing)} agree on the state" : $"only {agreeing[0]} has the state") + $" at position {state.Outcome.Position}"
+        );
+        return state;
     }
 
     private Dictionary<string, ReplicaLog> ReadLogs()
@@ -65,10 +71,18 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
             }
         }
 
-        // A directory that has never been started may be the dealer's copy of one that has.
-        foreach (var name in logs.Values.Any(log => log.End > 0) ? logs.Keys.Where(name => ReferenceEquals(logs[name], ReplicaLog.Empty)).ToList() : [])
+        // Such a directory may be the dealer's copy of one that has taken writes.
+        var unused = logs.Keys.Where(name => ReferenceEquals(logs[name], ReplicaLog.Empty)).ToList();
+        if (unused.Count < logs.Count)
         {
-            LeaveOut(logs, name, "it has never been started");
+            unused.ForEach(name => LeaveOut(logs, name, "it has never been started"));
+        }
+        else if (unused.Count > 0 && !converter.IsNeverStarted)
+        {
+            throw converter.Refusal(
+                $"{string.Join(", ", unused)} have never been started here, so they hold none of the service's writes",
+                "Copy the directories from the replicas' machines in their place. If the service has never run, pass --never-started."
+            );
         }
 
         return logs;
@@ -140,11 +154,12 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
 
         // Raft's followers may have logged nothing that would show a wrong application, so they must not outvote the one that has.
         return result.Outcome.Failure is { } failure && protocol.Family == ReplicationProtocol.Raft
-            ? throw converter.Refusal($"{member.Name} cannot be converted: {failure}", null)
+            ? throw converter.Refusal($"{member.Name} cannot be converted: {failure}", FailureFix)
             : result;
     }
 
-    // Under PBFT a failure is the directory's own fault only if the others have checked as much of the history.
+    // A stored state was acknowledged, and one that is computed here may differ from it. So a directory is outvoted only by others
+    // that have stored as much, and its failure is its own fault only if they have executed as much.
     private List<string> Choose(Dictionary<string, Converted> results, Dictionary<string, ReplicaLog> logs)
     {
         var failed = results.Keys.Where(name => results[name].Outcome.Failure is not null).ToList();
@@ -155,16 +170,17 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
         var isEnough = agreeing.Count >= protocol.Witnesses(Count) || (protocol.Family == ReplicationProtocol.Raft && agreeing.Count == results.Count);
         if (failed.Find(name => !isEnough || agreeing.TrueForAll(other => logs[other].Applied < logs[name].Applied)) is { } first)
         {
-            throw converter.Refusal($"{first} cannot be converted: {results[first].Outcome.Failure}", null, Causes);
+            throw converter.Refusal($"{first} cannot be converted: {results[first].Outcome.Failure}", FailureFix, Causes);
         }
 
+        var latest = results.Keys.Except(failed).OrderBy(name => results[name].Outcome.Unchecked).ThenByDescending(agreeing.Contains).First();
         var sides = results.GroupBy(result => result.Value.Outcome.Hash, result => result.Key).Select(side => string.Join(", ", side));
-        return isEnough
+        return isEnough && agreeing.Contains(latest)
             ? agreeing
             : throw converter.Refusal(
-                $"too few replicas reach the same state: {string.Join(" against ", sides)}",
-                "Make the state machine deterministic, with the same static objects in every run, and move away a directory that you know to be wrong. "
-                    + "To trust one directory, migrate its `mommie backup --from`.",
+                $"the replicas reach different states, {string.Join(" against ", sides)}, and {latest} has stored the latest one",
+                $"The application may compute differently here. {Converter.CleanStop} Static objects must be the same "
+                    + "in every run. Move away a directory that you know to be wrong, or trust one alone by migrating its `mommie backup --from`.",
                 Causes
             );
     }

@@ -14,6 +14,9 @@ internal interface IMigrationHost : IChangeHost
 
     ServiceProtocol Bind(Plan plan, string scratch);
 
+    /// <summary>Notes something that does not stop the migration.</summary>
+    void Warn(string message);
+
     /// <summary>Runs the application once, until it has done a job.</summary>
     /// <exception cref="ChangeRefusedException">It has not done the job.</exception>
     ConversionOutcome Run(JobDirectory job);
@@ -26,10 +29,19 @@ internal sealed record Converted(JobDirectory Files, ConversionOutcome Outcome);
 /// <param name="Target">The key directory or backup.</param>
 /// <param name="Host">Runs the application, and reports.</param>
 /// <param name="Repairs">Commands to execute first, in the old format.</param>
-/// <param name="IsForced">Whether commands may break.</param>
-internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyList<string> Repairs, bool IsForced)
+internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyList<string> Repairs)
 {
+    public const string CleanStop = "Start the old build, and stop it cleanly once it is idle, so that it leaves nothing to replay.";
     public const string Code = "MOM6045";
+
+    /// <summary>Whether commands may break.</summary>
+    public bool IsForced { get; init; }
+
+    /// <summary>Whether the operator says that the service has never run.</summary>
+    public bool IsNeverStarted { get; init; }
+
+    /// <summary>Whether the operator vouches for the commands whose effects cannot be checked.</summary>
+    public bool AcceptsReplay { get; init; }
 
     public ChangeRefusedException Refusal(string reason, string? fix, IEnumerable<string>? causes = null) =>
         new(Code, Target, $"nothing was migrated: {reason}", fix) { Causes = [.. causes ?? []] };
@@ -41,9 +53,18 @@ internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyLi
         return new(files, Host.Run(files));
     }
 
-    /// <exception cref="ChangeRefusedException">The new format would refuse some commands, and that is not accepted.</exception>
+    /// <exception cref="ChangeRefusedException">The state is unchecked, or some commands would break, and that is not accepted.</exception>
     public void Approve(ConversionOutcome outcome)
     {
+        // Equal answers say little of the state, and every directory would share a fault of this machine's configuration.
+        if (outcome.Unchecked > 0 && !AcceptsReplay)
+        {
+            throw Refusal(
+                $"the last {outcome.Unchecked} commands have to be executed again, and no stored state or digest shows what they did",
+                $"{CleanStop} If you cannot, give the application the replicas' configuration, working directory and rounding, and pass --accept-replay."
+            );
+        }
+
         if (outcome.Obstacles.Count > 0 && !IsForced)
         {
             throw Refusal(
@@ -53,6 +74,6 @@ internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyLi
             );
         }
 
-        outcome.Obstacles.Concat(outcome.Notes).ToList().ForEach(note => Host.Say($"note: {note}"));
+        outcome.Obstacles.Concat(outcome.Notes).ToList().ForEach(Host.Warn);
     }
 }

@@ -30,9 +30,18 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
         }
 
         var service = StoredService.Read(root, StoredService.ChainOf(root));
+        RequireOneDirectoryEach();
         if (service.Members is [_, ..] && service.Members.TrueForAll(member => ServedFormats.IsKnownToBeServed(member.Keys)))
         {
-            converter.Host.Say($"{root} needs no migration");
+            converter.Host.Say($"{string.Join(", ", service.Members.Select(member => member.Name))} in {root}: no migration is needed");
+            if (service.Keys!.Replicas.Where(service.Problems.ContainsKey).ToList() is [_, ..] stale)
+            {
+                throw converter.Refusal(
+                    $"the directories of {string.Join(", ", stale)} do not belong to that epoch",
+                    "Install those that its migration wrote, or replace these replicas."
+                );
+            }
+
             return;
         }
 
@@ -73,6 +82,15 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
 
     private void SayHowToGoOn() =>
         converter.Host.Say($"install each directory on its machine, in place of the old one. Those are in {swap.Kept}: delete that once the service works");
+
+    // Nothing shows which is the old copy.
+    private void RequireOneDirectoryEach()
+    {
+        if (HostDirectory.All(root).GroupBy(host => host.Name, host => host.Location).FirstOrDefault(same => same.Count() > 1) is { } copies)
+        {
+            throw converter.Refusal($"{string.Join(" and ", copies)} are directories of the same replica, {copies.Key}", "Keep only the one that it last ran in.");
+        }
+    }
 
     private void RequireOneSuccessor()
     {

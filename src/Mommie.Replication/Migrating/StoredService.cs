@@ -51,9 +51,8 @@ internal sealed record StoredService(Chain? Chain, List<StoredMember> Members, D
             }
         }
 
-        // Two copies of one directory must not vote twice.
-        List<StoredMember> own = [.. Commonest(members, member => member.Keys.Plan.Epoch).DistinctBy(member => member.Name)];
-        members.Except(own).ToList().ForEach(other => problems[other.Name] = $"{other.Host.Location} is another service's, or a second copy");
+        var own = Commonest(members, member => member.Keys.Plan.Epoch);
+        members.Except(own).ToList().ForEach(other => problems[other.Name] = "its directory is another service's");
         return new(chain, own, problems);
     }
 

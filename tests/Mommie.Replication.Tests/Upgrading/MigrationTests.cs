@@ -42,7 +42,7 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
         var specimen = Bank();
         File.WriteAllText(specimen["r1", "diverged"], "r1 has diverged\n");
 
-        Assert.Contains("note: r1 is left out: r1 has diverged", await specimen.MigrateAsync());
+        Assert.Contains("r1 is left out: r1 has diverged", await specimen.MigrateAsync());
         await specimen.CompareAsync();
     }
 
@@ -67,7 +67,7 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
         var specimen = new Specimen("0.3.0/pbft", applications["Shelf"], "Ledger", scratch);
         File.WriteAllLines(specimen["r2", "skipped"], Enumerable.Range(1, 1000).Select(position => $"{position}"));
 
-        Assert.Contains("note: r2 is left out", await specimen.MigrateAsync());
+        Assert.Contains("r2 is left out", await specimen.MigrateAsync());
         await specimen.CompareAsync();
     }
 
@@ -124,6 +124,55 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
         File.WriteAllText(scratch["repair"], """{"Verb":"remove","Key":"big","Value":"","Tag":0}""" + "\r\n");
         await specimen.MigrateAsync("--repair", scratch["repair"]);
         Assert.Equal("nothing", await specimen.AskAsync("get big"));
+    }
+
+    [Theory]
+    [InlineData("0.3.0/raft", "Shelf", "Ledger", 0)]
+    [InlineData("0.4.0/raft", "Bank", "Bank", 2)]
+    public async Task Only_a_state_that_is_stored_migrates_by_default(string name, string application, string machine, int code)
+    {
+        var specimen = new Specimen(name, applications[application], machine, scratch);
+
+        var outcome = await Tool.OutcomeAsync([.. specimen.Migration(specimen.Keys).Where(word => word != "--accept-replay")]);
+
+        Assert.Equal((code, code != 0), (outcome.Code, outcome.Output.Contains("--accept-replay", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public async Task A_paged_state_that_a_host_has_described_migrates()
+    {
+        var (first, second) = (Branches(), Branches());
+        await Tool.MommieAsync(first.Migration(first["backup"]));
+        await Tool.MommieAsync(Specimen.Restore(first["backup"], scratch["keys"]));
+        await first.CompareAsync(scratch["keys"]);
+        File.Copy(Path.Combine(scratch["keys"], "r1", "types.json"), second["backup.types.json"]);
+
+        await Tool.MommieAsync(second.Migration(second["backup"]));
+
+        Assert.True(File.Exists(second["backup.types.json"]));
+        Specimen Branches() => new("0.5.0/backup", applications["Bank"], "Branches", scratch);
+    }
+
+    [Fact]
+    public async Task Directories_that_may_be_old_copies_are_refused()
+    {
+        var specimen = Bank();
+        string[] replicas = ["r1", "r2", "r3"];
+        Array.ForEach(replicas, name => File.Delete(specimen[name, "started"]));
+        Assert.Contains("--never-started", await specimen.RefusalAsync());
+
+        new HostDirectory(Directory.CreateDirectory(specimen["old-r2"]).FullName, "r2").SaveAddress("127.0.0.1:1");
+        Assert.Contains("the same replica, r2", await specimen.RefusalAsync());
+    }
+
+    [Theory]
+    [InlineData("Texts", "Notes", "would be lost")]
+    [InlineData("{chain} {version}", "{version} {chain}", "does not reproduce")]
+    public async Task An_edited_application_of_format_1_is_refused(string text, string replacement, string reason)
+    {
+        var specimen = new Specimen(reason == "would be lost" ? "0.3.0/raft" : "0.3.0/pbft", applications.Edited("Shelf", text, replacement), "Ledger", scratch);
+
+        Assert.Contains(reason, await specimen.RefusalAsync());
     }
 
     private Specimen Bank() => new("0.4.0/raft", applications["Bank"], "Bank", scratch);

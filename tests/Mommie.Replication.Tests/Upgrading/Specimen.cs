@@ -12,9 +12,13 @@ internal sealed class Specimen(string name, string assembly, string machine, Scr
 
     public string this[params string[] parts] => Path.Combine([Keys, .. parts]);
 
-    /// <summary>The arguments of <c>mommie</c> that migrate a path.</summary>
+    /// <summary>The arguments of <c>mommie</c> that migrate a path. Most specimens were killed, and so have commands to replay.</summary>
     public string[] Migration(string path, params string[] options) =>
-        ["migrate", path, .. options, "--", "dotnet", .. SpecimenApplications.ArgumentsOf(assembly, machine, path)];
+        ["migrate", path, "--accept-replay", .. options, "--", "dotnet", .. SpecimenApplications.ArgumentsOf(assembly, machine, path)];
+
+    /// <summary>The arguments of <c>mommie</c> that restore a backup.</summary>
+    public static string[] Restore(string backup, string keys) =>
+        ["keys", "specs/Services/RaftService2.mommie", "--deployment", "specs/Services/raft2.deploy", "--old-service-lost", "--addresses", Scratch.FreeAddress(), "--restore", backup, "-o", keys];
 
     public Task<string> MigrateAsync(params string[] options) => Tool.MommieAsync(Migration(Keys, options));
 

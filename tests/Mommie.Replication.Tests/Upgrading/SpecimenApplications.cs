@@ -16,27 +16,11 @@ public sealed class SpecimenApplications : ICollectionFixture<SpecimenApplicatio
     private readonly Scratch scratch = new();
 
     /// <summary>The assembly of an application, beside links to the libraries.</summary>
-    public string this[string application]
-    {
-        get
-        {
-            // Stored data may name its assembly.
-            var name = application == "Depot" ? "Values" : "Service";
-            var assembly = Path.Combine(scratch[application], $"{name}.dll");
-            if (!File.Exists(assembly))
-            {
-                Directory.CreateDirectory(scratch[application]);
-                foreach (var entry in new DirectoryInfo(AppContext.BaseDirectory).GetFileSystemInfos())
-                {
-                    File.CreateSymbolicLink(Path.Combine(scratch[application], entry.Name), entry.FullName);
-                }
+    public string this[string application] => Build(application, application, source => source);
 
-                Compile(application, name, assembly);
-            }
-
-            return assembly;
-        }
-    }
+    /// <summary>The same with one text of its source replaced.</summary>
+    public string Edited(string application, string text, string replacement) =>
+        Build(application, Path.GetRandomFileName(), source => source.Replace(text, replacement, StringComparison.Ordinal));
 
     public static string PathOf(string name) => Repository.PathOf("tests", "cases", "specimens", name);
 
@@ -83,7 +67,26 @@ public sealed class SpecimenApplications : ICollectionFixture<SpecimenApplicatio
 
     public void Dispose() => scratch.Dispose();
 
-    private static void Compile(string application, string name, string assembly)
+    private string Build(string application, string folder, Func<string, string> edit)
+    {
+        // Stored data may name its assembly.
+        var name = application == "Depot" ? "Values" : "Service";
+        var assembly = Path.Combine(scratch[folder], $"{name}.dll");
+        if (!File.Exists(assembly))
+        {
+            Directory.CreateDirectory(scratch[folder]);
+            foreach (var entry in new DirectoryInfo(AppContext.BaseDirectory).GetFileSystemInfos())
+            {
+                File.CreateSymbolicLink(Path.Combine(scratch[folder], entry.Name), entry.FullName);
+            }
+
+            Compile(application, name, assembly, edit);
+        }
+
+        return assembly;
+    }
+
+    private static void Compile(string application, string name, string assembly, Func<string, string> edit)
     {
         string[] prefixes = ["System.", "Microsoft.Extensions.", "Mommie.Runtime.", "Mommie.Replication.dll"];
         var references = $"{AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")}"
@@ -96,7 +99,7 @@ public sealed class SpecimenApplications : ICollectionFixture<SpecimenApplicatio
         var result = CSharpCompilation
             .Create(
                 name,
-                sources.Select(file => CSharpSyntaxTree.ParseText(File.ReadAllText(file), path: file)),
+                sources.Select(file => CSharpSyntaxTree.ParseText(edit(File.ReadAllText(file)), path: file)),
                 references.Select(file => MetadataReference.CreateFromFile(file)),
                 new(OutputKind.ConsoleApplication, nullableContextOptions: NullableContextOptions.Enable)
             )

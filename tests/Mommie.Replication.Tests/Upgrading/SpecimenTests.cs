@@ -27,9 +27,9 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IDisposab
 
         Assert.Contains("run `mommie migrate DIR -- COMMAND`", refusal.Message);
         Assert.Equal(before, specimen.Files());
-        Assert.Contains("agree on the final state", await specimen.MigrateAsync());
+        Assert.Contains("agree on the state", await specimen.MigrateAsync());
         await specimen.CompareAsync();
-        Assert.Contains("needs no migration", await specimen.MigrateAsync());
+        Assert.Contains("no migration is needed", await specimen.MigrateAsync());
     }
 
     [Theory]
@@ -49,20 +49,7 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IDisposab
     {
         var specimen = new Specimen(name, applications[application], machine, scratch);
         var backup = Path.Combine(specimen.Keys, "backup");
-        string[] restore =
-        [
-            "keys",
-            "specs/Services/RaftService2.mommie",
-            "--deployment",
-            "specs/Services/raft2.deploy",
-            "--old-service-lost",
-            "--addresses",
-            Scratch.FreeAddress(),
-            "--restore",
-            backup,
-            "-o",
-            scratch["keys"],
-        ];
+        var restore = Specimen.Restore(backup, scratch["keys"]);
         if (string.CompareOrdinal(name, "0.6.0") < 0)
         {
             var old = File.ReadAllBytes(backup);

@@ -108,8 +108,8 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 new("Monitoring", "--monitor --ready --trace")
             ),
             "migrate" => new(
-                "migrate keys -- dotnet publish/Shop.dll",
-                new("Conversion", "--repair --force"),
+                "migrate keys -- dotnet Shop.dll",
+                new("Conversion", "--repair --force --accept-replay --never-started"),
                 new("Deployment", "--deployment --encrypt --timeout --mechanisms --solver")
             ),
             "reconfigure" => new(

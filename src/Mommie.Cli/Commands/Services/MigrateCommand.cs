@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Mommie.Api;
 using Mommie.Cli.Options;
 using Mommie.Cli.Rendering;
 using Mommie.Replication.Migrating;
@@ -40,6 +41,15 @@ internal sealed class MigrateCommand(Session session)
         Description = "Migrate even if the current service format refuses some of the application's commands",
     };
 
+    private readonly Option<bool> acceptReplay = new("--accept-replay")
+    {
+        Description = "Accept the effects that this application gives to the last commands, although nothing stored confirms them",
+    };
+    private readonly Option<bool> neverStarted = new("--never-started")
+    {
+        Description = "Confirm that the service has never run, so that its unused directories are no copies",
+    };
+
     /// <summary>The command.</summary>
     internal static Command Build(Session session) => new MigrateCommand(session).Build();
 
@@ -56,6 +66,8 @@ internal sealed class MigrateCommand(Session session)
             plan.Mechanisms,
             plan.Solver,
             force,
+            acceptReplay,
+            neverStarted,
         };
         command.SetAction(parse => session.Run(parse, renderer => OperatorArguments.Checked(() => Run(parse, renderer))));
         return command;
@@ -68,12 +80,18 @@ internal sealed class MigrateCommand(Session session)
         var repairs = Read(parse, repair)?.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         using var change = new ChangeHost(session, renderer, () => next);
         var host = new MigrationHost(session.Terminal, change, parse.GetRequiredValue(words));
+        var converter = new Converter(target, host, repairs ?? [])
+        {
+            IsForced = parse.GetValue(force),
+            IsNeverStarted = parse.GetValue(neverStarted),
+            AcceptsReplay = parse.GetValue(acceptReplay),
+        };
         try
         {
             if (Directory.Exists(target))
-                new ServiceMigration(new(target, host, repairs ?? [], parse.GetValue(force)), session.Terminal.Interrupted).Run();
+                new ServiceMigration(converter, session.Terminal.Interrupted).Run();
             else if (File.Exists(target))
-                BackupMigration.Run(new(WholeFile.TargetOf(target), host, repairs ?? [], parse.GetValue(force)));
+                BackupMigration.Run(converter with { Target = WholeFile.TargetOf(target) });
             else
                 throw new InputException("MOM8002", target, "there is no such directory or file", "Name a service's key directory, or a backup.");
         }
@@ -81,12 +99,18 @@ internal sealed class MigrateCommand(Session session)
         {
             throw new InputException(Converter.Code, target, $"the migration has stopped: {e.Message}", "Remove the cause, and run this command again. No data is lost.");
         }
+        catch (OperationCanceledException)
+        {
+            change.Say($"nothing was migrated, and {target} is unchanged");
+            throw;
+        }
 
         change.Dispose();
         var code = change.Proof?.Code ?? ExitCode.Ok;
-        renderer.Diagnostics(change.Proof?.Diagnostics ?? [], code);
+        var warnings = host.Warnings.Select(text => Diagnostic.Create(Converter.Code, Severity.Warning, SourceSpan.WholeFile(target), text, null));
+        renderer.Diagnostics([.. warnings, .. change.Proof?.Diagnostics ?? []], code);
         return code;
     }
 
-    private Api.SourceText? Read(ParseResult parse, Option<string?> option) => parse.GetValue(option) is { } file ? session.Files.Read(file) : null;
+    private SourceText? Read(ParseResult parse, Option<string?> option) => parse.GetValue(option) is { } file ? session.Files.Read(file) : null;
 }

@@ -23,6 +23,8 @@ internal sealed class MigrationHost(Terminal terminal, IChangeHost change, IRead
 
     private readonly SupersededPrograms programs = new(terminal);
 
+    internal List<string> Warnings { get; } = [];
+
     public string? CompileBinding(Plan plan, string scratch) => programs.Compile(plan, scratch);
 
     public ServiceProtocol Bind(Plan plan, string scratch) => programs.Bind(plan, scratch);
@@ -31,6 +33,8 @@ internal sealed class MigrationHost(Terminal terminal, IChangeHost change, IRead
         change.Prove(current, source, members);
 
     public void Say(string line) => change.Say(line);
+
+    public void Warn(string message) => Warnings.Add(Words.Printable(message));
 
     public void Wait(string text) => change.Wait(text);
 
