@@ -132,7 +132,11 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
             Rescue.Of(BackupFile.Read(files.Tail).Pages).Batches.ForEach(batch => check.ExecuteUnlogged(batch.Client, batch.Op));
             confirmed = check.Confirmed;
         }
-        catch (LogException e)
+        catch (Exception e) when (e.GetBaseException() is var cause and not LogException && cause != e)
+        {
+            throw new InvalidDataException($"its stored state or log does not fit the application: {cause.Message}", e);
+        }
+        catch (Exception e) when (e.GetBaseException() is LogException)
         {
             throw new InvalidDataException(
                 $"the application does not reproduce what the replica logged, by position {state.Position}. Its code, its configuration "
