@@ -134,6 +134,12 @@ build() {
 # Tests that need a missing solver are skipped.
 install_solvers() { { has_libz3 && command -v z3 && command -v cvc5; } >/dev/null || install_debian libz3-4 z3 cvc5; }
 
+# Without TLC's jar, everystate checks the emitted TLA+.
+install_everystate() {
+    npm ls --prefix .config/everystate >/dev/null 2>&1 ||
+        npm ci --prefix .config/everystate --prefer-offline --ignore-scripts --no-audit --no-fund >/dev/null 2>&1
+}
+
 build_projects() {
     local project projects
     if [ "$mode" = campaign ]; then
@@ -216,6 +222,7 @@ main() {
     long) echo "The release check takes more than an hour on two cores." ;;
     esac
     install_solvers &
+    install_everystate &
     [ -n "$no_build" ] || build_projects || return
     finish_jobs
 

@@ -106,11 +106,8 @@ let private agreeOnErrors (jvm: ResidentTlc.Jvm) : unit =
             Expect.equal report.Programs[Campaign.failingWith (Some kind)] 1 $"programs that fail with {kind}"
 
 let internal withTlc (run: ResidentTlc.Jvm -> unit) : unit =
-    match Tools.find None with
-    | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
-    | Ok tools ->
-        use jvm = new ResidentTlc.Jvm(tools)
-        run jvm
+    use jvm = new ResidentTlc.Jvm(TlaChecker.find ())
+    run jvm
 
 let private withProver (run: Subject.Oracle list -> unit) : unit =
     match Solver.find Solver.InProcess with

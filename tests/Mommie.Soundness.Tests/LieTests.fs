@@ -416,12 +416,8 @@ let all: Test =
                 Expect.isNonEmpty outcomes "comparisons"
             }
             oracleTest Campaigns.Tlc Tier.long "TLC agrees on chains" {
-                match Tools.find None with
-                | Error diagnostics -> skiptest ("TLC is not here: " + diagnostics.Head.Message)
-                | Ok tools ->
-                    use jvm = new ResidentTlc.Jvm(tools)
-
-                    Expect.isNonEmpty (compared [ (Tlc.oracles jvm).Head ] (sample 6)) "comparisons"
+                use jvm = new ResidentTlc.Jvm(TlaChecker.find ())
+                Expect.isNonEmpty (compared [ (Tlc.oracles jvm).Head ] (sample 6)) "comparisons"
             }
             yield! limits
             yield! dags

@@ -83,7 +83,26 @@ let private runWithin (limit: TimeSpan) (java: Process) (arguments: string list)
         java.WaitForExit()
         if isKilled.Value then None else Some(java.ExitCode, lines)
 
-/// A JVM that starts on demand, for one thread.
+/// everystate starts in milliseconds, so each run has a process. Its limit is wall time.
+let private runAlone (limit: TimeSpan) (tools: Tools.Tools) (directory: string) (arguments: string list) : (int * string list) option =
+    use late = new CancellationTokenSource(limit)
+
+    let info =
+        ProcessStartInfo(
+            tools.Java,
+            "tlc2.TLC" :: arguments,
+            WorkingDirectory = directory,
+            RedirectStandardOutput = true,
+            RedirectStandardError = true
+        )
+
+    try
+        let output = Process.RunAndCaptureTextAsync(info, late.Token).GetAwaiter().GetResult()
+        Some(output.ExitStatus.ExitCode, List.ofArray (output.StandardOutput.Split '\n'))
+    with :? OperationCanceledException ->
+        None
+
+/// A JVM that starts on demand, for one thread; or everystate in its place.
 [<Sealed>]
 type Jvm(tools: Tools.Tools) =
     let directory = (Directory.CreateTempSubdirectory "mommie-tlc-").FullName
@@ -113,7 +132,10 @@ type Jvm(tools: Tools.Tools) =
             File.WriteAllText(Path.Combine(directory, name), text)
 
         try
-            runWithin limit (running ()) arguments
+            if TlaChecker.isEverystate tools then
+                runAlone limit tools directory arguments
+            else
+                runWithin limit (running ()) arguments
         finally
             Array.iter File.Delete (Directory.GetFiles directory)
 

@@ -10,14 +10,17 @@ open Mommie.Checking.Tlc
 /// TLC's exit code and lines.
 type Answer = int * string list
 
-let private directory: string =
-    let rec root (folder: DirectoryInfo | null) : string =
+/// The clone in which the tests were built.
+let root: string =
+    let rec above (folder: DirectoryInfo | null) : string =
         match folder with
         | null -> failwith "no folder above the tests holds Mommie.sln"
         | folder when File.Exists(Path.Combine(folder.FullName, "Mommie.sln")) -> folder.FullName
-        | folder -> root folder.Parent
+        | folder -> above folder.Parent
 
-    Path.Combine(root (DirectoryInfo AppContext.BaseDirectory), "artifacts", "tlc")
+    above (DirectoryInfo AppContext.BaseDirectory)
+
+let private directory: string = Path.Combine(root, "artifacts", "tlc")
 
 /// A hash of the texts and of their boundaries.
 let hash (texts: string list) : string =

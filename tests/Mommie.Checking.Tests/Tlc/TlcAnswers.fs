@@ -96,17 +96,17 @@ let said suite name (texts: string list) (ask: Tools.Tools -> (int * string list
             | true, a when a.Asked = asked && version.Value |> Option.forall ((=) a.Version) -> Some(a.Exit, a.Lines)
             | _ -> None)
 
-    match kept, Tools.find None with
+    match kept, TlaChecker.tryFind () with
     | Some answer, _ when Seeds.AreFixed -> Some answer
-    | Some _, Error ds -> skiptest ("TLC is not here: " + ds.Head.Message)
-    | None, Error ds ->
+    | Some _, None -> skiptest "needs tla2tools.jar or everystate"
+    | None, None ->
         failtest
-            $"TLC was not asked about {name} as it is, and is not here: {ds.Head.Message}. With it, ./test.sh --update keeps its answer."
-    | _, Ok tools ->
+            $"TLC was not asked about {name} as it is, and is not here. With it, ./test.sh --update keeps its answer."
+    | _, Some tools ->
         match ask tools with
         | None -> None
         | Some(exit, lines) ->
-            if kept.IsNone && Tier.isUpdating then
+            if kept.IsNone && Tier.isUpdating && not (TlaChecker.isEverystate tools) then
                 keep
                     suite
                     name
@@ -263,12 +263,9 @@ let check suite name limit (options: Invocation.TlcOptions) (emitted: Emit.Model
 
 let private sharedJvm: Lazy<ResidentTlc.Jvm> =
     lazy
-        (match Tools.find None with
-         | Error ds -> skiptest ("TLC is not here: " + ds.Head.Message)
-         | Ok tools ->
-             let jvm = new ResidentTlc.Jvm(tools)
-             AppDomain.CurrentDomain.ProcessExit.Add(fun _ -> (jvm :> IDisposable).Dispose())
-             jvm)
+        (let jvm = new ResidentTlc.Jvm(TlaChecker.find ())
+         AppDomain.CurrentDomain.ProcessExit.Add(fun _ -> (jvm :> IDisposable).Dispose())
+         jvm)
 
 /// TLC's result from a resident JVM; None if it needs more CPU time than the limit.
 let checkIn

@@ -221,7 +221,7 @@ let private ask (name: string) (place: int) (emitted: Emit.ModelEmission) =
     if not Seeds.AreFixed then
         match TlcAnswers.checkSmall options emitted with
         | Some result -> result, false
-        | None -> TlcAnswers.checkUnrecorded limit options (TlcAgreement.tools ()) emitted
+        | None -> TlcAnswers.checkUnrecorded limit options (TlaChecker.find ()) emitted
     else
         TlcAnswers.check "programs" $"{name} {place}" limit options emitted
 

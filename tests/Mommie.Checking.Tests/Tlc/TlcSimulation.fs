@@ -36,7 +36,7 @@ let private fault (jvm: ResidentTlc.Jvm) (emitted: Emit.ModelEmission) : string 
 [<Tests>]
 let tests: Test =
     oracleTest Campaigns.Tlc Tier.long "TLC walks through specs" {
-        use jvm = new ResidentTlc.Jvm(TlcAgreement.tools ())
+        use jvm = new ResidentTlc.Jvm(TlaChecker.find ())
 
         for path, program in Seeds.Sample(TlaEmission.programsIn "specs", 6) do
             match Starts.emit Threading.CancellationToken.None program [] path with

@@ -164,7 +164,7 @@ MODEL m { L = {l}; }
                             { quick with
                                 Directory = Some made.FullName
                             }
-                            (TlcAgreement.tools ()))
+                            (TlaChecker.find ()))
                         (light "\"grün\"" "l.shows == \"off\"")
                     |> ignore
                 finally
