@@ -20,9 +20,9 @@ namespace Mommie.Replication.Converting;
 [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
 internal sealed class Conversion(JobDirectory files, ConversionJob job, ReplicationOptions options, Func<ILogger, ICommandExecutor> create)
 {
-    private const string Node = "the migration";
+    private const string Node = "the service";
 
-    private readonly LastException log = new();
+    private readonly Findings log = new();
     private long confirmed;
 
     /// <summary>Loads the binding of a superseded program from the assembly that the tool has compiled.</summary>
@@ -54,7 +54,7 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
             Callers = [.. state.Sessions.Callers.All],
             Revoked = [.. state.Sessions.Callers.Revoked],
             Obstacles = inspection.Obstacles,
-            Notes = inspection.Notes,
+            Notes = [.. log.Losses, .. inspection.Notes],
         };
     }
 
@@ -157,17 +157,27 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         }
     }
 
-    /// <summary>Answers withhold an exception's message. The rest of the log would only repeat what the replicas once logged.</summary>
-    private sealed class LastException : ILogger
+    /// <summary>Keeps the last exception, whose message answers withhold, and the warnings of what an old format has not stored.</summary>
+    private sealed class Findings : ILogger
     {
+        private const int LossEvent = 98;
+
         public Exception? Exception { get; set; }
+
+        public HashSet<string> Losses { get; } = [];
 
         public IDisposable? BeginScope<TState>(TState state)
             where TState : notnull => null;
 
         public bool IsEnabled(LogLevel logLevel) => true;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        {
             Exception = exception ?? Exception;
+            if (eventId.Id == LossEvent)
+            {
+                Losses.Add(formatter(state, exception));
+            }
+        }
     }
 }

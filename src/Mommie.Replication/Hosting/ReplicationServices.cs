@@ -109,15 +109,16 @@ public static class ReplicationServices
             )
             .AddKeyedSingleton(options.Keys, (provider, _) => Client(provider))
             .AddSingleton(Client)
-            .AddSingleton<IHostedService>(provider => new ClientService(
-                Client(provider).Connection,
-                provider.GetRequiredService<IHostApplicationLifetime>()
-            ));
+            .AddSingleton<IHostedService>(provider => 
+            {
+                _ = Client(provider);
+                return new ClientService();
+            });
     }
 
     private static Leadership LeadershipOfProcess<TMachine>(IServiceProvider provider)
     {
-        static string ServiceOf(ReplicaHost host) => host.Chain?.First.Id ?? host.Application.Options.Keys;
+        static string ServiceOf(ReplicaHost host) => host.Chain.First.Id;
         var hosts = provider.GetServices<ReplicaOf<TMachine>>().Select(replica => replica.Host).ToArray();
         return new(Array.FindAll(hosts, host => ServiceOf(host) == ServiceOf(hosts[^1])));
     }

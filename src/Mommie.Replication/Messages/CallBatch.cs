@@ -102,7 +102,7 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
             _ => ServiceFormat.Portable,
         };
 
-    /// <summary>Whether <see cref="ToPortableFormat"/> made it.</summary>
+    /// <summary>Whether it is the step from format 3 or 4 to format 5, whose payload has a <see cref="StaticTable"/>.</summary>
     public bool RaisesToPortable =>
         Kind == CallKind.RaiseFormat
         && Payload.Length > sizeof(long)
@@ -131,10 +131,6 @@ internal readonly record struct Call(CallKind Kind, ReadOnlyMemory<byte> Payload
             },
             payload
         );
-
-    /// <summary>The step from format 3 or 4 to format 5.</summary>
-    public static Call ToPortableFormat(StaticTable table) =>
-        new(CallKind.RaiseFormat, (byte[])[.. Of(default, ServiceFormat.Portable).Payload.Span, .. table.Encode()]);
 
     public static Call Of(CallKind kind, params ReadOnlySpan<long> arguments)
     {

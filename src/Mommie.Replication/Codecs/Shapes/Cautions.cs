@@ -3,7 +3,7 @@ namespace Mommie.Replication.Codecs.Shapes;
 /// <summary>The warnings that both the codec and the inspection before an upgrade give.</summary>
 internal static class Cautions
 {
-    public const string RaiseFormat = "run `mommie upgrade --service-format 5`";
+    public const string RaiseFormat = "this ends with service format 5";
 
     public const string Decide =
         "mark it [StoredByName] if it is a constant, or else [StoredByName(false)]" + WithVersion;
