@@ -46,18 +46,18 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
             }
 
     static member Outline(map: SourceText) : MapOutline =
-        match Translation.parse map.Path map.Text with
+        match ParsedMap.parse map.Path map.Text with
         | Ok parsed ->
             {
                 StatedGaps =
                     [|
-                        for key, span in Translation.stated parsed ->
+                        for key, span in ParsedMap.stated parsed ->
                             {
                                 Stated = key
                                 Place = Convert.span span
                             }
                     |]
-                Translates = Translation.translates parsed
+                Translates = ParsedMap.translates parsed
                 SyntaxError = null
             }
         | Error problem ->
@@ -75,7 +75,7 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
     static member ReadFor
         (program: SourceText, map: SourceText, model: string | null, logs: IReadOnlyList<LogStream>)
         : LogMap =
-        let compile (parsed: Translation.Parsed) (header: (LogFiles.Header * Mommie.Core.Text.Span) option) =
+        let compile (parsed: ParsedMap.Parsed) (header: (LogFiles.Header * Mommie.Core.Text.Span) option) =
             let setting = header |> Option.bind (fst >> _.Setting)
 
             let loaded =
@@ -92,7 +92,7 @@ type LogMap private (read: Result<Translation.Translator, Mommie.Core.Text.Diagn
                 )
             )
 
-        Translation.parse map.Path map.Text
+        ParsedMap.parse map.Path map.Text
         |> Result.bind (fun parsed ->
             Translation.header parsed [ for log in logs -> ReplayReports.sourceOf log ]
             |> Result.map (fun header -> parsed, header))

@@ -7,6 +7,7 @@ open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Checking.Logs.PlainValues
 open Mommie.Checking.Logs.MapFile
+open Mommie.Checking.Logs.FormulaTypes
 open Mommie.Checking.Logs.Formulas
 
 /// Whether the JSON of the type is an object or an array.
@@ -85,7 +86,18 @@ type Dialect(language: Language, sections: Section list) as this =
 
         valueBy (Some custom) world t whole
 
+    member _.Language: Language = language
+    member _.World: World = world
     member _.Nodes: Map<string, string> = nodes
+
+    /// A value as a plain log has it.
+    member _.Json(v: Value) : string = PlainJson.ofValue world.Program v
+
+    /// The NODE that runs at a principal.
+    member _.NodeAt(me: string) : Mommie.Core.Model.Tree.Node option =
+        world.Instances
+        |> Array.tryFind (fun i -> i.Principal.Text = me)
+        |> Option.map _.Plan.Node
 
     /// The principal that the implementation calls so. Raises `MalformedException`.
     member _.Principal(name: string) : string = principalNamed name

@@ -26,11 +26,11 @@ let isReadBy (rules: Rules.Rule list) (line: Subject) (steps: Step list) : bool 
 type Remainder =
     {
         /// the fields of an event
-        Plain: Rules.Pairs
+        Plain: Messages.Pairs
         /// the other fields, by their paths
-        Other: Rules.Pairs
+        Other: Messages.Pairs
         /// the application's own values in fields that an event has too, under names that none has
-        Homonyms: Rules.Pairs
+        Homonyms: Messages.Pairs
     }
 
 /// Its members raise `UntranslatableException` and `MalformedException`. `start` is the place in the map for an error without a rule.
@@ -83,7 +83,7 @@ type Finder(program: Program, start: Mommie.Core.Text.Span) =
         | false, _ -> false
 
     /// A variable stays, unless its own rule reads it. If any rule reads from `state`, its other keys are the application's.
-    let isPlainVariable (applying: Rules.Rule list) (built: Rules.Pairs) (line: Subject) (name: string) : bool =
+    let isPlainVariable (applying: Rules.Rule list) (built: Messages.Pairs) (line: Subject) (name: string) : bool =
         let own = applying |> List.filter (fun rule -> rule.Variable = Some name)
 
         if not (List.exists (fst >> (=) name) built) then
@@ -99,7 +99,7 @@ type Finder(program: Program, start: Mommie.Core.Text.Span) =
 
     /// What these rules leave of a line's object. `built` is the state that they give, and `used` has the fields that [log] reads.
     member _.Remainder
-        (applying: Rules.Rule list, built: Rules.Pairs, used: Step list list, line: Subject, whole: JsonElement)
+        (applying: Rules.Rule list, built: Messages.Pairs, used: Step list list, line: Subject, whole: JsonElement)
         : Remainder =
         let isNamed =
             Envelopes.fieldOf "transition" whole

@@ -12,7 +12,7 @@ open Mommie.Checking.Logs.Dialect
 [<Sealed>]
 type Renamer(world: World, dialect: Dialect) =
     let typed (t: Type) (e: JsonElement) : string =
-        PlainJson.ofValue world.Program (dialect.Decode(false, t, e))
+        dialect.Json(dialect.Decode(false, t, e))
 
     let verbatim (e: JsonElement) : string = e.GetRawText()
 
@@ -87,7 +87,7 @@ type Renamer(world: World, dialect: Dialect) =
     /// `me` replaces the event's own `node`.
     member this.Event(me: string, e: JsonElement) : string =
         let translate (key: string) (v: JsonElement) : string =
-            match key, Rules.nodeAt world me with
+            match key, dialect.NodeAt me with
             | ("received" | "sent"), _ -> objects statement v
             | "answers", _ -> objects answer v
             | ("called" | "dropped"), Some node -> objects (call node.Inputs) v
