@@ -140,7 +140,7 @@ public sealed class QuotaTests
     [Fact]
     public void The_replay_of_an_old_log_charges_only_statements_and_only_their_issuers()
     {
-        node.Core.ReplaysFormat2 = true;
+        node.Core.Rules = new(2);
         for (var i = 0; i < 100; i++)
         {
             Assert.Equal(Intake.Held, node.Hear("liar", $"A({i})"));

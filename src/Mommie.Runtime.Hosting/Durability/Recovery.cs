@@ -184,15 +184,7 @@ internal sealed class Recovery(
         outbound.FingerprintsRetire = format <= 2;
         if (core is NodeCore generated)
         {
-            if (generated.ReplaysFormat1 != (format == 1))
-            {
-                generated.ReplaysFormat1 = format == 1;
-            }
-
-            if (generated.ReplaysFormat2 != (format <= 2))
-            {
-                generated.ReplaysFormat2 = format <= 2;
-            }
+            generated.Rules = new(format);
         }
     }
 

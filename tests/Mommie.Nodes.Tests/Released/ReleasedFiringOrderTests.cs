@@ -113,7 +113,7 @@ public sealed class ReleasedFiringOrderTests : IDisposable
             {
                 var core = (NodeCore)program.Program.Create(program.Setting, me, null, router.HostOf(me));
                 core.Revise(timeouts, program.Setting.BudgetPerIssuer);
-                (core.ReplaysFormat1, core.ReplaysFormat2) = (format == 1, format == 2);
+                core.Rules = new(format);
                 core.Start(TimeSpan.Zero);
                 while (core.Run()) { }
                 return core;

@@ -79,12 +79,12 @@ public sealed class CollectionTests
     public void Nothing_is_collected_while_an_old_log_is_replayed()
     {
         var node = Started(Program);
-        node.Core.ReplaysFormat2 = true;
+        node.Core.Rules = new(2);
         Serve(node, 1, 200);
         Assert.Equal([Intake.Held], Serve(node, 0, 0));
         Assert.Empty(node.Released);
 
-        node.Core.ReplaysFormat2 = false;
+        node.Core.Rules = ReplayRules.Current;
         Serve(node, 201, 201);
         Assert.Equal(0, node.Core.Counters.Held);
     }

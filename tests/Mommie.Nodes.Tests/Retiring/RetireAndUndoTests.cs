@@ -56,9 +56,9 @@ public sealed class RetireAndUndoTests
     [Fact]
     public void Format_1_filters_last_until_the_replay_ends()
     {
-        Node.ReplaysFormat1 = true;
+        Node.Rules = new(1);
         Assert.Equal("1", TotalAfter("Job(1)", "Job(2)"));
-        Node.ReplaysFormat1 = false;
+        Node.Rules = ReplayRules.Current;
         Assert.Equal("5", TotalAfter("Job(4)"));
     }
 
@@ -78,7 +78,7 @@ public sealed class RetireAndUndoTests
     [InlineData(true, "0")]
     public void An_undone_instance_blocks_its_siblings_only_in_format_1(bool isFormat1, string total)
     {
-        Node.ReplaysFormat1 = isFormat1;
+        Node.Rules = isFormat1 ? new(1) : ReplayRules.Current;
         Assert.Equal(total, TotalAfter("Split()"));
     }
 

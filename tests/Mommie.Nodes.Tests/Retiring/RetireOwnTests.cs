@@ -1,3 +1,4 @@
+using Mommie.Runtime.Nodes;
 using Xunit;
 
 namespace Mommie.Nodes.Tests;
@@ -61,9 +62,9 @@ public sealed class RetireOwnTests
     [Fact]
     public void The_replay_of_an_old_log_leaves_own_publications_for_later()
     {
-        node.Core.ReplaysFormat2 = true;
+        node.Core.Rules = new(2);
         Assert.Empty(node.Call("ask(1, 1)").Call("drop(1)").Retired);
-        node.Core.ReplaysFormat2 = false;
+        node.Core.Rules = ReplayRules.Current;
         Assert.Equal(node.Published, node.Call("drop(1)").Retired);
     }
 

@@ -72,7 +72,7 @@ public sealed class RetireReplayTests
 
         INodeCore Configured(INodeCore core)
         {
-            ((NodeCore)core).ReplaysFormat1 = filtersArrivals;
+            ((NodeCore)core).Rules = filtersArrivals ? new(1) : ReplayRules.Current;
             return core;
         }
     }

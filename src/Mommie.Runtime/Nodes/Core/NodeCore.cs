@@ -26,8 +26,6 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     private long arrivals;
     private long errors;
     private bool isInitialised;
-    private bool replaysFormat1;
-    private bool replaysFormat2;
 
     /// <summary>Makes a node.</summary>
     /// <param name="me">The node.</param>
@@ -71,19 +69,16 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public INodeWitness? Witness { get; set; }
 
     /// <summary>
-    /// Set by the host while it replays a write-ahead log of format 1, whose fingerprints depend on the firing rules of that
-    /// format: a RETIRE pattern also filters later arrivals, and an undone firing wakes other matches and blocks the other
-    /// instances of its own. Clearing it drops those filters.
+    /// The host sets those of an older format while it replays such a write-ahead log, whose fingerprints depend on them. The
+    /// filters that a RETIRE has left under format 1 end with that format.
     /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool ReplaysFormat1
+    internal ReplayRules Rules
     {
-        get => replaysFormat1;
+        get;
         set
         {
-            replaysFormat1 = value;
-            SelectRules();
-            if (!value)
+            field = value;
+            if (!value.RetireFiltersArrivals)
             {
                 foreach (var table in tables.Values)
                 {
@@ -91,24 +86,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
                 }
             }
         }
-    }
-
-    /// <summary>
-    /// Set by the host while it replays a write-ahead log of format 1 or 2. In those formats RETIRE scans its table and skips
-    /// the node's own invisible publications, joins are free, and a cited statement is charged to its issuer.
-    /// </summary>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public bool ReplaysFormat2
-    {
-        get => replaysFormat2 | replaysFormat1;
-        set
-        {
-            replaysFormat2 = value;
-            SelectRules();
-        }
-    }
-
-    internal ReplayRules Rules { get; private set; } = ReplayRules.Current;
+    } = ReplayRules.Current;
 
     /// <summary>Set by tests, to compare with a node that has neither tallies nor dormant matches.</summary>
     internal bool HoldsOneByOne { get; set; }
@@ -345,10 +323,4 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
         var intake = TableOf(statement.RecordType)?.Take(statement, cited, sender) ?? Intake.NotNeeded;
         return Promises?.Observe(statement, intake) ?? intake;
     }
-
-    private void SelectRules() =>
-        Rules =
-            replaysFormat1 ? new(1)
-            : replaysFormat2 ? new(2)
-            : ReplayRules.Current;
 }

@@ -40,7 +40,7 @@ public sealed partial class StatementTable<TRecord>
     /// <summary>A RETIRE of a body: the statements that satisfy its pattern leave the node when the firing ends.</summary>
     /// <param name="site">The number of the RETIRE.</param>
     /// <param name="condition">The pattern, on one statement.</param>
-    /// <param name="isLasting">Whether the pattern reads no state: under <see cref="NodeCore.ReplaysFormat1"/> it then filters arrivals.</param>
+    /// <param name="isLasting">Whether the pattern reads no state: under <see cref="ReplayRules.RetireFiltersArrivals"/> it then filters arrivals.</param>
     public void Retire(int site, Func<Said<TRecord>, bool> condition, bool isLasting)
     {
         if (!core.Rules.IndexesRetire)
