@@ -29,31 +29,17 @@ internal sealed class Shortening(SimulatedSystem system, SimulatedRun failing, V
             }
         }
 
-        for (var length = shortest.Count / 2; length > 0 && !IsOver(cancel); length /= 2)
+        var shrinking = new Shrinking(() => shortest.Count, () => IsOver(cancel));
+        for (var length = shortest.Count / 2; length > 0; length /= 2)
         {
-            shortest = Without(shortest, length, cancel);
+            shrinking.RemoveRanges(length, TryWithout);
         }
 
-        var before = int.MaxValue;
-        while (shortest.Count < before && !IsOver(cancel))
-        {
-            before = shortest.Count;
-            shortest = Without(shortest, 1, cancel);
-        }
-
+        shrinking.Repeat(() => shrinking.RemoveRanges(1, TryWithout));
         return shortest;
-    }
 
-    // Leaves out pieces of a length, from the end: what is late depends on what is early.
-    private List<Happening> Without(List<Happening> tape, int length, CancellationToken cancel)
-    {
-        for (var end = tape.Count; end > 0 && !IsOver(cancel); end = Math.Min(end - length, tape.Count))
-        {
-            var start = Math.Max(end - length, 0);
-            tape = Needed([.. tape.Take(start), .. tape.Skip(end)]) ?? tape;
-        }
-
-        return tape;
+        void TryWithout(int start, int end) =>
+            shortest = Needed([.. shortest.Take(start), .. shortest.Skip(end)]) ?? shortest;
     }
 
     private bool IsOver(CancellationToken cancel) => work > MostWork || cancel.IsCancellationRequested;

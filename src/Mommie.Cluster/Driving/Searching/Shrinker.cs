@@ -1,3 +1,5 @@
+using Mommie.Simulation;
+
 namespace Mommie.Cluster.Driving;
 
 /// <summary>
@@ -32,14 +34,14 @@ internal sealed class Shrinker(
     internal void Shrink()
     {
         CutAtError();
-        for (var before = int.MaxValue; Moves.Count < before && !IsCutShort; )
+        var shrinking = new Shrinking(() => Moves.Count, () => IsCutShort);
+        shrinking.Repeat(() =>
         {
-            before = Moves.Count;
             RemoveGroups(move => move.Node);
             RemoveGroups(move => $"{move.Kind} {move.Name}");
-            RemoveRanges(substitutes: true);
-            RemoveRanges(substitutes: false);
-        }
+            RemoveRanges(shrinking, substitutes: true);
+            RemoveRanges(shrinking, substitutes: false);
+        });
     }
 
     /// <summary>The move that the error is in, if it is in one. The header and the nodes' starts precede the moves in the log.</summary>
@@ -57,12 +59,10 @@ internal sealed class Shrinker(
             TryWithout(i => groupOf(Moves[i]) == group, substitutes: true);
     }
 
-    // From the end, since fewer moves depend on late ones.
-    private void RemoveRanges(bool substitutes)
+    private void RemoveRanges(Shrinking shrinking, bool substitutes)
     {
         for (var size = Math.Max(1, Moves.Count / 2); size > 0; size = size > 4 ? size / 2 : size - 1)
-        for (var end = Moves.Count; end > 0; end = Math.Min(end - size, Moves.Count))
-            TryWithout(i => i >= end - size && i < end, substitutes);
+            shrinking.RemoveRanges(size, (start, end) => TryWithout(i => i >= start && i < end, substitutes));
     }
 
     private void TryWithout(Func<int, bool> isRemoved, bool substitutes)
