@@ -353,7 +353,7 @@ let resolve
             "MOM3041"
             name.Span
             $"this line has no effect: no {name.Text} is sent, and the lines for {types} apply"
-        |> Diagnostic.withMend "Remove it, unless you have keys of release 0.5.0 or use --companions."
+        |> Diagnostic.withMend "Remove it, unless you have keys under which nodes send companions."
         |> problems.Add
 
     checkOutline scope problems program tree
