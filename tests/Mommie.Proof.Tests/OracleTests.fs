@@ -264,7 +264,7 @@ let internal agrees
 
         // What a party hears or says by the word of a set is refused: the rest is compared all the same.
         let isRefused =
-            result.Findings
+            findings result
             |> List.exists (fun d -> d.Code = "MOM3122" && d.Message.Contains "supported")
 
         // A proof covers all issuers of a record, and all holders of a key. An attack needs an issuer at which this

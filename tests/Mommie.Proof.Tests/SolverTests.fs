@@ -151,7 +151,7 @@ let tests =
                         ("test.deploy", deployment TableTests.hmac)
 
                 Expect.equal r.Verdict DeploymentVerdict.Undecided "undecided"
-                Expect.contains (r.Findings |> List.map _.Code) "MOM3120" "the code"
+                Expect.contains (findings r |> List.map _.Code) "MOM3120" "the code"
             }
             test "a core names the line that a proof used" {
                 let r =
@@ -339,7 +339,7 @@ let diagnostics =
                     ] do
                     let r = verify auditedProgram (TableTests.hmac + more)
                     Expect.equal r.Verdict DeploymentVerdict.Undecided more
-                    Expect.contains (r.Findings |> List.map _.Code) "MOM3122" more
+                    Expect.contains (findings r |> List.map _.Code) "MOM3122" more
             }
             test "a section of thousands of lines that say the same is proved, with a warning for each but the first" {
                 let lines = String.replicate 5000 "C <-> R : HMAC-SHA256;\n"
@@ -429,9 +429,9 @@ let diagnostics =
             test "a finding stands on the guilty line and names the PUBLISH" {
                 let text = TableTests.plainRequests ""
                 let r = verify plainProgram text
-                let f = r.Findings |> List.exactlyOne
-                Expect.equal f.Code "MOM3105" "the code"
-                Expect.equal (textAt text f.Span) "Plain" "the place"
-                Expect.equal (f.Related |> List.map (fun x -> textAt plainProgram x.Span) |> List.length) 1 "the site"
+                let f = r.Obligations |> List.filter (_.Verdict.IsProved >> not) |> List.exactlyOne
+                Expect.equal (diagnosticOf f) "MOM3105" "the code"
+                Expect.equal (textAt text f.Line.Value) "Plain" "the place"
+                Expect.stringStarts (textAt plainProgram f.Site) "PUBLISH" "the site"
             }
         ]

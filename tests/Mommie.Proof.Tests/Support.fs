@@ -132,3 +132,21 @@ let textAt (file: string) (s: Span) =
         line.Substring(s.StartColumn - 1, s.EndColumn - s.StartColumn)
     else
         line.Substring(s.StartColumn - 1)
+
+/// For each obligation that is not proved: its diagnostic's code, and its attack or the reason why it is undecided.
+let findings (r: DeploymentResult) : {| Code: string; Message: string |} list =
+    [
+        for o in r.Obligations do
+            match o.Verdict with
+            | Discharge.Proved -> ()
+            | Discharge.Refuted ->
+                {|
+                    Code = diagnosticOf o
+                    Message = String.concat " " o.Attack
+                |}
+            | Discharge.Undecided reason ->
+                {|
+                    Code = diagnosticOf o
+                    Message = reason
+                |}
+    ]

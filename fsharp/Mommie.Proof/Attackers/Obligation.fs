@@ -51,9 +51,6 @@ let private byCode = dict codes
 /// The name of a code.
 let codeName (c: Code) : string = fst byCode[c]
 
-/// The diagnostic that says that an obligation of this code is refuted.
-let refutedBy (c: Code) : string = snd byCode[c]
-
 /// What the network is called where it sends something itself.
 let theNetwork = "the network"
 

@@ -12,7 +12,6 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
 open Mommie.Proof.ObligationParts
-open Mommie.Proof.ObligationScripts
 open Mommie.Proof.Discharge
 open Mommie.Proof.Results
 
@@ -174,16 +173,3 @@ let discharge
         PremisesSatisfiable = true
         Unsupported = not lacking.IsEmpty
     }
-
-/// The error or warning for an order that is not proved.
-let finding (r: ObligationResult) : Diagnostic option =
-    let place = defaultArg r.Line r.Site
-
-    match r.Verdict with
-    | Proved -> None
-    | Refuted ->
-        let steps = String.concat " " r.Attack
-        Some(Diagnostic.error (diagnosticOf r) place $"{code} is refuted for {r.Record}: {steps}")
-    | Undecided reason ->
-        Some(Diagnostic.warning (diagnosticOf r) place $"{code} is undecided for {r.Record}: {reason}")
-    |> Option.map (fun d -> r.Mend |> Option.fold (fun d mend -> Diagnostic.withMend mend d) d)

@@ -67,10 +67,6 @@ let questions: (Code list * (Context -> Sites.Site -> Obligation list)) list =
 let obligationsOf (ctx: Context) (site: Sites.Site) : Obligation list =
     questions |> List.collect (fun (_, ask) -> ask ctx site)
 
-/// All obligations of a deployment, in the order of sites and codes.
-let obligations (ctx: Context) : Obligation list =
-    Sites.ofProgram ctx.Program |> List.collect (obligationsOf ctx)
-
 // Where somebody is left out, every obligation has to be about few enough.
 let private fewPrincipals (ctx: Context) : Context =
     let sites = Sites.ofProgram ctx.Program
@@ -259,7 +255,6 @@ let private proveWith
             File = file
             Verdict = DeploymentVerdict.Undecided
             Diagnostics = Diagnostic.sort diagnostics
-            Findings = []
             Obligations = []
             Solver = solver
             SolverVersion = version
@@ -406,10 +401,6 @@ let private proveWith
                     Verdict = verdict
                     Diagnostics =
                         Diagnostic.sort (problems @ warnings @ nothing @ outsiders @ Option.toList contradictory)
-                    Findings =
-                        (results |> List.choose (fun (o, r) -> finding o r))
-                        @ List.choose ClockOrders.finding orders
-                        |> Diagnostic.sort
                     Obligations = all
                     Solver = solver.Name
                     SolverVersion = solver.Version

@@ -95,8 +95,6 @@ type DeploymentResult =
         Verdict: DeploymentVerdict
         /// what is wrong with the input, or hinders proofs
         Diagnostics: Diagnostic list
-        /// one error per refuted obligation and one warning per undecided one, at the guilty line
-        Findings: Diagnostic list
         Obligations: ObligationResult list
         /// name and version of the solver; empty where none was found
         Solver: string
@@ -217,43 +215,6 @@ let internal result
         PremisesSatisfiable = satisfiable
         Unsupported = o.Unsupported.IsSome
     }
-
-let internal finding (o: Obligation) (r: ObligationResult) : Diagnostic option =
-    let place = r.Line |> Option.defaultValue r.Site
-
-    let related (d: Diagnostic) =
-        if Span.same place r.Site then
-            d
-        else
-            Diagnostic.withRelated r.Site ("the PUBLISH of " + r.Record) d
-
-    match r.Verdict with
-    | Proved -> None
-    | Refuted ->
-        let steps =
-            r.Attack
-            |> List.mapi (fun k s -> string (k + 1) + ". " + s)
-            |> String.concat " "
-
-        let d =
-            Diagnostic.error (refutedBy o.Code) place (r.Code + " is refuted for " + r.Record + ": " + steps)
-            |> related
-
-        Some(
-            match r.Mend with
-            | Some m -> Diagnostic.withMend m d
-            | None -> d
-        )
-    | Undecided reason ->
-        let code =
-            if o.Unsupported.IsSome then "MOM3122"
-            elif reason = vacuous then "MOM3121"
-            else "MOM3120"
-
-        Some(
-            Diagnostic.warning code place (r.Code + " is undecided for " + r.Record + ": " + reason)
-            |> related
-        )
 
 /// `proved`, `refuted`, `undecided`
 let deploymentVerdictText (v: DeploymentVerdict) =

@@ -14,7 +14,6 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
-open Mommie.Proof.Obligation
 open Mommie.Proof.ObligationParts
 
 let private verifier: Term = "n"

@@ -7,7 +7,6 @@ open Mommie.Proof.Solver
 open Mommie.Proof.Deployment
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
-open Mommie.Proof.Obligation
 open Mommie.Proof.ObligationParts
 open Mommie.Proof.ObligationScripts
 

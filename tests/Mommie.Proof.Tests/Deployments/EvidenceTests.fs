@@ -208,10 +208,10 @@ let private selfVerified: Test list =
 
         test "otherwise it is undecided, and the message suggests a line" {
             let r = verify (honest "leader") grouped
-            Expect.equal (r.Findings |> List.map _.Code) [ "MOM3122" ] (describe r)
+            Expect.equal (findings r |> List.map _.Code) [ "MOM3122" ] (describe r)
 
             Expect.stringContains
-                r.Findings.Head.Message
+                (findings r).Head.Message
                 "`Vote: V -> * : ED25519;` as the first line under [Non-repudiation]"
                 "the advice"
         }

@@ -327,7 +327,7 @@ let tests =
                 Expect.equal r.Verdict DeploymentVerdict.Undecided (describe r)
 
                 Expect.exists
-                    r.Findings
+                    (findings r)
                     (fun d -> d.Code = "MOM3122" && d.Message.Contains "rely on MATRIX(R, f)")
                     (describe r)
             }
@@ -367,7 +367,7 @@ let tests =
                 Expect.equal r.Verdict DeploymentVerdict.Undecided (describe r)
 
                 Expect.exists
-                    r.Findings
+                    (findings r)
                     (fun d -> d.Code = "MOM3122" && d.Message.Contains "more than 200 chains")
                     (describe r)
 

@@ -78,7 +78,7 @@ let tests: Test =
                     let line = if name = "GOSSIP" then 11 else 14
 
                     Expect.stringContains
-                        r.Findings.Head.Message
+                        (findings r).Head.Message
                         $"The RELAY or GOSSIP on line {line} of the program forwards Vote"
                         "the attack"
                 }
@@ -124,7 +124,7 @@ let tests: Test =
                 Expect.equal (refuted r) [ "AUTHENTIC" ] (describe r)
 
                 Expect.stringContains
-                    r.Findings.Head.Message
+                    (findings r).Head.Message
                     "Relay_Vote carries the RELAY or GOSSIP of Vote"
                     "the attack"
             }

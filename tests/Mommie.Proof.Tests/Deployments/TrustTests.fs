@@ -118,8 +118,8 @@ let private handshakes: Test list =
             let text = $"[Constants] f = 1;\n[Authentication] {group}"
             let typed = program (metering "G BYZANTINE;" "NOONE")
             let r = prover.Verify(typed, "test.deploy", deployment text)
-            Expect.equal (r.Findings |> List.map _.Code) [ "MOM3113" ] (describe r)
-            Expect.stringContains r.Findings.Head.Message "g2 connects to m1 as g1" "the attack"
+            Expect.equal (findings r |> List.map _.Code) [ "MOM3113" ] (describe r)
+            Expect.stringContains (findings r).Head.Message "g2 connects to m1 as g1" "the attack"
             let fixes = Remedies.remedies prover typed text (deployment text) r
 
             Expect.equal
@@ -214,7 +214,7 @@ let private echoes: Test list =
             let r =
                 verify (metering "" "A") $"{preamble}[Authentication] {own} {lines} [Non-repudiation] M -> A : TTP(z);"
 
-            Expect.equal (r.Findings |> List.map _.Code |> List.distinct) [ "MOM3122" ] (describe r)
+            Expect.equal (findings r |> List.map _.Code |> List.distinct) [ "MOM3122" ] (describe r)
         }
     ]
 
