@@ -66,9 +66,6 @@ type DeploymentDraft(source: SourceText, program: ProgramDraft | null) =
 
         Mending.tried check source.Text found |> Convert.diagnostics
 
-    /// The same, to its end.
-    member draft.Tried() : IReadOnlyList<Mommie.Api.Diagnostic> = draft.Tried CancellationToken.None
-
     /// Whether it can be proved: neither it nor its program has errors.
     member _.IsSound = typed.IsSome && not (List.exists Diagnostic.isError found)
 

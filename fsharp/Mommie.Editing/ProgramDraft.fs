@@ -126,9 +126,6 @@ type ProgramDraft private (analysis: Analysis, file: SourceText) =
         |> Load.tried check source
         |> shown
 
-    /// The same, to its end.
-    member draft.Tried() : IReadOnlyList<Mommie.Api.Diagnostic> = draft.Tried CancellationToken.None
-
     /// The typed program, where nothing is wrong.
     member internal _.Typed =
         if analysis.Read.Diagnostics |> List.exists Diagnostic.isError then
@@ -137,9 +134,6 @@ type ProgramDraft private (analysis: Analysis, file: SourceText) =
             analysis.Read.Typed
 
     member internal _.Analysis: Analysis = analysis
-
-    /// Whether the program has no errors, so that its MODELs can be checked and its deployments proved.
-    member draft.IsSound = draft.Typed.IsSome
 
     /// The MODELs that the file imports, each with the path of its IMPORT as its `NameSpan`.
     member _.ImportedModels: IReadOnlyList<Symbol> =

@@ -3,7 +3,6 @@ module internal Mommie.Checking.Logs.Merging
 
 open System.Collections.Generic
 open Mommie.Core.Text
-open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Checking.Logs.LogFiles

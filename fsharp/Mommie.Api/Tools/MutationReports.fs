@@ -3,7 +3,6 @@ namespace Mommie.Api
 open System
 open System.Collections.Generic
 open System.Threading
-open Mommie.Api.Sharding
 
 /// What the MODELs make of a mutant.
 type MutantResult =

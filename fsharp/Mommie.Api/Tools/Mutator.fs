@@ -1,7 +1,6 @@
 namespace Mommie.Api
 
 open System
-open System.Collections.Generic
 open System.Threading
 open Mommie.Core
 open Mommie.Checking.Mutating

@@ -4,7 +4,6 @@ module internal Mommie.Api.StatedGaps
 open Mommie.Core.Text
 open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
-open Mommie.Checking
 
 /// One subject of an EXPECT line.
 [<NoEquality; NoComparison>]

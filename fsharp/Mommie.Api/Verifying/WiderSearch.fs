@@ -3,7 +3,6 @@ module internal Mommie.Api.WiderSearch
 
 open Mommie.Core.Text
 open Mommie.Core.Model.Tree
-open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Restrictions
 open Mommie.Checking
 open Mommie.Checking.Search

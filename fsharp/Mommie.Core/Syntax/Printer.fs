@@ -25,6 +25,3 @@ let printPattern (p: Pattern) : string = Layout.render (Expressions.pattern p)
 
 /// The text of an item of a MODEL.
 let printModelItem (item: ModelItem) : string = Layout.render (Programs.modelItem item)
-
-/// The text of a type.
-let printType (t: TypeExpr) : string = Expressions.typeDoc t

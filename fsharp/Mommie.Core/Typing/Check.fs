@@ -500,39 +500,3 @@ let inModel (p: S.Program) (model: M.Model) (e: S.Expr) : Result<M.Expr, Diagnos
     match tidy ctx.Diagnostics |> List.filter Diagnostic.isError with
     | [] -> Ok typed
     | errors -> Error errors
-
-/// Types a closed expression of a deployment, whose principals are names with the types of their roles.
-/// `want` is the type that its place asks for.
-let closed
-    (p: S.Program)
-    (principals: (S.Name * string) list)
-    (want: Type)
-    (e: S.Expr)
-    : M.Expr option * Diagnostic list =
-    let reporter = Reporter()
-    let symbols, _ = Declarations.symbols reporter p
-    let ctx = context symbols reporter
-    functions ctx p |> ignore
-    ctx.Diagnostics.Clear()
-
-    let names =
-        (Map.empty, principals)
-        ||> List.fold (fun names (n, role) ->
-            match Map.tryFind n.Text names with
-            | Some(PrincipalName roles, at) -> Map.add n.Text (PrincipalName(roles @ [ role ]), at) names
-            | Some _
-            | None -> Map.add n.Text (PrincipalName(List.rev (ancestors symbols.Parents role)), n.Span) names)
-
-    let scope =
-        { constantScope "a deployment" with
-            Atoms = names
-        }
-
-    let typed = expect ctx (infer ctx) scope want e
-    let diagnostics = tidy ctx.Diagnostics
-
-    (if List.exists Diagnostic.isError diagnostics then
-         None
-     else
-         Some typed),
-    diagnostics

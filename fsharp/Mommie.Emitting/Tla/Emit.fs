@@ -23,8 +23,6 @@ type ModelEmission =
         Plan: Plan.Plan
         /// the name of its module, without extension; its files are `Root.tla` and `Root.cfg`
         Root: string
-        /// the name of the module that it extends
-        Base: string
         /// the names of the module, to read TLC's output back
         Emission: Emission
         /// by the name of a model value: the principal or opaque value that it stands for
@@ -172,7 +170,6 @@ type private Emitter(program: Program, sourceFile: string) =
             Demands = HashSet<string>()
             Candidates = List<Mommie.Core.Tla.Tree.Definition>()
             Changing = HashSet<string>()
-            Problems = List<Diagnostic>()
         }
 
     let modelOf (e: Emission) (name: string, text: string) (machine: Machine, root: string) : ModelEmission =
@@ -188,7 +185,6 @@ type private Emitter(program: Program, sourceFile: string) =
             Resolved = machine.Owner
             Plan = machine.Owner.Plan(machine.Check, Plan.allReductions)
             Root = root
-            Base = name
             Emission = e
             Atoms = files.Atoms
             Files =

@@ -1,7 +1,6 @@
 /// The steps that handle one statement, branch by branch.
 module internal Mommie.Induction.Reactions
 
-open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
 open Mommie.Induction.TransitionSystem

@@ -10,7 +10,6 @@ open Mommie.Induction.Outcome
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
 open Mommie.Induction.Formulas
-open Mommie.Induction.Structures
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
 

@@ -6,7 +6,6 @@ open System.Collections.Generic
 open Mommie.Proof.Ground
 open Mommie.Induction.Symbols
 open Mommie.Induction.Terms
-open Mommie.Induction.Formulas
 open Mommie.Induction.Structures
 open Mommie.Induction.Facts
 

@@ -9,7 +9,6 @@ open Mommie.Induction
 open Mommie.Induction.Claims
 open Mommie.Induction.Outcome
 open Mommie.Induction.Sessions
-open Mommie.Induction.Candidates
 open Mommie.Induction.Written.Goals
 open Mommie.Induction.Written.Discharge
 

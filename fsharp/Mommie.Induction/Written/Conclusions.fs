@@ -8,7 +8,6 @@ open Mommie.Induction.Outcome
 open Mommie.Induction.TransitionSystem
 open Mommie.Induction.Sessions
 open Mommie.Induction.Instantiation
-open Mommie.Induction.Candidates
 open Mommie.Induction.Written.Goals
 open Mommie.Induction.Written.Checking
 

@@ -3,7 +3,6 @@ module internal Mommie.Induction.Written.Goals
 
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
-open Mommie.Induction
 open Mommie.Induction.Claims
 open Mommie.Induction.StepNames
 open Mommie.Induction.Context
@@ -77,7 +76,6 @@ type Catalogue(theory: Theory, requested: string list, refuted: string list) =
     let system: TransitionSystem = theory.System
     let program: Program = system.Program
     let lemmas: Tree.Lemma list = program.Proof.Value.Lemmas
-
 
     let order: string list =
         List.distinct (

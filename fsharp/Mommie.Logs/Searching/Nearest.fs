@@ -9,7 +9,6 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
-open Mommie.Checking.Runs
 open Mommie.Checking.Runs.StepDiagnosis
 open Mommie.Checking.Logs.Events
 open Mommie.Checking.Logs.Candidates

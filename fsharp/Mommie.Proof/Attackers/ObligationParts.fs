@@ -1,7 +1,6 @@
 /// The pieces that obligations are put together from.
 module Mommie.Proof.ObligationParts
 
-open Mommie.Core.Text
 open Mommie.Core.Model.Types
 open Mommie.Proof.Smt
 open Mommie.Proof.Deployment

@@ -3,8 +3,6 @@ module Mommie.Proof.ObligationScripts
 
 open System.Collections.Generic
 open System.Runtime.CompilerServices
-open Mommie.Core.Text
-open Mommie.Core.Model.Types
 open Mommie.Proof.Smt
 open Mommie.Proof.Deployment
 open Mommie.Proof.Sites

@@ -256,13 +256,6 @@ type Spoken =
         OtherTypes: int
     }
 
-/// Everything.
-let spokenOfAll: Spoken =
-    {
-        Uses = fun _ -> true
-        OtherTypes = 0
-    }
-
 /// What the ASSUMEs say of constants that are principals. Numbers are covered where they are counted.
 let private assumed (program: Mommie.Core.Model.Tree.Program) (spoken: Spoken) =
     Assumptions.written program
@@ -481,9 +474,6 @@ let basisFor (ctx: Context) (stopping: bool) (spoken: Spoken) =
     roles :: List.map fst facts,
     (roleFacts |> List.map (fun f -> roles.Symbol, f))
     @ (facts |> List.map (fun (g, f) -> g.Symbol, f))
-
-/// What every obligation declares and assumes about principals.
-let basis (ctx: Context) (stopping: bool) = basisFor ctx stopping spokenOfAll
 
 /// That a principal is one of those a selector names.
 let selected (who: Who list) (p: Term) =

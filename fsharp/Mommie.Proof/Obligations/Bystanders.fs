@@ -11,7 +11,6 @@ open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
 open Mommie.Proof.ObligationParts
 open Mommie.Proof.ObligationScripts
-open Mommie.Proof.Attacks
 open Mommie.Proof.Ways
 
 let private auditor: Term = "a"

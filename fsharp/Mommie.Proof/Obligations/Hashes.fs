@@ -9,7 +9,6 @@ open Mommie.Proof.Smt
 open Mommie.Proof.Deployment
 open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
-open Mommie.Proof.Legs
 open Mommie.Proof.Obligation
 open Mommie.Proof.ObligationParts
 open Mommie.Proof.ObligationScripts

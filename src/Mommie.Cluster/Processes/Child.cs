@@ -81,9 +81,6 @@ internal sealed class Child : IAsyncDisposable
     /// <summary>The process whose place it took, on the same directories; null for the first one.</summary>
     internal Child? Earlier { get; private init; }
 
-    /// <summary>When it took that place, since the load began.</summary>
-    internal TimeSpan? RestartedAt { get; private init; }
-
     /// <summary>How long that took until its nodes were connected with everybody; null before.</summary>
     internal TimeSpan? BackAfter { get; set; }
 
@@ -160,12 +157,11 @@ internal sealed class Child : IAsyncDisposable
     }
 
     /// <summary>Starts a process for the same principals when this one, which was ended, is gone.</summary>
-    /// <param name="at">The time since the load began.</param>
-    internal async Task<Child> AgainAsync(TimeSpan at)
+    internal async Task<Child> AgainAsync()
     {
         // Until then it holds its logs and its addresses.
         await reading;
-        return new(Principals, before, nodeHost, interrupted) { Earlier = this, RestartedAt = at };
+        return new(Principals, before, nodeHost, interrupted) { Earlier = this };
     }
 
     /// <summary>Its nodes have not started.</summary>

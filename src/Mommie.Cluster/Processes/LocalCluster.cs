@@ -108,7 +108,7 @@ internal sealed class LocalCluster : IAsyncDisposable
         var before = ProcessOf(principal)!;
         if (before.IsLive)
             before.Kill(at);
-        var again = await before.AgainAsync(at);
+        var again = await before.AgainAsync();
         again.Output = before.Output;
         lock (restarting)
             children = [.. children.Select(c => c == before ? again : c)];

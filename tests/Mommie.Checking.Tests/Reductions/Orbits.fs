@@ -48,7 +48,10 @@ let private swap (world: World) (a: string, b: string) : State -> State =
     let source = Array.init world.Size id
 
     for i in world.Instances do
-        let other = world.InstanceOf[struct (i.Plan.Node.Role, (image i.Principal).Text)]
+        let other =
+            world.Instances
+            |> Array.find (fun o -> o.Plan.Node.Role = i.Plan.Node.Role && o.Principal = image i.Principal)
+
         List.iter2 (fun here there -> source[here] <- there) (places i) (places other)
 
     fun state -> Array.init world.Counted (fun place -> rename image state[source[place]])

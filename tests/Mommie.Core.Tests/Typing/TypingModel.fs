@@ -348,28 +348,4 @@ MODEL a {
                         | Some p, _ -> Expect.isSome (Typing.check p |> fst) $"{n} times{op}"
                         | None, ds -> Expect.all ds (fun d -> d.Code = "MOM1015") $"{n} times{op}: too deep"
             }
-
-            test "closed expressions of a deployment" {
-                let syntax =
-                    Mommie.Core.Syntax.Parser.parseProgram
-                        "p.mommie"
-                        "PROGRAM P\nROLE Replica R;\nROLE Leader L SUBSET OF R;\nCONST MAP<Int, Replica> owner;\n"
-                    |> fst
-
-                let expression text =
-                    (Mommie.Core.Syntax.Parser.parseExpression "d.deploy" text |> fst).Value
-
-                let name text : Mommie.Core.Syntax.Tree.Name = { Text = text; Span = Span.none }
-                let principals = [ name "r1", "Replica"; name "r2", "Leader" ]
-
-                let check want text =
-                    Check.closed syntax.Value principals want (expression text)
-
-                let value, ds = check (TMap(TInt, TRole "Replica")) "MAP{ 0: r1, 1: r2 }"
-                Expect.isEmpty ds "no errors"
-                Expect.equal value.Value.Type (TMap(TInt, TRole "Replica")) "its type"
-                Expect.equal (check (TRole "Leader") "r1" |> snd |> List.map _.Code) [ "MOM2101" ] "r1 is no leader"
-                Expect.isEmpty (check (TRole "Leader") "r2" |> snd) "r2 is"
-                Expect.equal (check TInt "r3" |> snd |> List.map _.Code) [ "MOM2003" ] "nobody"
-            }
         ]

@@ -144,24 +144,6 @@ let ofNode (e: Expr) : ErrorKind list =
     | Known _
     | Published _ -> List.collect ofPattern (patternsOf e)
 
-/// How a statement can fail although its expressions and nested statements do not. A failed ASSERT is not an evaluation error.
-let ofStatement (s: Statement) : ErrorKind list =
-    match s.Node with
-    | LocalValue _
-    | Assign _
-    | AssignAt _
-    | If _
-    | PublishStatement _
-    | Emit _
-    | Assert _ -> []
-    | LocalExtern _
-    | CallExtern _ -> [ ErrorKind.EmptyUniverse ]
-    | ForEach(_, source, _) -> unless source.Type.IsTSeq ErrorKind.OrderDependence
-    // Its errors are those of the proof.
-    | Annotation _ -> []
-    // A later trigger raises the first of these.
-    | Retire _ -> [ ErrorKind.RetiredStatement; ErrorKind.Misplaced ]
-
 /// The FUNCTION that the node calls.
 let callee (program: Program) (e: Expr) : Function option =
     match e.Node with

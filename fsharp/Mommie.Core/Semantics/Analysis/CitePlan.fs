@@ -29,18 +29,6 @@ type CitePlan =
     member this.Counts(citation: Citation) : bool =
         not (List.contains citation this.Ignored)
 
-/// The plan of a machine in which CITING changes nothing.
-let none: CitePlan =
-    {
-        Pairs = []
-        Ignored = []
-        Revocable = Set.empty
-        Remembered = Set.empty
-        Stepwise = Set.empty
-        UncitedLies = Set.empty
-        Unheeded = []
-    }
-
 /// One citation of one PUBLISH.
 type private Site =
     {

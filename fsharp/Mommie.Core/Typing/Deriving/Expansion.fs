@@ -2,7 +2,6 @@
 module internal Mommie.Core.Typing.Expansion
 
 open Mommie.Core.Text
-open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree

@@ -5,7 +5,6 @@ open Mommie.Core.Text
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Typing.Symbols
-open Mommie.Core.Typing.Names
 
 module S = Mommie.Core.Syntax.Tree
 

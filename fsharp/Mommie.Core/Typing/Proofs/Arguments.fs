@@ -1,7 +1,6 @@
 /// Types what a proof file says about PROPERTYs.
 module internal Mommie.Core.Typing.Arguments
 
-open Mommie.Core.Text
 open Mommie.Core.Syntax.ProofTree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types

@@ -7,7 +7,6 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.CSharp.Tree
-open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Patterns
 open Mommie.Core.CSharp.Expressions

@@ -2,11 +2,9 @@
 module internal Mommie.Core.CSharp.Running.CoreMembers
 
 open Mommie.Core.Text
-open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
-open Mommie.Core.Semantics
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context

@@ -2,7 +2,6 @@
 module internal Mommie.Core.Tla.LieConditions
 
 open Mommie.Core.Syntax.Tree
-open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Scope

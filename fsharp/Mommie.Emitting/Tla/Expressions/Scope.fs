@@ -31,8 +31,6 @@ type Emission =
         Candidates: List<Definition>
         /// the names of the module that depend on the state, once it is laid out
         Changing: HashSet<string>
-        /// what could not be said in TLA+
-        Problems: List<Diagnostic>
     }
 
     member e.Program = e.Plan.Program
@@ -65,8 +63,6 @@ type Scope =
         Issuer: Expr option
         /// for tracked record types, the set of held statements that KNOWN reads here
         Held: Map<string, Expr>
-        /// record types whose trigger patterns match what is held
-        Intake: Set<string>
         /// in a trigger under `LIES AT MOST`: the pairs of a Byzantine node and a record type whose lies are available
         Heard: Expr option
         /// the node's history of stateful calls at this place
@@ -152,7 +148,6 @@ let outside (e: Emission) : Scope =
         Reused = Set.empty
         Issuer = None
         Held = Map.empty
-        Intake = Set.empty
         Heard = None
         History = Tuple []
         Called = false

@@ -40,37 +40,9 @@ let twoValues (e: Emission) (opaque: string) =
         Name(e.Demand("second " + opaque, untyped (legal opaque + "2")))
     ]
 
-/// The record types reachable from a type, through fields.
-let private reachable (program: Program) (t: Type) =
-    let rec go (seen: Set<string>) t =
-        match t with
-        | TRecord r
-        | TPart(r, _) ->
-            if seen.Contains r then
-                seen
-            else
-                program.FieldsOf r
-                |> List.fold (fun seen (f: Binder) -> go seen f.Type) (seen.Add r)
-        | TSet t
-        | TSeq t
-        | TDigest t
-        | TOption t -> go seen t
-        | TMap(k, v) -> go (go seen k) v
-        | TTuple ts -> List.fold go seen ts
-        | TBool
-        | TInt
-        | TString
-        | TPrincipal
-        | TRole _
-        | TEnum _
-        | TOpaque _
-        | TBottom -> seen
-
-    go Set.empty t
-
 /// The path of record types around a record as far as it matters to what is inside: a record is not listed in itself twice.
 let private relevant (program: Program) (path: string list) record =
-    let inside = reachable program (TRecord record)
+    let inside = Cone.inside program record
     path |> List.filter inside.Contains |> List.sort
 
 let private whoseName whose =

@@ -365,7 +365,6 @@ let private unitLines (unit: Unit) =
          | [] -> [])
     | Define d -> (d.Comments |> List.map commentLine) @ layoutDefinition 0 d
     | Heading lines -> System.String('-', 78) :: List.map commentLine lines
-    | Remark lines -> List.map commentLine lines
 
 /// The text of a definition, for tests and messages.
 let printDefinition (d: Definition) =

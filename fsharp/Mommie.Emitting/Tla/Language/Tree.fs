@@ -104,8 +104,6 @@ type Unit =
     | Define of Definition
     /// a rule across the page and comment lines
     | Heading of string list
-    /// comment lines
-    | Remark of string list
 
 /// A module.
 type Module =

@@ -1,18 +1,12 @@
 /// The behaviour of a program in TLA+: Init, the actions of each NODE, crashes, Next, fairness and Spec.
 module internal Mommie.Core.Tla.Behaviour
 
-open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Tla.Tree
-open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope
-open Mommie.Core.Tla.Sources
-open Mommie.Core.Tla.Expressions
-open Mommie.Core.Tla.Universes
 open Mommie.Core.Tla.Allocation
 open Mommie.Core.Tla.State
-open Mommie.Core.Tla.Demanded
 open Mommie.Core.Tla.Functions
 
 /// Units under a heading, or nothing if there are none.

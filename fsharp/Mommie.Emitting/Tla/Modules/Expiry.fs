@@ -4,10 +4,8 @@ module internal Mommie.Core.Tla.Expiry
 open Mommie.Core.Semantics
 open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Scope
-open Mommie.Core.Tla.Sources
 open Mommie.Core.Tla.Allocation
 open Mommie.Core.Tla.Effects
-open Mommie.Core.Tla.Triggers
 
 let private busyName (e: Emission) : string = named e "busy" "Busy"
 

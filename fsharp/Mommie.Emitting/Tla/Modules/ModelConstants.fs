@@ -5,7 +5,6 @@ module internal Mommie.Core.Tla.ModelConstants
 
 open System.Collections.Generic
 open Mommie.Core.Syntax.Tree
-open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Tla.Tree

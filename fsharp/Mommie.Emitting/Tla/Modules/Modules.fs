@@ -71,7 +71,6 @@ let private variablesOf (e: Emission) : StateVariable list =
     | [] ->
         [
             {
-                Key = "nothing"
                 Name = stateName e "nothing"
                 Comment = "the program has no state, and TLC wants a variable"
                 Initial = Int 0L

@@ -13,10 +13,9 @@ open Mommie.Core.Tla.Expressions
 open Mommie.Core.Tla.Universes
 open Mommie.Core.Tla.Allocation
 
-/// A variable of the module, and the key of the component of the state that it is.
+/// A variable of the module.
 type StateVariable =
     {
-        Key: string
         Name: string
         Comment: string
         Initial: Expr
@@ -63,7 +62,6 @@ let private declaration (e: Emission) (role: string) (v: Variable) : string =
 let stateVariables (e: Emission) : StateVariable list =
     let variable key comment initial =
         {
-            Key = key
             Name = e.Names.Global(Key.state key, key)
             Comment = comment
             Initial = initial
@@ -132,7 +130,6 @@ let stateVariables (e: Emission) : StateVariable list =
                             Assigned = Map.add v.Name value place.Assigned
                         },
                         {
-                            Key = "variable " + role + "." + v.Name
                             Name = e.Names.Global(Key.variable role v.Name, v.Name)
                             Comment = declaration e role v
                             Initial = each value

@@ -6,7 +6,6 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope
-open Mommie.Core.Tla.Sources
 open Mommie.Core.Tla.Runs
 
 /// A component that a loop's body may change.

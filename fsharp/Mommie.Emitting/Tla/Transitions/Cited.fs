@@ -2,7 +2,6 @@
 /// published statement that carries it, and the cited statement as the receiver would hold it.
 module Mommie.Core.Tla.Cited
 
-open Mommie.Core.Semantics
 open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Names
 open Mommie.Core.Tla.Scope

@@ -177,8 +177,6 @@ type World =
         /// how many FOREACH iterations have been repeated in other orders; random walks count them as work
         mutable Reordered: int64
         Instances: Instance[]
-        /// by role type name and principal name
-        InstanceOf: Dictionary<struct (string * string), Instance>
         /// by record type: the place of its published statements
         PublishedAt: Dictionary<string, int>
         /// by record type, in the machine for a temporal property: the place of its component `retired` (see `Retiring`)
@@ -374,7 +372,6 @@ let make (plan: Plan) : World =
         | None -> false
 
     let instances = ResizeArray<Instance>()
-    let instanceOf = Dictionary<struct (string * string), Instance>()
 
     for n in plan.Nodes do
         for p in (Map.tryFind n.Node.Role roles |> Option.defaultValue emptySet).Items do
@@ -402,7 +399,6 @@ let make (plan: Plan) : World =
                 }
 
             instances.Add instance
-            instanceOf[struct (n.Node.Role, p.Text)] <- instance
 
     let retires, recitable =
         if plan.Live.IsNone then
@@ -425,7 +421,6 @@ let make (plan: Plan) : World =
                 }
 
             instances[k] <- i
-            instanceOf[struct (i.Plan.Node.Role, i.Principal.Text)] <- i
 
     let records = Dictionary<string, Record>()
 
@@ -460,7 +455,6 @@ let make (plan: Plan) : World =
         SuccessorEffort = 0L
         Reordered = 0L
         Instances = instances.ToArray()
-        InstanceOf = instanceOf
         PublishedAt = publishedAt
         RetiredAt = retiredAt
         ShelvedAt = shelvedAt

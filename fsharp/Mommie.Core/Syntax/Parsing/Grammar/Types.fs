@@ -7,8 +7,6 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Syntax.Parsing.Tokens
 open Mommie.Core.Syntax.Parsing.Reading
 
-let private kw = Tokens.keyword
-
 let private typeRef, private typeCell =
     createParserForwardedToRef<TypeExpr, State>()
 

@@ -1,7 +1,6 @@
 /// How a match evaluates its trigger, and which changes make the node retry every waiting match.
 module internal Mommie.Core.CSharp.Running.Explaining.Guards
 
-open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types

@@ -11,7 +11,6 @@ open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Environment
 open Mommie.Core.CSharp.Expressions
-open Mommie.Core.CSharp.Records
 open Mommie.Core.CSharp.Running.Elements
 open Mommie.Core.CSharp.Running.Watched
 

@@ -8,7 +8,6 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Start
-open Mommie.Core.Semantics.Trigger
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Moves
 open Mommie.Core.Semantics.Holdings

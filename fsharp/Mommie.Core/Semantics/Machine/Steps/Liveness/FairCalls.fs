@@ -4,8 +4,6 @@ module internal Mommie.Core.Semantics.FairCalls
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
-open Mommie.Core.Semantics.Start
-open Mommie.Core.Semantics.Trigger
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Moves
 
