@@ -139,14 +139,12 @@ type TypedFormula(language: Language, wanted: Type option, source: S.Expr) =
 
     let nameOf (i: int) : string = $"field'{i}"
 
-    /// The place of a field's value in the typed tree and in an error. Columns tell the fields apart.
-    let marked (i: int) : Span = { Span.none with StartColumn = i + 1 }
-
+    /// The field that stands there in the map. What replaces it in the typed tree has the same place, and so have its errors.
     let indexOf (span: Span) : int option =
-        if span.File = "" && span.StartColumn > 0 then
-            Some(span.StartColumn - 1)
-        else
-            None
+        fields |> Seq.tryFindIndex (fun field -> Span.same field.At span)
+
+    let placed (span: Span) : Span =
+        if span.File = "" then source.Span else span
 
     /// A field is an OPTION, which is NIL if it cannot be read. So that is an error only if the evaluation gets there.
     let withFields (option: int -> S.ExprNode) : S.Expr =
@@ -156,18 +154,13 @@ type TypedFormula(language: Language, wanted: Type option, source: S.Expr) =
         |> substitute isField (fun field ->
             let i = fields.Count
             fields.Add field
-            let at (node: S.ExprNode) : S.Expr = { Node = node; Span = marked i }
+            let at (node: S.ExprNode) : S.Expr = { Node = node; Span = field.At }
             let value = at (S.BuiltinCall(S.Builtin.Value, [ at (option i) ]))
 
             match field.Default with
             | Some fallback ->
                 at (S.IfThenElse(at (S.Binary(S.BinaryOp.Equal, at (option i), at S.Nil)), fallback, value))
             | None -> value)
-
-    let placed (span: Span) : Span =
-        match indexOf span with
-        | Some i -> fields[i].At
-        | None -> if span.File = "" then source.Span else span
 
     /// The type that each field's place asks for, if the fields of `known` have theirs.
     let askedWith (known: Map<int, Type>) : Type[] =
@@ -198,7 +191,8 @@ type TypedFormula(language: Language, wanted: Type option, source: S.Expr) =
             match e.Node with
             | M.BuiltinCall(S.Builtin.Value, [ { Type = TOption t } ]) -> note e t
             | M.Binary(S.BinaryOp.In, item, { Type = TSet t }) when
-                indexOf item.Span |> Option.exists (fun i -> fields[i].Origin.IsPath)
+                indexOf item.Span
+                |> Option.exists (fun i -> fields[i].Origin.IsPath && not fields[i].IsProbed)
                 ->
                 note item t
             | _ -> ()
