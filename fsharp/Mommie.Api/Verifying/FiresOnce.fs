@@ -82,12 +82,7 @@ let private naming (text: string) (program: Program) (t: Transition) (cause: Res
     | Result.SpentCause.Issuer record ->
         let publisher =
             program.Nodes
-            |> List.tryFind (fun n ->
-                Model.Walk.nodeStatements n
-                |> Seq.exists (fun s ->
-                    match s.Node with
-                    | PublishStatement p -> p.RecordType = record
-                    | _ -> false))
+            |> List.tryFind (Model.Walk.bodies >> List.exists (Model.Walk.publishesType record))
 
         let isNameless (p: Pattern) =
             match p.Issuer with

@@ -113,7 +113,7 @@ type internal Claim(started: Started, property: Property, ordersDeadlines: bool)
 
     member this.DependsOn(node: Instance) : bool =
         not (this.VariablesOf node).IsEmpty
-        || RetireCheck.publishes node.Plan.Node
+        || Walk.publishesOf node.Plan.Node
            |> List.exists (_.RecordType >> this.ReadsRecord)
 
     /// Why no run decides the claim. `isUnknown` says whether a node is honest and has no log.

@@ -267,20 +267,11 @@ let firedSymbol (program: Program) (node: Node) (transition: Transition) : Symbo
     else
         None
 
-/// The PUBLISHes of a body.
-let publishesIn (body: Statement list) : Publish list =
-    [
-        for statement in Walk.statements body do
-            match statement.Node with
-            | PublishStatement publish -> publish
-            | _ -> ()
-    ]
-
 /// Each PUBLISH of a record, with the role that runs it.
 let publishersOf (program: Program) (record: string) : (string * Publish) list =
     [
         for node in program.Nodes do
-            for publish in List.collect publishesIn (Walk.bodies node) do
+            for publish in Walk.publishesOf node do
                 if publish.RecordType = record then
                     node.Role, publish
     ]

@@ -48,7 +48,7 @@ type Deliveries(world: World, isLogged: Value -> bool) =
 
     let slots: Map<string, Slots> =
         world.Program.Nodes
-        |> List.collect RetireCheck.publishes
+        |> List.collect Walk.publishesOf
         |> List.groupBy _.RecordType
         |> List.map (fun (record, sites) -> record, slotsOf sites)
         |> Map.ofList

@@ -67,12 +67,7 @@ let private unorderedOutputs (body: Statement list) : Set<string> =
 /// The record types that a body publishes in just one place, which is in a loop.
 let private loopedRecords (body: Statement list) : Set<string> =
     let published (statements: Statement list) : string list =
-        [
-            for s in Walk.statements statements do
-                match s.Node with
-                | PublishStatement p -> p.RecordType
-                | _ -> ()
-        ]
+        Walk.publishesIn statements |> List.map _.RecordType
 
     let inLoops =
         published
@@ -135,7 +130,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
 
     let pool: int[] =
         [|
-            for p in RetireCheck.publishes node do
+            for p in Walk.publishesOf node do
                 if Links.isPooled world.Program p.RecordType then
                     world.PublishedAt[p.RecordType]
         |]
@@ -177,7 +172,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
 
         Set
             [
-                for record, sites in List.groupBy (fun (p: Publish) -> p.RecordType) (RetireCheck.publishes node) do
+                for record, sites in List.groupBy (fun (p: Publish) -> p.RecordType) (Walk.publishesOf node) do
                     if not (isFixed sites || Links.isLinked world.Program record) then
                         record
             ]

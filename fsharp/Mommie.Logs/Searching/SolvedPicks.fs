@@ -186,7 +186,7 @@ let private lossless
     (plan: Plan.TransitionPlan)
     : (Transition * Witness list) option =
     let isOnlySite (p: Publish) : bool =
-        RetireCheck.publishes node
+        Walk.publishesOf node
         |> List.filter (fun other -> other.RecordType = p.RecordType)
         |> List.length
             =

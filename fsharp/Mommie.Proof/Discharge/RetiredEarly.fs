@@ -58,11 +58,7 @@ let private awaitedDeadlines (program: Program) (role: string) (t: Transition) :
     ]
 
 let private publishes (record: string) (t: Transition) : bool =
-    Walk.statements t.Body
-    |> Seq.exists (fun s ->
-        match s.Node with
-        | PublishStatement p -> p.RecordType = record
-        | _ -> false)
+    Walk.publishesType record t.Body
 
 let private isOwn (p: Pattern) : bool =
     match p.Issuer with

@@ -114,7 +114,7 @@ let private excusingCitations (failing: Space) (program: Program, other: Space) 
 
     let cited =
         program.Nodes
-        |> List.collect RetireCheck.publishes
+        |> List.collect Walk.publishesOf
         |> List.collect Walk.citedPatterns
 
     match failing.Ending with

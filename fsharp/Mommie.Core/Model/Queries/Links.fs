@@ -21,12 +21,7 @@ let takenBy (program: Program) (t: Transition) : (Pattern * Link) option =
 
 /// The PUBLISHes of a body whose types satisfy the condition.
 let publishesIn (isWanted: string -> bool) (body: Statement list) : Publish list =
-    [
-        for s in Walk.statements body do
-            match s.Node with
-            | PublishStatement p when isWanted p.RecordType -> p
-            | _ -> ()
-    ]
+    Walk.publishesIn body |> List.filter (fun p -> isWanted p.RecordType)
 
 /// Whether the body may append to a queue.
 let sendsIn (program: Program) (body: Statement list) : bool =

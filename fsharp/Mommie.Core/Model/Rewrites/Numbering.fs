@@ -120,7 +120,7 @@ let private number (program: Program) (scheme: Scheme) : Program =
     let lastSite =
         program.Nodes
         |> List.collect Walk.bodies
-        |> List.collect (Links.publishesIn (fun _ -> true))
+        |> List.collect Walk.publishesIn
         |> List.map _.Site
         |> List.max
 

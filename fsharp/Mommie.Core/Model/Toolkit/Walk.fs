@@ -186,6 +186,45 @@ let bodies (n: Node) =
 let nodeStatements (n: Node) =
     bodies n |> Seq.collect statements |> List.ofSeq
 
+/// The PUBLISHes of a body, in the order of the text.
+let publishesIn (body: Statement list) : Publish list =
+    [
+        for s in statements body do
+            match s.Node with
+            | PublishStatement p -> p
+            | _ -> ()
+    ]
+
+/// Those of all the bodies of a node.
+let publishesOf (n: Node) : Publish list = List.collect publishesIn (bodies n)
+
+/// Whether a body has a PUBLISH of the record type.
+let publishesType (record: string) (body: Statement list) : bool =
+    publishesIn body |> List.exists (fun p -> p.RecordType = record)
+
+/// The patterns of the RETIREs of a body, in the order of the text.
+let retiresIn (body: Statement list) : Pattern list =
+    [
+        for s in statements body do
+            match s.Node with
+            | Retire p -> p
+            | _ -> ()
+    ]
+
+/// Those of all the bodies of a node.
+let retiresOf (n: Node) : Pattern list = List.collect retiresIn (bodies n)
+
+/// The EXTERNs that the statements of a node call.
+let externsOf (n: Node) : Set<string> =
+    set
+        [
+            for s in nodeStatements n do
+                match s.Node with
+                | LocalExtern(_, name, _)
+                | CallExtern(name, _) -> name
+                | _ -> ()
+        ]
+
 /// The expressions of the trigger of a transition, UNLESS included.
 let triggerExprs (t: Transition) =
     List.collect patternExprs t.When

@@ -41,20 +41,12 @@ type private Site =
     member this.Pattern: Pattern = snd (Walk.flatten this.Citation)
     member this.Record: string = this.Pattern.Record
 
-let private publishesIn (statements: Statement seq) : Publish list =
-    [
-        for s in statements do
-            match s.Node with
-            | PublishStatement p -> p
-            | _ -> ()
-    ]
-
 let private sitesOf (node: Node) : Site list =
     let init = [ for body in Option.toList node.Init -> body, false ]
 
     [
         for body, repeats in init @ [ for t in node.Transitions -> t.Body, recurs t ] do
-            for p in publishesIn (Walk.statements body) do
+            for p in Walk.publishesIn body do
                 for citation in p.Citing do
                     {
                         Node = node
@@ -65,7 +57,7 @@ let private sitesOf (node: Node) : Site list =
     ]
 
 let private publishesOf (program: Program) (record: string) : Publish list =
-    publishesIn (List.collect Walk.nodeStatements program.Nodes)
+    List.collect Walk.publishesOf program.Nodes
     |> List.filter (fun p -> p.RecordType = record)
 
 /// Whether every auditor of an honest statement of the type is also its verifier.

@@ -6,31 +6,16 @@ open Mommie.Core.Model.Tree
 
 /// The record types that a node retires.
 let retiredBy (node: Node) : Set<string> =
-    set
-        [
-            for s in Walk.nodeStatements node do
-                match s.Node with
-                | Retire p -> p.Record
-                | _ -> ()
-        ]
+    set [ for p in Walk.retiresOf node -> p.Record ]
 
 /// The record types that some node retires.
 let retired (nodes: Node list) : Set<string> =
     nodes |> List.map retiredBy |> Set.unionMany
 
-/// The PUBLISHs of a node, in source order.
-let publishes (node: Node) : Publish list =
-    [
-        for s in Walk.nodeStatements node do
-            match s.Node with
-            | PublishStatement p -> p
-            | _ -> ()
-    ]
-
 /// The record types that some PUBLISH cites.
 let cited (nodes: Node list) : Set<string> =
     nodes
-    |> List.collect publishes
+    |> List.collect Walk.publishesOf
     |> List.collect Walk.citedPatterns
     |> List.map _.Record
     |> Set.ofList
@@ -56,7 +41,7 @@ let citing (records: Set<string>) (p: Publish) : Citation list =
 /// The PURE EXTERNs that the check calls when it matches citations.
 let pureExterns (program: Program) : Set<string> =
     program.Nodes
-    |> List.collect publishes
+    |> List.collect Walk.publishesOf
     |> List.collect (citing (recitable program.Nodes))
     |> List.collect Walk.citationExprs
     |> Reads.through []

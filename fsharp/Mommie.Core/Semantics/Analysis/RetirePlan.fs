@@ -49,21 +49,6 @@ let none: RetirePlan =
         Unheeded = []
     }
 
-let private retiresOf (node: Node) : Pattern list =
-    [
-        for s in Walk.nodeStatements node do
-            match s.Node with
-            | Retire p -> p
-            | _ -> ()
-    ]
-
-let private publishes (record: string) (statements: Statement seq) : bool =
-    statements
-    |> Seq.exists (fun s ->
-        match s.Node with
-        | PublishStatement p -> p.RecordType = record
-        | _ -> false)
-
 /// Whether some principal may be Byzantine.
 let hasLies (program: Program) : bool =
     program.Faults |> List.exists _.Kind.IsByzantine
@@ -90,12 +75,8 @@ let readsOf (record: string) (node: Node) : Polarity.Look list =
 
 /// The patterns with which the node may cite statements of the type that it has received.
 let private forwards (record: string) (node: Node) : Pattern list =
-    [
-        for s in Walk.nodeStatements node do
-            match s.Node with
-            | PublishStatement p -> yield! Walk.citedPatterns p
-            | _ -> ()
-    ]
+    Walk.publishesOf node
+    |> List.collect Walk.citedPatterns
     |> List.filter (fun p -> p.Record = record && not (isOwn p))
 
 /// The patterns with which the node reads or cites statements of the type.
@@ -141,7 +122,7 @@ let private mayMiss (program: Program) (node: Node) (record: string) : bool =
 let private matters (program: Program) (model: Model) (node: Node, record: string) : bool =
     mayMiss program node record
     || node :: colocated program model node
-       |> List.exists (Walk.nodeStatements >> publishes record)
+       |> List.exists (Walk.bodies >> List.exists (Walk.publishesType record))
 
 /// Whether evaluating the expression chooses the result of an EXTERN READS.
 let private chooses (isChosen: string -> bool) (node: Node) (e: Expr) : bool =
@@ -167,12 +148,12 @@ let private obstacle
     (node: Node, record: string)
     : string option =
     let usesType (n: Node) : bool =
-        publishes record (Walk.nodeStatements n) || not (patternsOf record n).IsEmpty
+        List.exists (Walk.publishesType record) (Walk.bodies n) || not (patternsOf record n).IsEmpty
 
     if List.exists usesType (colocated program model node) then
         Some "two NODEs of one principal use it"
     else
-        retiresOf node
+        Walk.retiresOf node
         |> List.filter (fun p -> p.Record = record)
         |> List.tryPick (fun p -> selectorObstacle isChosen node (Walk.patternExprs p) p)
         |> Option.map (fun why -> "a RETIRE of it " + why)
@@ -183,7 +164,7 @@ let private strictRetires (node: Node, record: string) : Pattern list =
         (p.Verifier.IsAnyVerifier || look.Verifier.IsVerifierMe)
         && (p.Auditor.IsNoAuditor || p.Auditor = look.Auditor && not (hasOpenAuditors p))
 
-    retiresOf node
+    Walk.retiresOf node
     |> List.filter (fun p -> p.Record = record && not (isOwn p))
     |> List.filter (fun p -> not (List.forall (implies p) (patternsOf record node)))
 
@@ -204,13 +185,13 @@ let private neverDue (node: Node, record: string) : (string * string) list =
 let private isPublishedPeriodically (program: Program) (record: string) : bool =
     program.Nodes
     |> List.collect _.Transitions
-    |> List.exists (fun t -> recurs t && publishes record (Walk.statements t.Body))
+    |> List.exists (fun t -> recurs t && Walk.publishesType record t.Body)
 
 let private endedByRestart (program: Program) : (Node * string) list =
     [
         for node in program.Nodes do
             if Restarts.mayRestart program node.Role then
-                for p in RetireCheck.publishes node -> node, p.RecordType
+                for p in Walk.publishesOf node -> node, p.RecordType
     ]
 
 /// Classifies the RETIREs of a program. `isChosen`: the EXTERN's results are chosen.
@@ -218,7 +199,7 @@ let make (program: Program) (model: Model) (isChosen: string -> bool) : RetirePl
     let relevant =
         [
             for node in program.Nodes do
-                for record in retiresOf node |> List.map _.Record |> List.distinct do
+                for record in Walk.retiresOf node |> List.map _.Record |> List.distinct do
                     node, record
         ]
         |> List.filter (matters program model)

@@ -130,7 +130,7 @@ let private ofUnevaluated (program: Program) (model: Model) : string list =
     let anyMayFail: Expr list -> bool = List.exists (mayFail program model)
 
     [
-        for p in List.collect RetireCheck.publishes program.Nodes do
+        for p in List.collect Walk.publishesOf program.Nodes do
             if
                 anyMayFail (
                     List.collect Walk.patternExprs (Option.toList p.Until)

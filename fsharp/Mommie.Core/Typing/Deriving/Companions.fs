@@ -112,14 +112,7 @@ let private numbering (program: Program) : int * string -> int =
     let sites = Dictionary<int * string, int>()
 
     let last =
-        List.max
-            [
-                0
-                for s in List.collect Walk.nodeStatements program.Nodes do
-                    match s.Node with
-                    | PublishStatement p -> p.Site
-                    | _ -> ()
-            ]
+        List.collect Walk.publishesOf program.Nodes |> List.map _.Site |> List.fold max 0
 
     fun key ->
         sites.TryAdd(key, last + sites.Count + 1) |> ignore

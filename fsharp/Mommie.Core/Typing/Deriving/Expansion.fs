@@ -18,23 +18,12 @@ let private patternsIn (walk: Walk.Visitor -> unit) : Pattern list =
 
     List.ofSeq found
 
-let private publishesIn (block: Statement list) : Publish list =
-    [
-        for s in Walk.statements block do
-            match s.Node with
-            | PublishStatement p -> p
-            | _ -> ()
-    ]
-
-let private publishes (node: Node) : Publish list =
-    List.collect publishesIn (Walk.bodies node)
-
 /// The derived records that the NODEs use. A claim adds none, since claims are outside the program's hash.
 let private usedBy (ctx: Context) (nodes: Node list) : Record list =
     let names =
         set (
             (patternsIn (fun v -> List.iter (Walk.node v) nodes) |> List.map _.Record)
-            @ (List.collect publishes nodes |> List.map _.RecordType)
+            @ (List.collect Walk.publishesOf nodes |> List.map _.RecordType)
         )
 
     ctx.Derived.Records
@@ -81,15 +70,7 @@ let private carrierRetired (ctx: Context) (role: string) (p: Pattern) (carrier: 
 
 /// Warns if the NODE retires a type but never one of its carriers.
 let private warnOfLeaks (ctx: Context) (carriers: Record list) (node: Node) : unit =
-    let retires =
-        [
-            for s in Walk.nodeStatements node do
-                match s.Node with
-                | Retire p -> p
-                | _ -> ()
-        ]
-
-    for record, patterns in List.groupBy (fun (p: Pattern) -> p.Record) retires do
+    for record, patterns in List.groupBy (fun (p: Pattern) -> p.Record) (Walk.retiresOf node) do
         for carrier in carriers do
             let isCovered =
                 patterns
@@ -115,7 +96,7 @@ let private warnOfLeaks (ctx: Context) (carriers: Record list) (node: Node) : un
 /// A carrier is retired only if all that it stands for is: one that stays is delivered for longer, which costs memory, whereas one
 /// that went early would break a promise.
 let private expandNode (ctx: Context) (derived: Record list) (node: Node) : Node =
-    let published = publishes node |> List.map _.RecordType
+    let published = Walk.publishesOf node |> List.map _.RecordType
     let carriers = derived |> List.filter (fun r -> List.contains r.Name published)
     warnOfLeaks ctx carriers node
 

@@ -120,15 +120,8 @@ let internal evidence (core: CsExpr) (env: Env) (isWanted: Citation -> bool) (p:
 let private retireSite (env: Env) (p: Pattern) =
     env.Context.Program.Nodes
     |> List.filter (fun n -> n.Role = env.Role)
-    |> List.collect Walk.nodeStatements
-    |> List.filter (fun s ->
-        match s.Node with
-        | Retire _ -> true
-        | _ -> false)
-    |> List.tryFindIndex (fun s ->
-        match s.Node with
-        | Retire q -> obj.ReferenceEquals(p, q)
-        | _ -> false)
+    |> List.collect Walk.retiresOf
+    |> List.tryFindIndex (fun q -> obj.ReferenceEquals(p, q))
     |> Option.defaultValue 0
 
 /// Whether what the pattern asks for never changes after the firing: it reads no variable and no statement.

@@ -60,12 +60,7 @@ let private asked (n: Node) =
     + nested
 
 let private published (n: Node) =
-    Walk.nodeStatements n
-    |> List.choose (fun s ->
-        match s.Node with
-        | PublishStatement p -> Some p.RecordType
-        | _ -> None)
-    |> Set.ofList
+    set [ for p in Walk.publishesOf n -> p.RecordType ]
 
 /// Whether a pattern can match a statement that the node issued, and of which it is neither verifier nor auditor.
 let private mayMatchOwn (program: Program) (n: Node) (p: Pattern) : bool =
@@ -81,11 +76,9 @@ let private mayMatchOwn (program: Program) (n: Node) (p: Pattern) : bool =
     && auditorFits
 
 let private retiredOwn (program: Program) (n: Node) : Set<string> =
-    Walk.nodeStatements n
-    |> List.choose (fun s ->
-        match s.Node with
-        | Retire p when mayMatchOwn program n p -> Some p.Record
-        | _ -> None)
+    Walk.retiresOf n
+    |> List.filter (mayMatchOwn program n)
+    |> List.map _.Record
     |> Set.ofList
     |> Set.intersect (published n)
 

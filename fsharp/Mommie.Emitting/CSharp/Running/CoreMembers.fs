@@ -98,11 +98,8 @@ let citedTypes (cx: Context) (n: Node) : string list =
         | Origin.Carrier _ -> []
 
     let cited =
-        Walk.nodeStatements n
-        |> List.collect (fun s ->
-            match s.Node with
-            | PublishStatement p -> Walk.citedPatterns p
-            | _ -> [])
+        Walk.publishesOf n
+        |> List.collect Walk.citedPatterns
         |> List.collect (fun pattern -> pattern.Record :: membersOf (cx.Record pattern.Record))
         |> Set.ofList
 

@@ -34,12 +34,7 @@ let private changesApplication (program: Program) (n: Node) : bool =
         |> List.map _.Name
         |> Set.ofList
 
-    Walk.nodeStatements n
-    |> List.exists (fun s ->
-        match s.Node with
-        | LocalExtern(_, name, _)
-        | CallExtern(name, _) -> changing.Contains name
-        | _ -> false)
+    Walk.externsOf n |> Set.exists changing.Contains
 
 let private application (cx: Context) (n: Node) : CsExpr list =
     let externs = Word "externs"

@@ -18,14 +18,7 @@ let pureExterns (e: Emission) =
 /// The EXTERNs whose answers are chosen at a call and kept.
 let askedExterns (e: Emission) =
     let called =
-        e.Program.Nodes
-        |> List.collect Walk.nodeStatements
-        |> List.choose (fun s ->
-            match s.Node with
-            | LocalExtern(_, f, _)
-            | CallExtern(f, _) -> Some f
-            | _ -> None)
-        |> Set.ofList
+        Set.unionMany (List.map Walk.externsOf e.Program.Nodes)
 
     e.Program.Externs
     |> List.filter (fun x ->

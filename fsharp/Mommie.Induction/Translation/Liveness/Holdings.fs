@@ -168,7 +168,7 @@ let private factsAbout (top: Env) (promises: Promises) (holding: Holding) : Term
                 [
                     for node in program.Nodes do
                         for transition, body in bodiesOf node do
-                            for publish in publishesIn body do
+                            for publish in Walk.publishesIn body do
                                 if publish.RecordType = carrier.Name then
                                     node, transition, publish
                 ]

@@ -134,13 +134,13 @@ type Promises(top: Env, endless: Transition list) =
     let mutable readsLies = false
 
     let citedIn (body: Statement list) : string list =
-        publishesIn body |> List.collect Walk.citedPatterns |> List.map _.Record
+        Walk.publishesIn body |> List.collect Walk.citedPatterns |> List.map _.Record
 
     let cited = program.Nodes |> List.collect Walk.bodies |> List.collect citedIn
 
     let unsettled =
         endless
-        |> List.collect (fun t -> citedIn t.Body @ List.map _.RecordType (publishesIn t.Body))
+        |> List.collect (fun t -> citedIn t.Body @ List.map _.RecordType (Walk.publishesIn t.Body))
 
     /// Whether the NODE reads the type only in triggers, and nobody cites it. It is then read positively, and is not explicit.
     let isPlain (node: Node) (record: string) : bool =

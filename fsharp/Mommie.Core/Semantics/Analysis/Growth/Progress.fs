@@ -162,11 +162,6 @@ let private doneWith (node: Node) (t: Transition) (k: Expr) : Expr list =
 
 /// Whether an honest node publishes finitely many statements of the type for each value of the field.
 let isNumberedBy (nodes: Firings list) (record: string) (field: string) : bool =
-    let publishes (s: Statement) =
-        match s.Node with
-        | PublishStatement p -> p.RecordType = record
-        | _ -> false
-
     let value = "#value"
 
     let isOncePerValue (firings: Firings) (t: Transition) =
@@ -178,7 +173,7 @@ let isNumberedBy (nodes: Firings list) (record: string) (field: string) : bool =
     nodes
     |> List.forall (fun firings ->
         firings.Inliner.Node.Transitions
-        |> List.filter (fun t -> Walk.statements t.Body |> Seq.exists publishes)
+        |> List.filter (fun t -> Walk.publishesType record t.Body)
         |> List.forall (isOncePerValue firings))
 
 /// The fields that a cumulative RETIRE bounds from above. None if it leaves out some old statements for another reason.

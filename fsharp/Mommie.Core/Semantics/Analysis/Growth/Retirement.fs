@@ -9,13 +9,7 @@ open Mommie.Core.Semantics
 
 /// The RETIREs of a node's transitions.
 let private retires (node: Node) : Pattern list =
-    [
-        for t in node.Transitions do
-            for s in Walk.statements t.Body do
-                match s.Node with
-                | Retire p -> p
-                | _ -> ()
-    ]
+    node.Transitions |> List.collect (_.Body >> Walk.retiresIn)
 
 let private isOwn (p: Pattern) : bool =
     match p.Issuer with

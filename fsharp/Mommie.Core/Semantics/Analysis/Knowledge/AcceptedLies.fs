@@ -113,16 +113,7 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
 
                 reacts t || not (Set.intersect changed (sources node read)).IsEmpty
 
-            [
-                for s in
-                    node.Transitions
-                    |> List.filter follows
-                    |> List.collect _.Body
-                    |> Walk.statements do
-                    match s.Node with
-                    | PublishStatement p -> p.RecordType
-                    | _ -> ()
-            ]
+            node.Transitions |> List.filter follows |> List.collect (_.Body >> Walk.publishesIn) |> List.map _.RecordType
 
         match known + set (List.collect publishedBy program.Nodes) with
         | more when more = known -> known

@@ -7,21 +7,11 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Plan
 
-/// The EXTERNs that the NODE's statements call.
-let calls (n: Node) : Set<string> =
-    Walk.nodeStatements n
-    |> List.choose (fun s ->
-        match s.Node with
-        | LocalExtern(_, f, _)
-        | CallExtern(f, _) -> Some f
-        | _ -> None)
-    |> Set.ofList
-
 let private expressionCalls (e: Expr) : Set<string> = Reads.externs (Reads.through [] [ e ])
 
 /// Those that its statements and expressions call.
 let externsOf (n: Node) : Set<string> =
-    Set.unionMany (calls n :: List.map expressionCalls (Walk.nodeExprs n))
+    Set.unionMany (Walk.externsOf n :: List.map expressionCalls (Walk.nodeExprs n))
 
 /// The expressions of a statement's patterns that the machine evaluates. Only a temporal property depends on UNTIL and CITING.
 let private patternExprs (isLive: bool) (s: Statement) : Expr list =
@@ -38,7 +28,7 @@ let private calledIn (isLive: bool) (program: Program) (model: Model) (propertie
         |> List.collect (patternExprs isLive)
 
     Set.unionMany (
-        (program.Nodes |> List.map calls)
+        (program.Nodes |> List.map Walk.externsOf)
         @ (program.Nodes |> List.collect Walk.nodeExprs |> List.map expressionCalls)
         @ (patterns |> List.map expressionCalls)
         @ [ RetireCheck.pureExterns program ]

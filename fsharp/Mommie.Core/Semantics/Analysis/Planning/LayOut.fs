@@ -46,7 +46,7 @@ let private withoutSinks
         check.Lowered.Program, Sinks.nothing
 
 let private publishes (program: Program) : Publish list =
-    List.collect RetireCheck.publishes program.Nodes
+    List.collect Walk.publishesOf program.Nodes
 
 let private liveness
     (reductions: Set<Reduction>)

@@ -70,7 +70,7 @@ let private memory (inputs: Inputs) (node: Node) (t: Transition) : Refraction.Me
         Refraction.Memory.Kept
 
 let private hasHistory (inputs: Inputs) (node: Node) : bool =
-    let called = ExternPlans.calls node
+    let called = Walk.externsOf node
 
     inputs.Program.Externs
     |> List.exists (fun e ->
@@ -152,7 +152,7 @@ let make (inputs: Inputs) (node: Node) : Planned =
 let remembering (answers: Map<string, Answer>) (nameable: Set<string>) (n: NodePlan) : NodePlan =
     if
         n.MayRestart && n.History
-        || ExternPlans.calls n.Node |> Set.exists (fun f -> answers[f].IsRestores)
+        || Walk.externsOf n.Node |> Set.exists (fun f -> answers[f].IsRestores)
     then
         { n with Answered = nameable }
     else

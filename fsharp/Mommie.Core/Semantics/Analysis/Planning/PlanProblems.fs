@@ -43,7 +43,7 @@ let tooWide (program: Program) (byzantine: bool) (looked: string list) : Diagnos
 let choosingUntils (program: Program) (chosen: Extern list) : Diagnostic list =
     [
         for node in program.Nodes do
-            for until in RetireCheck.publishes node |> List.choose _.Until do
+            for until in Walk.publishesOf node |> List.choose _.Until do
                 let reads = Reads.atNode node (Walk.patternExprs until)
 
                 for e in chosen |> List.filter (fun e -> reads.Contains(Reads.Source.History e.Name)) ->

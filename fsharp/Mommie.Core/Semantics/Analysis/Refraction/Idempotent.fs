@@ -79,11 +79,7 @@ let idempotent (isDefined: string -> bool) (node: Node) (t: Transition) =
             | Annotation _ -> None
 
     let retired =
-        Walk.nodeStatements node
-        |> List.choose (fun s ->
-            match s.Node with
-            | Retire p -> Some p.Record
-            | _ -> None)
+        Walk.retiresOf node |> List.map _.Record
 
     List.collect Views.typesOf t.When
     |> List.forall (fun record -> not (List.contains record retired))

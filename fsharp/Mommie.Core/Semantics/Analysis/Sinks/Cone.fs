@@ -62,12 +62,7 @@ let private transitionReads (node: Node) (matters: string -> bool) (published: s
 
     // A RETIRE that may be undefined for some statement depends on which are published.
     let retired =
-        [
-            for s in Walk.statements body do
-                match s.Node with
-                | Retire p when not (totalPattern p) -> p.Record
-                | _ -> ()
-        ]
+        Walk.retiresIn body |> List.filter (totalPattern >> not) |> List.map _.Record
 
     variables, records + looked + set retired
 
@@ -178,7 +173,7 @@ let seeds (program: Program) (model: Model) (invariants: Property list) =
     let citations =
         [
             for n in program.Nodes do
-                for p in RetireCheck.publishes n do
+                for p in Walk.publishesOf n do
                     for citation in RetireCheck.citing recitable p -> n, p.RecordType, citation
         ]
 
@@ -259,11 +254,7 @@ let private grow (program: Program) (cone: Cone) : Cone =
 
             // A promise of RETIRE is about every trigger of the node.
             let retires =
-                Walk.nodeStatements node
-                |> List.exists (fun s ->
-                    match s.Node with
-                    | Retire _ -> true
-                    | _ -> false)
+                not (Walk.retiresOf node).IsEmpty
 
             node.Transitions
             |> List.fold

@@ -156,11 +156,7 @@ let prune (program: Program) (model: Model) (invariants: Property list) : Progra
                 seen
 
         let retired =
-            Walk.nodeStatements node
-            |> List.collect (fun s ->
-                match s.Node with
-                | Retire p -> Walk.patternExprs p
-                | _ -> [])
+            Walk.retiresOf node |> List.collect Walk.patternExprs
 
         go Set.empty (Walk.nodeExprs { node with Functions = [] } @ retired @ bounds)
 
@@ -205,13 +201,7 @@ let prune (program: Program) (model: Model) (invariants: Property list) : Progra
             |> List.map (fun name -> a.Role, name))
 
     let publishedTypes (p: Program) =
-        p.Nodes
-        |> List.collect Walk.nodeStatements
-        |> List.choose (fun s ->
-            match s.Node with
-            | PublishStatement p -> Some p.RecordType
-            | _ -> None)
-        |> Set.ofList
+        List.collect Walk.publishesOf p.Nodes |> List.map _.RecordType |> Set.ofList
 
     pruned,
     {

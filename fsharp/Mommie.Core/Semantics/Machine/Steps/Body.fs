@@ -55,13 +55,8 @@ let private singly (p: Pattern) : Pattern =
 /// What a RETIRE is matched against. No trigger can use a statement of which the node is only the issuer, so such statements matter only if
 /// they can make the pattern undefined. They are read only then, since that makes the step depend on the whole pool.
 let private retirable (node: Node) (p: Pattern) : Source =
-    let publishes (s: Statement) : bool =
-        match s.Node with
-        | PublishStatement own -> own.RecordType = p.Record
-        | _ -> false
-
     if
-        List.exists publishes (Mommie.Core.Model.Walk.nodeStatements node)
+        Mommie.Core.Model.Walk.publishesOf node |> List.exists (fun own -> own.RecordType = p.Record)
         && not (Totality.totalPattern p)
     then
         Source.Retirable

@@ -29,12 +29,7 @@ let isOf (recordType: string) (statement: Value) (promise: Value) =
 
 /// The PUBLISHs of a node, in the order of the text; a promise names its own by the place here.
 let sites (node: Node) : Publish[] =
-    Walk.nodeStatements node
-    |> Seq.choose (fun s ->
-        match s.Node with
-        | PublishStatement p -> Some p
-        | _ -> None)
-    |> Array.ofSeq
+    Array.ofList (Walk.publishesOf node)
 
 /// The names that an UNTIL may read from around it, and the variables of its node that it reads.
 let reads (node: Node) (until: Pattern) : string list * int list =

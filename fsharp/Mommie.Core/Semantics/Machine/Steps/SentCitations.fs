@@ -74,7 +74,7 @@ let private siteOf (publish: Publish) (written: Citation) : Site =
 
 let private sitesOf (world: World) (node: Node) : Site[] =
     [|
-        for publish in RetireCheck.publishes node do
+        for publish in Walk.publishesOf node do
             for citation in RetireCheck.citing world.Recitable publish -> siteOf publish citation
     |]
 

@@ -364,11 +364,7 @@ let make (plan: Plan) : World =
     let promises (n: Node) =
         match plan.Live with
         | Some live ->
-            Walk.nodeStatements n
-            |> List.exists (fun s ->
-                match s.Node with
-                | PublishStatement p -> live.Until.Contains p.RecordType
-                | _ -> false)
+            Walk.publishesOf n |> List.exists (fun p -> live.Until.Contains p.RecordType)
         | None -> false
 
     let instances = ResizeArray<Instance>()
@@ -411,7 +407,7 @@ let make (plan: Plan) : World =
     if not retires.IsEmpty then
         for k in 0 .. instances.Count - 1 do
             let cites =
-                RetireCheck.publishes instances[k].Plan.Node
+                Walk.publishesOf instances[k].Plan.Node
                 |> List.exists (RetireCheck.citing recitable >> List.isEmpty >> not)
 
             let i =
