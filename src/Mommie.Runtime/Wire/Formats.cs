@@ -123,7 +123,7 @@ public static class Formats
     /// <returns>The format.</returns>
     public static Format<(T1, T2)> Tuple<T1, T2>(Format<T1> first, Format<T2> second)
         where T1 : notnull
-        where T2 : notnull => new TupleFormat<T1, T2>(first, second);
+        where T2 : notnull => Nested(Pair(first, second), p => p, t => t);
 
     /// <summary>A tuple of three.</summary>
     /// <typeparam name="T1">The type of the first member.</typeparam>
@@ -136,7 +136,12 @@ public static class Formats
     public static Format<(T1, T2, T3)> Tuple<T1, T2, T3>(Format<T1> first, Format<T2> second, Format<T3> third)
         where T1 : notnull
         where T2 : notnull
-        where T3 : notnull => new TupleFormat<T1, T2, T3>(first, second, third);
+        where T3 : notnull =>
+        Nested(
+            Pair(Pair(first, second), third),
+            p => (p.Item1.Item1, p.Item1.Item2, p.Item2),
+            t => ((t.Item1, t.Item2), t.Item3)
+        );
 
     /// <summary>A tuple of four.</summary>
     /// <typeparam name="T1">The type of the first member.</typeparam>
@@ -157,7 +162,12 @@ public static class Formats
         where T1 : notnull
         where T2 : notnull
         where T3 : notnull
-        where T4 : notnull => new TupleFormat<T1, T2, T3, T4>(first, second, third, fourth);
+        where T4 : notnull =>
+        Nested(
+            Pair(Pair(first, second), Pair(third, fourth)),
+            p => (p.Item1.Item1, p.Item1.Item2, p.Item2.Item1, p.Item2.Item2),
+            t => ((t.Item1, t.Item2), (t.Item3, t.Item4))
+        );
 
     /// <summary>A tuple of five.</summary>
     /// <typeparam name="T1">The type of the first member.</typeparam>
@@ -182,7 +192,12 @@ public static class Formats
         where T2 : notnull
         where T3 : notnull
         where T4 : notnull
-        where T5 : notnull => new TupleFormat<T1, T2, T3, T4, T5>(first, second, third, fourth, fifth);
+        where T5 : notnull =>
+        Nested(
+            Pair(Pair(Pair(first, second), third), Pair(fourth, fifth)),
+            p => (p.Item1.Item1.Item1, p.Item1.Item1.Item2, p.Item1.Item2, p.Item2.Item1, p.Item2.Item2),
+            t => (((t.Item1, t.Item2), t.Item3), (t.Item4, t.Item5))
+        );
 
     /// <summary>A tuple of six.</summary>
     /// <typeparam name="T1">The type of the first member.</typeparam>
@@ -211,7 +226,20 @@ public static class Formats
         where T3 : notnull
         where T4 : notnull
         where T5 : notnull
-        where T6 : notnull => new TupleFormat<T1, T2, T3, T4, T5, T6>(first, second, third, fourth, fifth, sixth);
+        where T6 : notnull =>
+        Nested(
+            Pair(Pair(Pair(first, second), third), Pair(Pair(fourth, fifth), sixth)),
+            p =>
+                (
+                    p.Item1.Item1.Item1,
+                    p.Item1.Item1.Item2,
+                    p.Item1.Item2,
+                    p.Item2.Item1.Item1,
+                    p.Item2.Item1.Item2,
+                    p.Item2.Item2
+                ),
+            t => (((t.Item1, t.Item2), t.Item3), ((t.Item4, t.Item5), t.Item6))
+        );
 
     /// <summary>A tuple of seven.</summary>
     /// <typeparam name="T1">The type of the first member.</typeparam>
@@ -245,7 +273,20 @@ public static class Formats
         where T5 : notnull
         where T6 : notnull
         where T7 : notnull =>
-        new TupleFormat<T1, T2, T3, T4, T5, T6, T7>(first, second, third, fourth, fifth, sixth, seventh);
+        Nested(
+            Pair(Pair(Pair(first, second), Pair(third, fourth)), Pair(Pair(fifth, sixth), seventh)),
+            p =>
+                (
+                    p.Item1.Item1.Item1,
+                    p.Item1.Item1.Item2,
+                    p.Item1.Item2.Item1,
+                    p.Item1.Item2.Item2,
+                    p.Item2.Item1.Item1,
+                    p.Item2.Item1.Item2,
+                    p.Item2.Item2
+                ),
+            t => (((t.Item1, t.Item2), (t.Item3, t.Item4)), ((t.Item5, t.Item6), t.Item7))
+        );
 
     /// <summary>The statements of a type that is on a LINK: each record is followed by a sequence number.</summary>
     /// <typeparam name="T">The type.</typeparam>
@@ -255,4 +296,16 @@ public static class Formats
     /// <returns>The format.</returns>
     public static Format<T> Message<T>(Format<T> record, string link, bool isOrdered)
         where T : notnull => new Nodes.Links.MessageFormat<T>(record, link, isOrdered);
+
+    private static MembersFormat<T1, T2> Pair<T1, T2>(Format<T1> first, Format<T2> rest)
+        where T1 : notnull
+        where T2 : notnull => new(first, rest);
+
+    private static TupleFormat<T, TPairs> Nested<T, TPairs>(
+        Format<TPairs> members,
+        Func<TPairs, T> flatten,
+        Func<T, TPairs> nest
+    )
+        where T : notnull
+        where TPairs : notnull => new(members, nest, flatten);
 }
