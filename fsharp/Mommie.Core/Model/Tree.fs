@@ -145,6 +145,15 @@ and FieldConstraint =
     /// `*m` where m is bound already: issuer i said m[i]
     | MultivalentSame of Expr
 
+    /// Whether what the members of a quorum say may differ in the field.
+    member this.MayDiffer: bool =
+        match this with
+        | Multivalent
+        | MultivalentBind _
+        | MultivalentSame _ -> true
+        | Equals _
+        | Univalent -> false
+
 /// One of the types of `(A | B)`, and how the pattern's record is made from its records (see `Views`).
 and Original =
     {

@@ -17,6 +17,12 @@ let printProof (proof: ProofTree.ProofFile) : string = Layout.render (Proofs.pro
 let printDeployment (deployment: Deployment) : string =
     Layout.render (Deployments.deployment deployment)
 
+/// The text of one end of an arrow.
+let printSelector (s: Selector) : string = Deployments.selector s
+
+/// The text of a line of a deployment, up to the colon before its value.
+let printArrow (a: Arrow) : string = Deployments.arrowText a
+
 /// The text of an expression.
 let printExpression (e: Expr) : string = Layout.render (Expressions.formula e)
 

@@ -104,16 +104,7 @@ let principal
     : M.Expr option * Diagnostic list =
     let reporter = Reporter()
 
-    let ctx: Context =
-        {
-            Symbols = withDeadlines p (symbolsOf p)
-            Reporter = reporter
-            CallPure = Set.empty
-            Conditions = Map.empty
-            Sites = 0
-            Proving = Proving()
-            Derived = Derived()
-        }
+    let ctx: Context = context (withDeadlines p (symbolsOf p)) reporter
 
     match nodeOfRole ctx.Symbols role with
     | None -> None, []

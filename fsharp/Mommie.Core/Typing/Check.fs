@@ -384,17 +384,6 @@ let internal tidy (ds: Diagnostic seq) : Diagnostic list =
         d.Code, d.Message, d.Span.File, d.Span.StartLine, d.Span.StartColumn, d.Span.EndLine, d.Span.EndColumn)
     |> Diagnostic.sort
 
-let internal context (symbols: Symbols) (reporter: Reporter) : Context =
-    {
-        Symbols = symbols
-        Reporter = reporter
-        CallPure = Set.empty
-        Conditions = Map.empty
-        Sites = 0
-        Proving = Proving()
-        Derived = Derived()
-    }
-
 /// Reports each `ORDER(p.output)` whose value would depend on the order in which a FOREACH visits a set.
 let internal refuseUnordered (ctx: Context) (typed: M.Program) : unit =
     for read, loop in Outputs.unordered typed do

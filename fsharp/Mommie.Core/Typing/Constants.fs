@@ -19,16 +19,7 @@ let value
     (c: M.Constant)
     (e: S.Expr)
     : M.Expr option * Diagnostic list =
-    let ctx: Context =
-        {
-            Symbols = AtNode.symbolsOf p
-            Reporter = Reporter()
-            CallPure = Set.empty
-            Conditions = Map.empty
-            Sites = 0
-            Proving = Proving()
-            Derived = Derived()
-        }
+    let ctx: Context = context (AtNode.symbolsOf p) (Reporter())
 
     let roles role =
         role

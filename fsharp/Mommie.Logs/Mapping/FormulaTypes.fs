@@ -98,16 +98,7 @@ type Language(written: S.Program, started: Start.Started) =
 
     /// The typed expression, and its errors.
     member _.Type(locals: (string * Type) list, wanted: Type option, e: S.Expr) : M.Expr * Diagnostic list =
-        let ctx: Symbols.Context =
-            {
-                Symbols = symbols
-                Reporter = Symbols.Reporter()
-                CallPure = Set.empty
-                Conditions = Map.empty
-                Sites = 0
-                Proving = Symbols.Proving()
-                Derived = Symbols.Derived()
-            }
+        let ctx: Symbols.Context = Symbols.context symbols (Symbols.Reporter())
 
         let scope =
             locals

@@ -2,6 +2,7 @@
 module Mommie.Proof.Edits
 
 open Mommie.Core.Text
+open Mommie.Core.Syntax
 open Mommie.Core.Syntax.DeploymentTree
 open Mommie.Proof.Scope
 
@@ -73,7 +74,7 @@ let arrowTextOf (e: Entry) : string =
     | Authentication(a, _, _)
     | NonRepudiation(a, _, _)
     | Dissemination(a, _, _)
-    | Batching(a, _, _, _) -> arrowText a
+    | Batching(a, _, _, _) -> Printer.printArrow a
     | Constant _
     | Principal _
     | Timeout _

@@ -197,7 +197,10 @@ let private candidates
                     insert
                         SectionKind.Channels
                         Last
-                        (selectorText arrow.From + " <-> " + selectorText arrow.To + " : TLS;")
+                        (Printer.printSelector arrow.From
+                         + " <-> "
+                         + Printer.printSelector arrow.To
+                         + " : TLS;")
 
                 match u with
                 | Chosen(n, _, _) when n.Text = "TTP" ->
@@ -234,7 +237,7 @@ let private candidates
                 | Some _
                 | None -> "1ms"
 
-            let line = arrowText arrow + " : " + string count + " / " + delay
+            let line = Printer.printArrow arrow + " : " + string count + " / " + delay
 
             [
                 {
@@ -268,7 +271,7 @@ let private candidates
                     | _ -> ()
 
                 {
-                    Title = "leave out the line `" + arrowText arrow + "` under [Dissemination]"
+                    Title = "leave out the line `" + Printer.printArrow arrow + "` under [Dissemination]"
                     Span = span
                     Text = ""
                 }

@@ -62,16 +62,6 @@ let party (z: Term) : Speaker =
         Word = attestedWord
     }
 
-/// The payload that a leg's honest origin had.
-let private originOf (leg: Leg) : Payload =
-    {
-        Issuer = name leg "from"
-        Verifiers = name leg "V"
-        Auditors = name leg "A"
-        Type = name leg "type"
-        Content = name leg "content"
-    }
-
 /// That an honest party attests only what it has accepted itself.
 let private partyRule (leg: Leg) (before: Leg) =
     let z = leg.Signer

@@ -171,6 +171,16 @@ let mustHold (leg: Leg) (key: KeyDescription) (turn: Turn) (p: Term) : Formula =
 /// The name of a symbol of a leg.
 let name (leg: Leg) (s: string) = s + "." + leg.Tag
 
+/// The payload that a leg's honest origin had.
+let originOf (leg: Leg) : Payload =
+    {
+        Issuer = name leg "from"
+        Verifiers = name leg "V"
+        Auditors = name leg "A"
+        Type = name leg "type"
+        Content = name leg "content"
+    }
+
 /// How a leg's receiver comes to accept what it was not told by the leg's signer.
 type Cause =
     /// the network speaks in the signer's name
@@ -321,14 +331,7 @@ let acceptance (ctx: Context) (leg: Leg) : Part =
     let maker = name leg "maker"
     let sentTo = name leg "sent-to"
 
-    let origin =
-        {
-            Issuer = name leg "from"
-            Verifiers = name leg "V"
-            Auditors = name leg "A"
-            Type = name leg "type"
-            Content = name leg "content"
-        }
+    let origin = originOf leg
 
     let parts = sameParts leg.Payload origin
 

@@ -57,8 +57,7 @@ let private awaitedDeadlines (program: Program) (role: string) (t: Transition) :
             | _ -> ()
     ]
 
-let private publishes (record: string) (t: Transition) : bool =
-    Walk.publishesType record t.Body
+let private publishes (record: string) (t: Transition) : bool = Walk.publishesType record t.Body
 
 let private isOwn (p: Pattern) : bool =
     match p.Issuer with

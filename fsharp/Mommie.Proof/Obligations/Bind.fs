@@ -266,13 +266,6 @@ let bind (ctx: Context) (site: Site) : Obligation list =
                 ]
             | None -> [])
 
-    let basic (u: Use) =
-        match u.Mechanism.Evidence with
-        | OnChannel
-        | Token _ -> true
-        | Attested _
-        | AttestedBySet _ -> false
-
     let bySets =
         reliedOn
         |> List.exists (fun (_, u, _, _) -> not (List.isEmpty (membersPart u).Functions))
@@ -296,12 +289,12 @@ let bind (ctx: Context) (site: Site) : Obligation list =
             let matches = disj (direct @ throughParties line)
 
             for u in uses do
-                if basic u && matches <> False then
+                if u.IsBasic && matches <> False then
                     bindOne ctx site line u authReceivers matches
         if not (isEmpty site.Auditors) then
             for line, uses in ctx.Deployment.NonRepudiation |> List.filter (fst >> concerns ctx site) do
                 for u in uses do
-                    if basic u then
+                    if u.IsBasic then
                         bindOne
                             ctx
                             site

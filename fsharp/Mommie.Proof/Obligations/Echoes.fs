@@ -296,7 +296,7 @@ let private authentic (ctx: Context) (site: Site) (e: Echo) (hop: Hop) : Obligat
     }
 
 let private ofHop (ctx: Context) (site: Site) (e: Echo) (hop: Hop) : Obligation list =
-    if Keys.isBasic hop.Use then
+    if hop.Use.IsBasic then
         authentic ctx site e hop
         :: Bystanders.ofHop ctx site e.Reliance.Ends receiver hop
     else

@@ -31,14 +31,6 @@ type Passage =
         About: string
     }
 
-/// Whether a use convinces by itself, not by a party.
-let isBasic (u: Use) =
-    match u.Mechanism.Evidence with
-    | OnChannel
-    | Token _ -> true
-    | Attested _
-    | AttestedBySet _ -> false
-
 /// The basic uses by which a receiver hears from the issuer: the line's own, or those of the legs by the parties that it relies
 /// on, and theirs.
 let private hops (ctx: Context) (receiver: Term) (line: Line) (u: Use) (matches: Formula) (among: Hop -> bool) =
@@ -146,7 +138,7 @@ let passages (ctx: Context) (site: Site) : Passage list =
                 let matches = isFirst repudiation line claimed.Issuer a claimed.Type
 
                 for u in uses do
-                    if isBasic u then
+                    if u.IsBasic then
                         passage shownTo a "auditor" (claimed.Issuer, w, Published, line, u, matches, noPart)
                     else
                         let both = join [ toAuditor; verifierPart ctx site n; honestPart n ]

@@ -54,7 +54,7 @@ let soundness (ctx: Context) (site: Site) : Obligation list =
         |> List.filter (fun o -> o.Line |> Option.exists (fun line -> line.Kind = LineKind.NonRepudiation))
         |> List.map (fun o ->
             let isAttested (line: Line, uses: Use list) : bool =
-                line.Ordinal = o.Line.Value.Ordinal && not (List.forall Keys.isBasic uses)
+                line.Ordinal = o.Line.Value.Ordinal && not (uses |> List.forall _.IsBasic)
 
             if List.exists isAttested ctx.Deployment.NonRepudiation then
                 { marked o with
@@ -244,11 +244,7 @@ let transfer (ctx: Context) (site: Site) : Obligation list =
                     if concerns ctx site line then
                         let u = uses.Head
 
-                        let reason =
-                            if Keys.isBasic u then
-                                None
-                            else
-                                notSupported ctx site u.Text
+                        let reason = if u.IsBasic then None else notSupported ctx site u.Text
 
                         transferOne ctx (selfVerified site) a (Some(line, u)) (u.Text, [], reason)
     ]

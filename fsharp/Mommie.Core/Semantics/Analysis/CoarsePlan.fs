@@ -48,7 +48,9 @@ let readsAvailable (plan: Plan) (node: NodePlan) (record: string) : bool =
     isCoarse plan && not (node.Explicit.Contains record)
 
 let private cites (record: string) (body: Statement list) : bool =
-    Walk.publishesIn body |> List.collect Walk.citedPatterns |> List.exists (fun cited -> cited.Record = record)
+    Walk.publishesIn body
+    |> List.collect Walk.citedPatterns
+    |> List.exists (fun cited -> cited.Record = record)
 
 /// Whether a firing remembers the statements of this type that its trigger uses. A coarse machine does so for the sake of a citation:
 /// the transition's own, or one by a transition that has to rely on what the node has seen before.

@@ -148,7 +148,8 @@ let private obstacle
     (node: Node, record: string)
     : string option =
     let usesType (n: Node) : bool =
-        List.exists (Walk.publishesType record) (Walk.bodies n) || not (patternsOf record n).IsEmpty
+        List.exists (Walk.publishesType record) (Walk.bodies n)
+        || not (patternsOf record n).IsEmpty
 
     if List.exists usesType (colocated program model node) then
         Some "two NODEs of one principal use it"

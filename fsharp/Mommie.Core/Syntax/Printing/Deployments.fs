@@ -9,7 +9,7 @@ open Mommie.Core.Syntax.Printing.Expressions
 let private names (ns: Name list) =
     ns |> List.map _.Text |> String.concat ", "
 
-let private selector (s: Selector) =
+let selector (s: Selector) : string =
     s.Items
     |> List.map (fun item ->
         match item with
@@ -17,19 +17,15 @@ let private selector (s: Selector) =
         | Everyone _ -> "*")
     |> String.concat ", "
 
-let private arrow (a: Arrow) : Doc =
+let arrowText (a: Arrow) : string =
     let record =
         match a.Record with
         | Some r -> r.Text + ": "
         | None -> ""
 
-    Text(
-        record
-        + selector a.From
-        + (if a.Both then " <-> " else " -> ")
-        + selector a.To
-        + " : "
-    )
+    record + selector a.From + (if a.Both then " <-> " else " -> ") + selector a.To
+
+let private arrow (a: Arrow) : Doc = Text(arrowText a + " : ")
 
 let private mechanismUse (m: MechanismUse) : Doc =
     match m with

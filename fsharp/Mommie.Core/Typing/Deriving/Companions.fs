@@ -112,7 +112,9 @@ let private numbering (program: Program) : int * string -> int =
     let sites = Dictionary<int * string, int>()
 
     let last =
-        List.collect Walk.publishesOf program.Nodes |> List.map _.Site |> List.fold max 0
+        List.collect Walk.publishesOf program.Nodes
+        |> List.map _.Site
+        |> List.fold max 0
 
     fun key ->
         sites.TryAdd(key, last + sites.Count + 1) |> ignore
@@ -135,7 +137,7 @@ let hasViews (program: Program) : bool =
 /// The program with companions. It has the same records in the same order.
 let add (program: Program) : Program =
     if hasViews program then
-        let ctx = Check.context (AtNode.symbolsOf program) (Reporter())
+        let ctx = context (AtNode.symbolsOf program) (Reporter())
         let all = Views.ofProgram program
         let unions = program.Records |> List.filter _.Origin.IsUnion
 

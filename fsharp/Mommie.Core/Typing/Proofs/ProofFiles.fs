@@ -379,7 +379,7 @@ let private withPositions (program: M.Program) (symbols: Symbols) : Symbols =
 let private combine (reporter: Reporter) (written: S.Program) (program: M.Program) (proof: ProofFile) : M.Program =
     // The program has been checked, so its own diagnostics are dropped.
     let symbols, declarations = Declarations.symbols (Reporter()) written
-    let own = Check.context symbols (Reporter())
+    let own = context symbols (Reporter())
     own.Derived.DeadlineStates <- program.Clock.States
     Check.functions own written |> ignore
 

@@ -290,6 +290,18 @@ type Context =
     /// The diagnostics found so far.
     member ctx.Diagnostics = ctx.Reporter.Found
 
+/// A context in which nothing has been typed yet.
+let context (symbols: Symbols) (reporter: Reporter) : Context =
+    {
+        Symbols = symbols
+        Reporter = reporter
+        CallPure = Set.empty
+        Conditions = Map.empty
+        Sites = 0
+        Proving = Proving()
+        Derived = Derived()
+    }
+
 /// Tells a listener what the name at `at` stands for.
 let refer (reporter: Reporter) (name: string) (at: Span) (declared: Span) (meaning: Meaning) =
     match reporter.Listener with

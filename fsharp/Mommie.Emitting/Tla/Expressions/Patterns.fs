@@ -123,15 +123,7 @@ let private readerOf (expr: Scope -> MExpr -> Expr) (s: Scope) (m: Matching) (p:
 
     let later i = m.LaterFields.Contains i
 
-    let multivalent =
-        fields
-        |> List.exists (fun (_, (_, f)) ->
-            match f with
-            | Multivalent
-            | MultivalentBind _
-            | MultivalentSame _ -> true
-            | Equals _
-            | Univalent -> false)
+    let multivalent = fields |> List.exists (fun (_, (_, f)) -> f.MayDiffer)
 
     let required: ((Expr -> Expr) * MExpr) list =
         [

@@ -17,8 +17,7 @@ let pureExterns (e: Emission) =
 
 /// The EXTERNs whose answers are chosen at a call and kept.
 let askedExterns (e: Emission) =
-    let called =
-        Set.unionMany (List.map Walk.externsOf e.Program.Nodes)
+    let called = Set.unionMany (List.map Walk.externsOf e.Program.Nodes)
 
     e.Program.Externs
     |> List.filter (fun x ->

@@ -4,6 +4,7 @@ module Mommie.Proof.Optimizing.Choices
 open Mommie.Core.Text
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
+open Mommie.Core.Syntax
 open Mommie.Core.Syntax.DeploymentTree
 open Mommie.Proof
 open Mommie.Proof.Optimizing.Admissible
@@ -151,13 +152,13 @@ let private mechanismChoices (program: Program) (tree: Deployment) (palette: Pal
                 yield! narrowed everybody arrow |> List.map (authentication (Narrowed span))
             | Authentication(arrow, uses, span) ->
                 for hole in holesOf uses do
-                    authentication (InPlace(span, hole)) (Scope.arrowText arrow)
+                    authentication (InPlace(span, hole)) (Printer.printArrow arrow)
             | NonRepudiation(arrow, uses, span) ->
                 for hole in holesOf uses do
                     choice
                         SectionKind.NonRepudiation
                         (InPlace(span, hole))
-                        (Scope.arrowText arrow)
+                        (Printer.printArrow arrow)
                         (evidence palette @ macs)
             | _ -> ()
         for issuer, verifier in List.allPairs everybody everybody do
@@ -260,7 +261,7 @@ let private stageHoles (program: Program) (tree: Deployment) (flows: Flow list) 
                 | _ -> stages
 
             for hole in holesOf (written |> List.map _.Mechanism) do
-                choice SectionKind.Dissemination (InPlace(span, hole)) (Scope.arrowText arrow) candidates
+                choice SectionKind.Dissemination (InPlace(span, hole)) (Printer.printArrow arrow) candidates
     ]
 
 // Stages save nothing unless UNTIL spares some verifiers, or a relay spares the issuer.
@@ -371,7 +372,7 @@ let needed (program: Program) (tree: Deployment) (isUsed: int -> bool) (choices:
 
                     match List.tryFind isOwn choices with
                     | Some first when not (List.exists isOwn kept) ->
-                        choice first.Section (InPlace(span, hole)) (Scope.arrowText arrow) first.Candidates
+                        choice first.Section (InPlace(span, hole)) (Printer.printArrow arrow) first.Candidates
                     | _ -> ()
                 | _ -> ()
         ]

@@ -71,6 +71,14 @@ type Use =
         Span: Span
     }
 
+    /// Whether it convinces by itself, not by a party.
+    member this.IsBasic: bool =
+        match this.Mechanism.Evidence with
+        | OnChannel
+        | Token _ -> true
+        | Attested _
+        | AttestedBySet _ -> false
+
 /// The principal that a stage of dissemination names.
 type Relay =
     | Fixed of Who

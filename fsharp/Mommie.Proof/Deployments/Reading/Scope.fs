@@ -33,22 +33,6 @@ let internal useText (u: MechanismUse) =
 
         n.Text + "(" + String.concat ", " (List.map arg args) + ")"
 
-let internal selectorText (s: Selector) =
-    s.Items
-    |> List.map (fun i ->
-        match i with
-        | Named n -> n.Text
-        | Everyone _ -> "*")
-    |> String.concat ", "
-
-let internal arrowText (a: Arrow) =
-    (match a.Record with
-     | Some r -> r.Text + ": "
-     | None -> "")
-    + selectorText a.From
-    + (if a.Both then " <-> " else " -> ")
-    + selectorText a.To
-
 // ---- names
 
 /// What names mean in this deployment; collects the problems.

@@ -34,7 +34,7 @@ let private line (scope: Scope) kind ordinal (arrow: Arrow) (right: string) span
                 Before = []
                 HiddenBy = None
                 IsInherited = false
-                Text = arrowText arrow + " : " + right
+                Text = Printer.printArrow arrow + " : " + right
                 Span = span
             }
     else

@@ -36,7 +36,9 @@ let private inputsOf (program: Program) : string list =
 /// The INPUT of the transition that publishes; without one, any call may be the cause.
 let private causesOf (program: Program) (node: Node) (site: Untils.Site) : string list =
     node.Transitions
-    |> List.tryFind (fun t -> Walk.publishesIn t.Body |> List.exists (fun p -> obj.ReferenceEquals(p, site.Publish)))
+    |> List.tryFind (fun t ->
+        Walk.publishesIn t.Body
+        |> List.exists (fun p -> obj.ReferenceEquals(p, site.Publish)))
     |> Option.bind _.On
     |> Option.map (fst >> List.singleton)
     |> Option.defaultValue (inputsOf program)

@@ -113,7 +113,10 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
 
                 reacts t || not (Set.intersect changed (sources node read)).IsEmpty
 
-            node.Transitions |> List.filter follows |> List.collect (_.Body >> Walk.publishesIn) |> List.map _.RecordType
+            node.Transitions
+            |> List.filter follows
+            |> List.collect (_.Body >> Walk.publishesIn)
+            |> List.map _.RecordType
 
         match known + set (List.collect publishedBy program.Nodes) with
         | more when more = known -> known

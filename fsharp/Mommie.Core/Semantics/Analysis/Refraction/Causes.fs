@@ -14,15 +14,7 @@ let private isQuorum (p: Pattern) =
     | OneOf _
     | AllOf _ -> false
 
-let private isMultivalent (p: Pattern) =
-    p.Fields
-    |> List.exists (fun f ->
-        match f with
-        | Multivalent
-        | MultivalentBind _
-        | MultivalentSame _ -> true
-        | Equals _
-        | Univalent -> false)
+let private isMultivalent (p: Pattern) = p.Fields |> List.exists _.MayDiffer
 
 let private patterns record (t: Transition) =
     List.collect Views.parts t.When |> List.filter (fun p -> p.Record = record)

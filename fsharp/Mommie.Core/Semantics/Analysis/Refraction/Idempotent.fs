@@ -78,8 +78,7 @@ let idempotent (isDefined: string -> bool) (node: Node) (t: Transition) =
             | Retire _ -> None
             | Annotation _ -> None
 
-    let retired =
-        Walk.retiresOf node |> List.map _.Record
+    let retired = Walk.retiresOf node |> List.map _.Record
 
     List.collect Views.typesOf t.When
     |> List.forall (fun record -> not (List.contains record retired))

@@ -253,8 +253,7 @@ let private grow (program: Program) (cone: Cone) : Cone =
                 | None -> cone
 
             // A promise of RETIRE is about every trigger of the node.
-            let retires =
-                not (Walk.retiresOf node).IsEmpty
+            let retires = not (Walk.retiresOf node).IsEmpty
 
             node.Transitions
             |> List.fold

@@ -155,8 +155,7 @@ let prune (program: Program) (model: Model) (invariants: Property list) : Progra
                         |> go (seen.Add f))
                 seen
 
-        let retired =
-            Walk.retiresOf node |> List.collect Walk.patternExprs
+        let retired = Walk.retiresOf node |> List.collect Walk.patternExprs
 
         go Set.empty (Walk.nodeExprs { node with Functions = [] } @ retired @ bounds)
 

@@ -56,7 +56,8 @@ let private singly (p: Pattern) : Pattern =
 /// they can make the pattern undefined. They are read only then, since that makes the step depend on the whole pool.
 let private retirable (node: Node) (p: Pattern) : Source =
     if
-        Mommie.Core.Model.Walk.publishesOf node |> List.exists (fun own -> own.RecordType = p.Record)
+        Mommie.Core.Model.Walk.publishesOf node
+        |> List.exists (fun own -> own.RecordType = p.Record)
         && not (Totality.totalPattern p)
     then
         Source.Retirable

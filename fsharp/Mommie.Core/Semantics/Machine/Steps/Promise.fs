@@ -28,8 +28,7 @@ let isOf (recordType: string) (statement: Value) (promise: Value) =
     && Value.Same(promise.Items[4], Pool.record statement)
 
 /// The PUBLISHs of a node, in the order of the text; a promise names its own by the place here.
-let sites (node: Node) : Publish[] =
-    Array.ofList (Walk.publishesOf node)
+let sites (node: Node) : Publish[] = Array.ofList (Walk.publishesOf node)
 
 /// The names that an UNTIL may read from around it, and the variables of its node that it reads.
 let reads (node: Node) (until: Pattern) : string list * int list =

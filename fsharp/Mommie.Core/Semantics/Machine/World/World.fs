@@ -363,8 +363,7 @@ let make (plan: Plan) : World =
 
     let promises (n: Node) =
         match plan.Live with
-        | Some live ->
-            Walk.publishesOf n |> List.exists (fun p -> live.Until.Contains p.RecordType)
+        | Some live -> Walk.publishesOf n |> List.exists (fun p -> live.Until.Contains p.RecordType)
         | None -> false
 
     let instances = ResizeArray<Instance>()

@@ -351,14 +351,15 @@ let ofTrigger (cx: Context) (env: Env) (n: Node) (t: Transition) (elements: Elem
     @ where
     @ unless
 
+/// The names to which a step gives values.
+let givenBy (step: Step) : Set<string> =
+    match step.Does with
+    | Deed.Condition _ -> Set.empty
+    | Name(b, _) -> Set.singleton b.Name
+    | Each(_, _, _, names) -> names |> List.map (fun (b, _) -> b.Name) |> Set.ofList
+
 /// The steps in the order in which they can be done: conditions as soon as their names have values, single values before sets.
 let ordered (choices: Set<string>) (steps: Step list) : Step list =
-    let gives step =
-        match step.Does with
-        | Condition _ -> Set.empty
-        | Name(b, _) -> Set.singleton b.Name
-        | Each(_, _, _, names) -> names |> List.map (fun (b, _) -> b.Name) |> Set.ofList
-
     let rank step =
         match step.Does with
         | Condition _ -> 0
@@ -374,7 +375,7 @@ let ordered (choices: Set<string>) (steps: Step list) : Step list =
         | first :: _ ->
             first
             :: next
-                (Set.difference missing (gives first))
+                (Set.difference missing (givenBy first))
                 (left |> List.filter (fun s -> not (obj.ReferenceEquals(s, first))))
 
     next choices steps

@@ -201,15 +201,6 @@ type Conditions(request: Request) =
 
         passes
 
-/// Whether what the members of a quorum say may differ in the field.
-let isMultivalent (f: FieldConstraint) =
-    match f with
-    | Multivalent
-    | MultivalentBind _
-    | MultivalentSame _ -> true
-    | Equals _
-    | Univalent -> false
-
 /// Whether what a trigger uses is to be remembered until its body has run.
 let isNoted (request: Request) (ctx: Context) =
     request.Index >= 0

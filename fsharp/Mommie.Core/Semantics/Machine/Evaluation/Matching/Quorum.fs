@@ -245,7 +245,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         || auditorsPerCandidate
 
     let slots = slotsOf request
-    let isAgreed = fields |> Array.map (isMultivalent >> not)
+    let isAgreed = fields |> Array.map (fun f -> not f.MayDiffer)
     let agreesOnAll = Array.forall id isAgreed
 
     let mask =

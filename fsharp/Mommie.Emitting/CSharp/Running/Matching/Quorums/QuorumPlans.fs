@@ -22,12 +22,6 @@ type Pruning =
 
 let private fuel = 400
 
-let private givenBy (step: Step) : Set<string> =
-    match step.Does with
-    | Deed.Condition _ -> Set.empty
-    | Name(b, _) -> Set.singleton b.Name
-    | Each(_, _, _, names) -> names |> List.map (fun (b, _) -> b.Name) |> Set.ofList
-
 let private isQuorumChoice (step: Step) : bool =
     step.Origin.IsPattern && step.Does.IsEach
 
