@@ -112,7 +112,7 @@ let verdictText (v: Verdict) =
 /// is undecided.
 let diagnosticOf (r: ObligationResult) : string =
     match r.Verdict with
-    | Undecided _ when not r.PremisesSatisfiable -> "MOM3121"
+    | Undecided reason when reason = vacuous -> "MOM3121"
     | Undecided _ when r.Unsupported && r.Code = codeName Code.Clock -> "MOM3033"
     | Undecided _ when r.Unsupported -> "MOM3122"
     | Undecided _ -> "MOM3120"
