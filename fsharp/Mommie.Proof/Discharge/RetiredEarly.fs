@@ -14,7 +14,6 @@ open Mommie.Proof.Deployment
 open Mommie.Proof.Sites
 open Mommie.Proof.Vocabulary
 open Mommie.Proof.Legs
-open Mommie.Proof.Obligation
 open Mommie.Proof.ObligationParts
 
 let private verifier: Term = "n"
@@ -58,12 +57,7 @@ let private awaitedDeadlines (program: Program) (role: string) (t: Transition) :
             | _ -> ()
     ]
 
-let private publishes (record: string) (t: Transition) : bool =
-    Walk.statements t.Body
-    |> Seq.exists (fun s ->
-        match s.Node with
-        | PublishStatement p -> p.RecordType = record
-        | _ -> false)
+let private publishes (record: string) (t: Transition) : bool = Walk.publishesType record t.Body
 
 let private isOwn (p: Pattern) : bool =
     match p.Issuer with

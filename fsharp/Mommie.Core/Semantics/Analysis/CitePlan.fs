@@ -29,18 +29,6 @@ type CitePlan =
     member this.Counts(citation: Citation) : bool =
         not (List.contains citation this.Ignored)
 
-/// The plan of a machine in which CITING changes nothing.
-let none: CitePlan =
-    {
-        Pairs = []
-        Ignored = []
-        Revocable = Set.empty
-        Remembered = Set.empty
-        Stepwise = Set.empty
-        UncitedLies = Set.empty
-        Unheeded = []
-    }
-
 /// One citation of one PUBLISH.
 type private Site =
     {
@@ -53,20 +41,12 @@ type private Site =
     member this.Pattern: Pattern = snd (Walk.flatten this.Citation)
     member this.Record: string = this.Pattern.Record
 
-let private publishesIn (statements: Statement seq) : Publish list =
-    [
-        for s in statements do
-            match s.Node with
-            | PublishStatement p -> p
-            | _ -> ()
-    ]
-
 let private sitesOf (node: Node) : Site list =
     let init = [ for body in Option.toList node.Init -> body, false ]
 
     [
         for body, repeats in init @ [ for t in node.Transitions -> t.Body, recurs t ] do
-            for p in publishesIn (Walk.statements body) do
+            for p in Walk.publishesIn body do
                 for citation in p.Citing do
                     {
                         Node = node
@@ -77,7 +57,7 @@ let private sitesOf (node: Node) : Site list =
     ]
 
 let private publishesOf (program: Program) (record: string) : Publish list =
-    publishesIn (List.collect Walk.nodeStatements program.Nodes)
+    List.collect Walk.publishesOf program.Nodes
     |> List.filter (fun p -> p.RecordType = record)
 
 /// Whether every auditor of an honest statement of the type is also its verifier.

@@ -2,11 +2,9 @@
 module internal Mommie.Core.CSharp.Running.CoreMembers
 
 open Mommie.Core.Text
-open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Types
 open Mommie.Core.Model.Tree
-open Mommie.Core.Semantics
 open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context
@@ -100,11 +98,8 @@ let citedTypes (cx: Context) (n: Node) : string list =
         | Origin.Carrier _ -> []
 
     let cited =
-        Walk.nodeStatements n
-        |> List.collect (fun s ->
-            match s.Node with
-            | PublishStatement p -> Walk.citedPatterns p
-            | _ -> [])
+        Walk.publishesOf n
+        |> List.collect Walk.citedPatterns
         |> List.collect (fun pattern -> pattern.Record :: membersOf (cx.Record pattern.Record))
         |> Set.ofList
 

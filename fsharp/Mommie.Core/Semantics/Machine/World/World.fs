@@ -177,8 +177,6 @@ type World =
         /// how many FOREACH iterations have been repeated in other orders; random walks count them as work
         mutable Reordered: int64
         Instances: Instance[]
-        /// by role type name and principal name
-        InstanceOf: Dictionary<struct (string * string), Instance>
         /// by record type: the place of its published statements
         PublishedAt: Dictionary<string, int>
         /// by record type, in the machine for a temporal property: the place of its component `retired` (see `Retiring`)
@@ -365,16 +363,10 @@ let make (plan: Plan) : World =
 
     let promises (n: Node) =
         match plan.Live with
-        | Some live ->
-            Walk.nodeStatements n
-            |> List.exists (fun s ->
-                match s.Node with
-                | PublishStatement p -> live.Until.Contains p.RecordType
-                | _ -> false)
+        | Some live -> Walk.publishesOf n |> List.exists (fun p -> live.Until.Contains p.RecordType)
         | None -> false
 
     let instances = ResizeArray<Instance>()
-    let instanceOf = Dictionary<struct (string * string), Instance>()
 
     for n in plan.Nodes do
         for p in (Map.tryFind n.Node.Role roles |> Option.defaultValue emptySet).Items do
@@ -402,7 +394,6 @@ let make (plan: Plan) : World =
                 }
 
             instances.Add instance
-            instanceOf[struct (n.Node.Role, p.Text)] <- instance
 
     let retires, recitable =
         if plan.Live.IsNone then
@@ -415,7 +406,7 @@ let make (plan: Plan) : World =
     if not retires.IsEmpty then
         for k in 0 .. instances.Count - 1 do
             let cites =
-                RetireCheck.publishes instances[k].Plan.Node
+                Walk.publishesOf instances[k].Plan.Node
                 |> List.exists (RetireCheck.citing recitable >> List.isEmpty >> not)
 
             let i =
@@ -425,7 +416,6 @@ let make (plan: Plan) : World =
                 }
 
             instances[k] <- i
-            instanceOf[struct (i.Plan.Node.Role, i.Principal.Text)] <- i
 
     let records = Dictionary<string, Record>()
 
@@ -460,7 +450,6 @@ let make (plan: Plan) : World =
         SuccessorEffort = 0L
         Reordered = 0L
         Instances = instances.ToArray()
-        InstanceOf = instanceOf
         PublishedAt = publishedAt
         RetiredAt = retiredAt
         ShelvedAt = shelvedAt
