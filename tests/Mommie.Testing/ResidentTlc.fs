@@ -84,7 +84,12 @@ let private runWithin (limit: TimeSpan) (java: Process) (arguments: string list)
         if isKilled.Value then None else Some(java.ExitCode, lines)
 
 /// everystate starts in milliseconds, so each run has a process. Its limit is wall time.
-let private runAlone (limit: TimeSpan) (tools: Tools.Tools) (directory: string) (arguments: string list) : (int * string list) option =
+let private runAlone
+    (limit: TimeSpan)
+    (tools: Tools.Tools)
+    (directory: string)
+    (arguments: string list)
+    : (int * string list) option =
     use late = new CancellationTokenSource(limit)
 
     let info =
@@ -97,7 +102,9 @@ let private runAlone (limit: TimeSpan) (tools: Tools.Tools) (directory: string) 
         )
 
     try
-        let output = Process.RunAndCaptureTextAsync(info, late.Token).GetAwaiter().GetResult()
+        let output =
+            Process.RunAndCaptureTextAsync(info, late.Token).GetAwaiter().GetResult()
+
         Some(output.ExitStatus.ExitCode, List.ofArray (output.StandardOutput.Split '\n'))
     with :? OperationCanceledException ->
         None

@@ -26,7 +26,8 @@ let private everystate: Lazy<Tools.Tools option> =
              None)
 
 /// Whether these tools are everystate's.
-let isEverystate (tools: Tools.Tools) : bool = Path.GetFileName tools.Jar = "everystate"
+let isEverystate (tools: Tools.Tools) : bool =
+    Path.GetFileName tools.Jar = "everystate"
 
 /// TLC or everystate; None if neither is here.
 let tryFind () : Tools.Tools option =
@@ -36,4 +37,5 @@ let tryFind () : Tools.Tools option =
 
 /// TLC or everystate, or the test is skipped.
 let find () : Tools.Tools =
-    tryFind () |> Option.defaultWith (fun () -> skiptest "needs tla2tools.jar or everystate")
+    tryFind ()
+    |> Option.defaultWith (fun () -> skiptest "needs tla2tools.jar or everystate")

@@ -57,7 +57,10 @@ internal sealed class LegacyJson
         var value = Decode<T>(bytes);
         try
         {
-            JsonSerializer.Deserialize<T>(bytes, strict ??= new(Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow });
+            JsonSerializer.Deserialize<T>(
+                bytes,
+                strict ??= new(Options) { UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow }
+            );
             return value;
         }
         catch (JsonException e)

@@ -18,7 +18,12 @@ namespace Mommie.Replication.Converting;
 
 /// <summary>Loads one replica's directory or a backup in its old format, and writes its state as a backup in the current one.</summary>
 [RequiresUnreferencedCode(ReflectionSupport.Requirement)]
-internal sealed class Conversion(JobDirectory files, ConversionJob job, ReplicationOptions options, Func<ILogger, ICommandExecutor> create)
+internal sealed class Conversion(
+    JobDirectory files,
+    ConversionJob job,
+    ReplicationOptions options,
+    Func<ILogger, ICommandExecutor> create
+)
 {
     private const string Node = "the service";
 
@@ -27,7 +32,10 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
 
     /// <summary>Loads the binding of a superseded program from the assembly that the tool has compiled.</summary>
     public static ServiceProtocol LoadBinding(string assembly) =>
-        (ServiceProtocol)Activator.CreateInstance(Assembly.LoadFrom(assembly).GetTypes().Single(type => type.IsSubclassOf(typeof(ServiceProtocol))))!;
+        (ServiceProtocol)
+            Activator.CreateInstance(
+                Assembly.LoadFrom(assembly).GetTypes().Single(type => type.IsSubclassOf(typeof(ServiceProtocol)))
+            )!;
 
     public ConversionOutcome Run()
     {
@@ -42,7 +50,14 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         TypeFile.Beside(files.Backup).Write(options.AcceptChangedTypes ? null : described.Read());
 
         // The form of a rescue has room for sessions, a closure and a journal.
-        var header = new BackupHeader(backup?.Header.Position ?? state.Position, machine.Version, backup?.Header.IsFinal ?? false, 0, machine.Format, IsRescue: true);
+        var header = new BackupHeader(
+            backup?.Header.Position ?? state.Position,
+            machine.Version,
+            backup?.Header.IsFinal ?? false,
+            0,
+            machine.Format,
+            IsRescue: true
+        );
         return new(null)
         {
             Hash = BackupFile.Write(files.Backup, header, new Rescue(null, state.Carry(), [], null).ToPages()).Hash,
@@ -103,7 +118,10 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         var chain = job.Chain is null ? null : ServiceJson.Read<Chain>(job.Chain);
         var keys = ServiceDirectory.Read(new HostDirectory(job.Source, "").Chosen(chain)!.Location);
         keys = job.Binding is null ? keys : keys with { Protocol = LoadBinding(job.Binding) };
-        var (state, initial) = (Create(keys.CodecFormat, keys.Operator, types), HostDirectory.InitialRecord(keys, chain));
+        var (state, initial) = (
+            Create(keys.CodecFormat, keys.Operator, types),
+            HostDirectory.InitialRecord(keys, chain)
+        );
         state.Begin(initial);
         state.Skipped = new ReplicaFiles(keys.Root).Skipped;
         if (keys.Plan.Backup is { } hash)
@@ -129,7 +147,9 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         {
             _ = replica.HasStarted && replica.Recover(check, state.CaptureReset, files.Scratch, _ => true, default);
             state.LoadOrigin();
-            Rescue.Of(BackupFile.Read(files.Tail).Pages).Batches.ForEach(batch => check.ExecuteUnlogged(batch.Client, batch.Op));
+            Rescue
+                .Of(BackupFile.Read(files.Tail).Pages)
+                .Batches.ForEach(batch => check.ExecuteUnlogged(batch.Client, batch.Op));
             confirmed = check.Confirmed;
         }
         catch (Exception e) when (e.GetBaseException() is var cause and not LogException && cause != e)
@@ -151,7 +171,14 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
         using var scope = machine.Enter();
         log.Exception = null;
         var answer = machine.Apply(Call.Command(machine.Format, Encoding.UTF8.GetBytes(command)));
-        if ((answer.Status == AnswerStatus.Ok ? machine.Commit() : log.Exception?.Message ?? Encoding.UTF8.GetString(answer.Payload.Span)) is { } reason)
+        if (
+            (
+                answer.Status == AnswerStatus.Ok
+                    ? machine.Commit()
+                    : log.Exception?.Message ?? Encoding.UTF8.GetString(answer.Payload.Span)
+            ) is
+            { } reason
+        )
         {
             throw new InvalidDataException($"the repair command {command} has failed: {reason}");
         }
@@ -171,7 +198,13 @@ internal sealed class Conversion(JobDirectory files, ConversionJob job, Replicat
 
         public bool IsEnabled(LogLevel logLevel) => true;
 
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+        public void Log<TState>(
+            LogLevel logLevel,
+            EventId eventId,
+            TState state,
+            Exception? exception,
+            Func<TState, Exception?, string> formatter
+        )
         {
             Exception = exception ?? Exception;
             if (eventId.Id == LossEvent)

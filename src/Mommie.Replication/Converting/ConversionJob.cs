@@ -12,7 +12,14 @@ namespace Mommie.Replication.Converting;
 /// <param name="Chain">The service's chain as JSON; null if it has none.</param>
 /// <param name="Binding">The assembly that binds a superseded program; null for a current one.</param>
 /// <param name="Repairs">Commands to execute before the conversion.</param>
-internal sealed record ConversionJob(string Release, string Target, string Source, byte[]? Chain, string? Binding, IReadOnlyList<string> Repairs)
+internal sealed record ConversionJob(
+    string Release,
+    string Target,
+    string Source,
+    byte[]? Chain,
+    string? Binding,
+    IReadOnlyList<string> Repairs
+)
 {
     public static string OwnRelease => typeof(ConversionJob).Assembly.GetName().Version!.ToString(3);
 }
@@ -75,8 +82,12 @@ internal sealed record JobDirectory(string Location)
     /// <summary>Null if the application has ended without one.</summary>
     public ConversionOutcome? Outcome
     {
-        get => File.Exists(OutcomeFile) ? JsonSerializer.Deserialize(File.ReadAllBytes(OutcomeFile), JobJson.Default.ConversionOutcome) : null;
-        set => Disk.Replace(OutcomeFile, JsonSerializer.SerializeToUtf8Bytes(value!, JobJson.Default.ConversionOutcome));
+        get =>
+            File.Exists(OutcomeFile)
+                ? JsonSerializer.Deserialize(File.ReadAllBytes(OutcomeFile), JobJson.Default.ConversionOutcome)
+                : null;
+        set =>
+            Disk.Replace(OutcomeFile, JsonSerializer.SerializeToUtf8Bytes(value!, JobJson.Default.ConversionOutcome));
     }
 
     private string JobFile => Path.Combine(Location, "job.json");

@@ -18,7 +18,12 @@ internal sealed class MigrationHook(JobDirectory files)
     private bool isRunning;
 
     /// <summary>Offers a state machine, if the tool has started this process.</summary>
-    public static bool TryAdd(IServiceCollection services, ReplicationOptions options, Type machine, Func<IServiceProvider, ILogger, ICommandExecutor> create)
+    public static bool TryAdd(
+        IServiceCollection services,
+        ReplicationOptions options,
+        Type machine,
+        Func<IServiceProvider, ILogger, ICommandExecutor> create
+    )
     {
         if (Environment.GetEnvironmentVariable(JobDirectory.Variable) is not { Length: > 0 } location)
         {
@@ -26,11 +31,14 @@ internal sealed class MigrationHook(JobDirectory files)
         }
 
         services.AddSingleton(new MigrationHook(new(location))).AddSingleton(new Offer(options, machine, create));
-        services.Insert(0, ServiceDescriptor.Singleton<IHostedService>(provider =>
-        {
-            Divert(provider);
-            throw new InvalidOperationException("the state machine depends on a hosted service");
-        }));
+        services.Insert(
+            0,
+            ServiceDescriptor.Singleton<IHostedService>(provider =>
+            {
+                Divert(provider);
+                throw new InvalidOperationException("the state machine depends on a hosted service");
+            })
+        );
         return true;
     }
 
@@ -47,8 +55,11 @@ internal sealed class MigrationHook(JobDirectory files)
 
     private static Offer Choose(List<Offer> offers, string target)
     {
-        static string Folder(string path) => Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)) + Path.DirectorySeparatorChar;
-        var named = offers.FindAll(offer => Folder(offer.Options.Keys).StartsWith(Folder(target), StringComparison.Ordinal));
+        static string Folder(string path) =>
+            Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)) + Path.DirectorySeparatorChar;
+        var named = offers.FindAll(offer =>
+            Folder(offer.Options.Keys).StartsWith(Folder(target), StringComparison.Ordinal)
+        );
         return (named.Count > 0 ? named : offers).DistinctBy(offer => offer.Machine).ToList() is [var only]
             ? only
             : throw new SettingException(
@@ -64,9 +75,12 @@ internal sealed class MigrationHook(JobDirectory files)
         try
         {
             var job = files.Job;
-            var offer = job.Release == ConversionJob.OwnRelease
-                ? Choose([.. provider.GetServices<Offer>()], job.Target)
-                : throw new SettingException($"the application uses Mommie.Replication {ConversionJob.OwnRelease}: build it with {job.Release}");
+            var offer =
+                job.Release == ConversionJob.OwnRelease
+                    ? Choose([.. provider.GetServices<Offer>()], job.Target)
+                    : throw new SettingException(
+                        $"the application uses Mommie.Replication {ConversionJob.OwnRelease}: build it with {job.Release}"
+                    );
             files.Outcome = new Conversion(files, job, offer.Options, logger => offer.Create(provider, logger)).Run();
         }
         catch (Exception e)
@@ -77,5 +91,9 @@ internal sealed class MigrationHook(JobDirectory files)
         Environment.Exit(0);
     }
 
-    private sealed record Offer(ReplicationOptions Options, Type Machine, Func<IServiceProvider, ILogger, ICommandExecutor> Create);
+    private sealed record Offer(
+        ReplicationOptions Options,
+        Type Machine,
+        Func<IServiceProvider, ILogger, ICommandExecutor> Create
+    );
 }

@@ -54,9 +54,10 @@ internal sealed class ReplayCheck(ReplicatedState state, bool trustsClients) : I
     {
         var cursor = new ByteCursor(entry.ToArray());
         state.LoadOrigin();
-        Confirmed = Outcome.Read(ref cursor) == new Outcome(state.Position, 0, state.StateDigest())
-            ? state.Machine.Applied
-            : throw new LogException("the state differs from the logged one");
+        Confirmed =
+            Outcome.Read(ref cursor) == new Outcome(state.Position, 0, state.StateDigest())
+                ? state.Machine.Applied
+                : throw new LogException("the state differs from the logged one");
     }
 
     public PagedValue Snapshot() => state.Snapshot();

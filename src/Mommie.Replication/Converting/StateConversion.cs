@@ -14,7 +14,9 @@ internal static class StateConversion
         var (stored, format, version) = (machine.Capture(), machine.Format, machine.Version);
         if (stored.IsJournal)
         {
-            return machine.Rules.IsPortable ? new([], [], StaticTable.Empty.Entries) : ConvertJournal(machine, stored, format, version);
+            return machine.Rules.IsPortable
+                ? new([], [], StaticTable.Empty.Entries)
+                : ConvertJournal(machine, stored, format, version);
         }
 
         var inspection = ToPortable(machine);
@@ -24,7 +26,11 @@ internal static class StateConversion
         }
 
         // Only older callers' commands need the table, and format 6 rejects those. It may hold secrets, and differ between runs.
-        machine.Restore(new([new(StaticTable.Empty.Encode()), .. machine.Snapshot().Skip(1)], IsJournal: false), machine.Format, version);
+        machine.Restore(
+            new([new(StaticTable.Empty.Encode()), .. machine.Snapshot().Skip(1)], IsJournal: false),
+            machine.Format,
+            version
+        );
         return inspection;
     }
 
@@ -49,16 +55,29 @@ internal static class StateConversion
     private static Inspection ConvertJournal(MachineRunner machine, MachinePages journal, int format, int version)
     {
         static List<string> Digests(IEnumerable<Answer> answers) =>
-            [.. answers.Select(answer => answer.Status == AnswerStatus.Ok ? Convert.ToHexString(answer.Digest()) : $"{answer.Status}")];
+            [
+                .. answers.Select(answer =>
+                    answer.Status == AnswerStatus.Ok ? Convert.ToHexString(answer.Digest()) : $"{answer.Status}"
+                ),
+            ];
 
         machine.Restore(journal, format, version);
-        var (before, (start, startVersion, entries)) = (Digests(machine.JournalAnswers), CommandJournal.Split(journal.Pages));
+        var (before, (start, startVersion, entries)) = (
+            Digests(machine.JournalAnswers),
+            CommandJournal.Split(journal.Pages)
+        );
         machine.Restore(new(start, IsJournal: false), format, startVersion);
         var inspection = ToPortable(machine);
         var converted = machine.Snapshot();
-        machine.Restore(new([converted[0], .. Pages.Combine([.. converted.Skip(1)], entries)], IsJournal: true), machine.Format, version);
+        machine.Restore(
+            new([converted[0], .. Pages.Combine([.. converted.Skip(1)], entries)], IsJournal: true),
+            machine.Format,
+            version
+        );
         return before.SequenceEqual(Digests(machine.JournalAnswers))
             ? inspection
-            : throw new InvalidDataException("it has no snapshot, and the commands since its last one give other answers in service format 5");
+            : throw new InvalidDataException(
+                "it has no snapshot, and the commands since its last one give other answers in service format 5"
+            );
     }
 }

@@ -18,7 +18,12 @@ internal static class BackupFile
     private static ReadOnlySpan<byte> Magic => "MOMMIE backup\n"u8;
 
     /// <summary>Writes pages as a backup, with their length in its header, and returns the header and the hash.</summary>
-    public static (BackupHeader Header, string Hash) Write(string path, BackupHeader header, IReadOnlyList<Page> pages, CancellationToken cancellation = default)
+    public static (BackupHeader Header, string Hash) Write(
+        string path,
+        BackupHeader header,
+        IReadOnlyList<Page> pages,
+        CancellationToken cancellation = default
+    )
     {
         var content = new PinnedSnapshot(header.Position, pages);
         header = header with { Length = content.Length };

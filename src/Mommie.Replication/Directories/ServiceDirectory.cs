@@ -70,7 +70,8 @@ internal sealed record ServiceDirectory(string Root, Plan Plan)
                     : throw new SettingException(
                         $"there are no keys in {Path.GetFullPath(root)}: make them with ServiceKeys.Create or `mommie keys`"
                     );
-            return !PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error) ? throw new SettingException($"{file} is not a plan: {error}")
+            return !PlanText.TryRead(File.ReadAllBytes(file), out var plan, out var error)
+                    ? throw new SettingException($"{file} is not a plan: {error}")
                 : ServiceProtocol.Superseded.ContainsKey(plan.ProgramHash) ? new(root, plan)
                 : new(root, plan) { Protocol = ServiceProtocol.Of(plan) };
         }

@@ -57,7 +57,9 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
     private bool LacksMembers => lacksMembers ??= ApplicationVersions.Differ(version, VersionView.Any - 1);
 
     /// <summary>Takes apart what <see cref="Encode"/> returned: a snapshot, its application version, and the entries since.</summary>
-    public static (IReadOnlyList<Page> Start, int Version, IReadOnlyList<Page> Entries) Split(IReadOnlyList<Page> pages) =>
+    public static (IReadOnlyList<Page> Start, int Version, IReadOnlyList<Page> Entries) Split(
+        IReadOnlyList<Page> pages
+    ) =>
         Pages.Split(pages) is [var start, [var first, ..] entries]
             ? (start, new ByteCursor(first.Bytes).ReadInt32(), entries)
             : throw new InvalidDataException("the journal of commands is malformed");
@@ -328,7 +330,11 @@ internal sealed class CommandJournal(ICommandExecutor machine, ICheckedState? st
         }
     }
 
-    private void Replay(Action<IReadOnlyList<Page>>? restore = null, Action<int>? atCommit = null, List<Answer>? answers = null)
+    private void Replay(
+        Action<IReadOnlyList<Page>>? restore = null,
+        Action<int>? atCommit = null,
+        List<Answer>? answers = null
+    )
     {
         DropCheckpoint();
         machine.UseVersion(version = startVersion);

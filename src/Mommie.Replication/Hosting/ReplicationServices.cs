@@ -41,7 +41,8 @@ public static class ReplicationServices
     {
         ArgumentNullException.ThrowIfNull(options);
         var isMigrating = MigrationHook.TryAdd(services, options, typeof(TMachine), (provider, logger) =>
-            Executor<TMachine, TCommand, TResult>(provider, "", logger));
+            Executor<TMachine, TCommand, TResult>(provider, "", logger)
+        );
         foreach (var directory in isMigrating ? [new(options.Keys, options.Replica ?? "")] : HostDirectory.For(options))
         {
             // Two services in one host may have replicas of the same name.
@@ -54,7 +55,11 @@ public static class ReplicationServices
                 .AddKeyedSingleton(key, (provider, _) =>
                     new ReplicaHost(
                         directory,
-                        Application<TMachine, TCommand, TResult>(MigrationHook.Divert(provider), directory.Name, options)
+                        Application<TMachine, TCommand, TResult>(
+                            MigrationHook.Divert(provider),
+                            directory.Name,
+                            options
+                        )
                     )
                 )
                 .AddKeyedSingleton(directory.Name, (provider, _) => Node(provider))
@@ -109,7 +114,7 @@ public static class ReplicationServices
             )
             .AddKeyedSingleton(options.Keys, (provider, _) => Client(provider))
             .AddSingleton(Client)
-            .AddSingleton<IHostedService>(provider => 
+            .AddSingleton<IHostedService>(provider =>
             {
                 _ = Client(provider);
                 return new ClientService();
@@ -145,7 +150,11 @@ public static class ReplicationServices
         );
     }
 
-    private static CommandExecutor<TCommand, TResult> Executor<TMachine, TCommand, TResult>(IServiceProvider provider, string name, ILogger logger)
+    private static CommandExecutor<TCommand, TResult> Executor<TMachine, TCommand, TResult>(
+        IServiceProvider provider,
+        string name,
+        ILogger logger
+    )
         where TMachine : IStateMachine<TCommand, TResult> =>
         new(
             ActivatorUtilities.CreateInstance<TMachine>(provider),

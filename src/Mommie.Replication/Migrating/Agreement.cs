@@ -12,7 +12,13 @@ namespace Mommie.Replication.Migrating;
 /// Finds the final state of an epoch without trusting any one directory. The logs of a quorum give the history. Each directory is then
 /// brought to its end and converted by itself, and the results are compared.
 /// </summary>
-internal sealed class Agreement(Converter converter, Workspace workspace, StoredService service, ServiceDirectory keys, CancellationToken cancellation)
+internal sealed class Agreement(
+    Converter converter,
+    Workspace workspace,
+    StoredService service,
+    ServiceDirectory keys,
+    CancellationToken cancellation
+)
 {
     private const string FailureFix =
         $"Run the application as its replica ran. If a replay still differs: {Converter.CleanStop} If only this directory is damaged, move it away.";
@@ -23,12 +29,19 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
     private readonly ServiceProtocol protocol = converter.Host.Bind(keys.Plan, workspace.Location);
     private readonly Dictionary<string, string> problems = keys.Replicas.ToDictionary(
         name => name,
-        name => service.Problems.GetValueOrDefault(name, service.Chain is { Links.Count: > 0 } && service.Chain.Head.Configuration.Find(name)?.SigningKey is null ? "its seat is vacant" : "its directory is missing")
+        name =>
+            service.Problems.GetValueOrDefault(
+                name,
+                service.Chain is { Links.Count: > 0 } && service.Chain.Head.Configuration.Find(name)?.SigningKey is null
+                    ? "its seat is vacant"
+                    : "its directory is missing"
+            )
     );
 
     private int Count => keys.Replicas.Count;
 
-    private IEnumerable<string> Causes => problems.Select(problem => $"{problem.Key} is left out: {problem.Value.TrimEnd('.')}");
+    private IEnumerable<string> Causes =>
+        problems.Select(problem => $"{problem.Key} is left out: {problem.Value.TrimEnd('.')}");
 
     /// <exception cref="Operating.ChangeRefusedException">Too few directories can be read, or they do not agree.</exception>
     public Converted Reach()
@@ -45,11 +58,18 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
         }
 
         var agreeing = Choose(results, logs);
-        results.Keys.Except(agreeing).ToList().ForEach(name => problems[name] = results[name].Outcome.Failure ?? "its state differs from the others'");
+        results
+            .Keys.Except(agreeing)
+            .ToList()
+            .ForEach(name => problems[name] = results[name].Outcome.Failure ?? "its state differs from the others'");
         Causes.ToList().ForEach(converter.Host.Warn);
         var state = agreeing.Select(name => results[name]).MinBy(result => result.Outcome.Unchecked)!;
         converter.Host.Say(
-            (agreeing.Count > 1 ? $"{string.Join(", ", agreeing)} agree on the state" : $"only {agreeing[0]} has the state") + $" at position {state.Outcome.Position}"
+            (
+                agreeing.Count > 1
+                    ? $"{string.Join(", ", agreeing)} agree on the state"
+                    : $"only {agreeing[0]} has the state"
+            ) + $" at position {state.Outcome.Position}"
         );
         return state;
     }
@@ -94,7 +114,14 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
         var recorder = new BatchRecorder(keys.Operator);
         return new ReplicaFiles(member.Keys.Root).Diverged is { } reason ? throw new InvalidDataException(reason)
             : replica.Name != member.Name ? throw new InvalidDataException($"it holds the keys of {replica.Name}")
-            : replica.HasStarted ? replica.Recover(recorder, recorder.CaptureReset, workspace.NewJob().Scratch, protocol.LogOf, cancellation)
+            : replica.HasStarted
+                ? replica.Recover(
+                    recorder,
+                    recorder.CaptureReset,
+                    workspace.NewJob().Scratch,
+                    protocol.LogOf,
+                    cancellation
+                )
             : ReplicaLog.Empty;
     }
 
@@ -148,9 +175,22 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
         }
 
         converter.Host.Wait($"converting the state of {member.Name}");
-        var (files, batches) = (workspace.NewJob(), tail.ConvertAll(batch => new LoggedBatch(batch.Client, false, false, batch.Op)));
-        BackupFile.Write(files.Tail, new(0, 1, IsFinal: false, 0), new Rescue(null, null, batches, null).ToPages(), cancellation);
-        var result = converter.Convert(files, member.Host.Location, service.Chain, converter.Host.CompileBinding(keys.Plan, workspace.Location));
+        var (files, batches) = (
+            workspace.NewJob(),
+            tail.ConvertAll(batch => new LoggedBatch(batch.Client, false, false, batch.Op))
+        );
+        BackupFile.Write(
+            files.Tail,
+            new(0, 1, IsFinal: false, 0),
+            new Rescue(null, null, batches, null).ToPages(),
+            cancellation
+        );
+        var result = converter.Convert(
+            files,
+            member.Host.Location,
+            service.Chain,
+            converter.Host.CompileBinding(keys.Plan, workspace.Location)
+        );
 
         // Raft's followers may have logged nothing that would show a wrong application, so they must not outvote the one that has.
         return result.Outcome.Failure is { } failure && protocol.Family == ReplicationProtocol.Raft
@@ -163,18 +203,32 @@ internal sealed class Agreement(Converter converter, Workspace workspace, Stored
     private List<string> Choose(Dictionary<string, Converted> results, Dictionary<string, ReplicaLog> logs)
     {
         var failed = results.Keys.Where(name => results[name].Outcome.Failure is not null).ToList();
-        var agreeing = StoredService.Commonest(
-            [.. results.Keys.Except(failed)],
-            name => (results[name].Outcome.Hash, System.Convert.ToBase64String(results[name].Outcome.Record ?? []))
+        var agreeing = StoredService.Commonest([.. results.Keys.Except(failed)], name =>
+            (results[name].Outcome.Hash, System.Convert.ToBase64String(results[name].Outcome.Record ?? []))
         );
-        var isEnough = agreeing.Count >= protocol.Witnesses(Count) || (protocol.Family == ReplicationProtocol.Raft && agreeing.Count == results.Count);
-        if (failed.Find(name => !isEnough || agreeing.TrueForAll(other => logs[other].Applied < logs[name].Applied)) is { } first)
+        var isEnough =
+            agreeing.Count >= protocol.Witnesses(Count)
+            || (protocol.Family == ReplicationProtocol.Raft && agreeing.Count == results.Count);
+        if (
+            failed.Find(name => !isEnough || agreeing.TrueForAll(other => logs[other].Applied < logs[name].Applied)) is
+            { } first
+        )
         {
-            throw converter.Refusal($"{first} cannot be converted: {results[first].Outcome.Failure}", FailureFix, Causes);
+            throw converter.Refusal(
+                $"{first} cannot be converted: {results[first].Outcome.Failure}",
+                FailureFix,
+                Causes
+            );
         }
 
-        var latest = results.Keys.Except(failed).OrderBy(name => results[name].Outcome.Unchecked).ThenByDescending(agreeing.Contains).First();
-        var sides = results.GroupBy(result => result.Value.Outcome.Hash, result => result.Key).Select(side => string.Join(", ", side));
+        var latest = results
+            .Keys.Except(failed)
+            .OrderBy(name => results[name].Outcome.Unchecked)
+            .ThenByDescending(agreeing.Contains)
+            .First();
+        var sides = results
+            .GroupBy(result => result.Value.Outcome.Hash, result => result.Key)
+            .Select(side => string.Join(", ", side));
         return isEnough && agreeing.Contains(latest)
             ? agreeing
             : throw converter.Refusal(

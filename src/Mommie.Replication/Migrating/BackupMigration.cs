@@ -35,7 +35,9 @@ internal static class BackupMigration
 
         TypeFile.Beside(path).Write(TypeFile.Beside(files.Backup).Read());
         BackupFile.Copy(files.Backup, path);
-        converter.Host.Say($"migrated {path} from service format {old.Format} to {outcome.NewFormat}, hash {outcome.Hash}");
+        converter.Host.Say(
+            $"migrated {path} from service format {old.Format} to {outcome.NewFormat}, hash {outcome.Hash}"
+        );
         converter.Host.Say($"the old backup is {kept}");
     }
 }

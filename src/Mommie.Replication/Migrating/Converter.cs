@@ -31,7 +31,8 @@ internal sealed record Converted(JobDirectory Files, ConversionOutcome Outcome);
 /// <param name="Repairs">Commands to execute first, in the old format.</param>
 internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyList<string> Repairs)
 {
-    public const string CleanStop = "Start the old build, and stop it cleanly once it is idle, so that it leaves nothing to replay.";
+    public const string CleanStop =
+        "Start the old build, and stop it cleanly once it is idle, so that it leaves nothing to replay.";
     public const string Code = "MOM6045";
 
     /// <summary>Whether commands may break.</summary>
@@ -49,7 +50,14 @@ internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyLi
     public Converted Convert(JobDirectory files, string source, Chain? chain, string? binding)
     {
         var chainText = chain is null ? null : ServiceJson.Write(chain);
-        files.Job = new(ConversionJob.OwnRelease, Path.GetFullPath(Target), Path.GetFullPath(source), chainText, binding, Repairs);
+        files.Job = new(
+            ConversionJob.OwnRelease,
+            Path.GetFullPath(Target),
+            Path.GetFullPath(source),
+            chainText,
+            binding,
+            Repairs
+        );
         return new(files, Host.Run(files));
     }
 

@@ -22,7 +22,9 @@ internal sealed class DirectorySwap(string root)
     public string Kept { get; } = Path.Combine(root, "before-migration");
 
     /// <summary>Whether the root is itself where a migration has put old directories.</summary>
-    public bool IsKept => File.Exists(Path.Combine(root, Notice)) && File.ReadAllBytes(Path.Combine(root, Notice)).SequenceEqual(NoticeText);
+    public bool IsKept =>
+        File.Exists(Path.Combine(root, Notice))
+        && File.ReadAllBytes(Path.Combine(root, Notice)).SequenceEqual(NoticeText);
 
     private static ReadOnlySpan<byte> NoticeText =>
         "`mommie migrate` has replaced these directories. Never run them beside the new ones, and delete them once those work.\n"u8;
@@ -48,7 +50,10 @@ internal sealed class DirectorySwap(string root)
     /// <param name="retired">The names of the directories that leave although they have no successor.</param>
     public void Commit(IEnumerable<string> retired)
     {
-        Array.ForEach([.. Directory.GetDirectories(Arriving, "*", SearchOption.AllDirectories), Arriving], Disk.SyncDirectory);
+        Array.ForEach(
+            [.. Directory.GetDirectories(Arriving, "*", SearchOption.AllDirectories), Arriving],
+            Disk.SyncDirectory
+        );
         KeyDirectories.CreateDurably(Path.GetFullPath(leaving));
         KeyDirectories.HideFromGit(leaving);
         Disk.Replace(Path.Combine(leaving, Notice), NoticeText);

@@ -20,19 +20,25 @@ internal sealed record History(long End, IReadOnlyDictionary<long, LoggedSlot> S
         var (leader, latest) = logs.MaxBy(one => (one.Value.Term, one.Value.End));
         bool Holds(ReplicaLog log, long end) =>
             Math.Min(log.End, latest.End) >= end
-            && log.Slots.Values.All(slot => slot.Number > end || latest.Slots.GetValueOrDefault(slot.Number, slot).Content == slot.Content);
+            && log.Slots.Values.All(slot =>
+                slot.Number > end || latest.Slots.GetValueOrDefault(slot.Number, slot).Content == slot.Content
+            );
 
         foreach (var (name, log) in logs)
         {
             if (!Holds(log, log.Applied))
             {
-                throw new InvalidDataException($"{name} has executed entries that {leader} lacks, although the log of {leader} is the later one");
+                throw new InvalidDataException(
+                    $"{name} has executed entries that {leader} lacks, although the log of {leader} is the later one"
+                );
             }
 
             var lacking = logs.Where(other => !Holds(other.Value, log.Applied)).Select(other => other.Key).ToList();
             if (members - lacking.Count < Configuration.QuorumOf(members, 0))
             {
-                throw new InvalidDataException($"{name} has executed entries that {string.Join(" and ", lacking)} never logged");
+                throw new InvalidDataException(
+                    $"{name} has executed entries that {string.Join(" and ", lacking)} never logged"
+                );
             }
         }
 

@@ -31,9 +31,14 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
 
         var service = StoredService.Read(root, StoredService.ChainOf(root));
         RequireOneDirectoryEach();
-        if (service.Members is [_, ..] && service.Members.TrueForAll(member => ServedFormats.IsKnownToBeServed(member.Keys)))
+        if (
+            service.Members is [_, ..]
+            && service.Members.TrueForAll(member => ServedFormats.IsKnownToBeServed(member.Keys))
+        )
         {
-            converter.Host.Say($"{string.Join(", ", service.Members.Select(member => member.Name))} in {root}: no migration is needed");
+            converter.Host.Say(
+                $"{string.Join(", ", service.Members.Select(member => member.Name))} in {root}: no migration is needed"
+            );
             if (service.Keys!.Replicas.Where(service.Problems.ContainsKey).ToList() is [_, ..] stale)
             {
                 throw converter.Refusal(
@@ -81,14 +86,25 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
     }
 
     private void SayHowToGoOn() =>
-        converter.Host.Say($"install each directory on its machine, in place of the old one. Those are in {swap.Kept}: delete that once the service works");
+        converter.Host.Say(
+            $"install each directory on its machine, in place of the old one. Those are in {swap.Kept}: delete that once the service works"
+        );
 
     // Nothing shows which is the old copy.
     private void RequireOneDirectoryEach()
     {
-        if (HostDirectory.All(root).GroupBy(host => host.Name, host => host.Location).FirstOrDefault(same => same.Count() > 1) is { } copies)
+        if (
+            HostDirectory
+                .All(root)
+                .GroupBy(host => host.Name, host => host.Location)
+                .FirstOrDefault(same => same.Count() > 1) is
+            { } copies
+        )
         {
-            throw converter.Refusal($"{string.Join(" and ", copies)} are directories of the same replica, {copies.Key}", "Keep only the one that it last ran in.");
+            throw converter.Refusal(
+                $"{string.Join(" and ", copies)} are directories of the same replica, {copies.Key}",
+                "Keep only the one that it last ran in."
+            );
         }
     }
 
@@ -110,7 +126,10 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
 
     // A host must not be left with an old epoch, or a process that hosts the whole directory would refuse to start.
     private IEnumerable<string> Retired(Chain? chain) =>
-        HostDirectory.All(root).Where(host => host.Chosen(chain) is not null).Select(host => Path.GetFileName(host.Location));
+        HostDirectory
+            .All(root)
+            .Where(host => host.Chosen(chain) is not null)
+            .Select(host => Path.GetFileName(host.Location));
 
     // Returns what has been prepared, or null if the proof has failed. The locks keep a supervisor from restarting a replica meanwhile.
     private string? Prepare(Workspace workspace, StoredService service)
@@ -139,21 +158,31 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
         }
         catch (IOException)
         {
-            throw converter.Refusal($"a process is using {Path.GetDirectoryName(file)}", "Stop every replica and caller first.");
+            throw converter.Refusal(
+                $"a process is using {Path.GetDirectoryName(file)}",
+                "Stop every replica and caller first."
+            );
         }
     }
 
     private string? Convert(Workspace workspace, StoredService service)
     {
-        var keys = service.Keys ?? throw converter.Refusal(
-            service.Chain is { Links.Count: > 0 } known
-                ? $"no directory of a member is here: {string.Join(", ", known.Head.Members.Select(member => member.Name))}"
-                : "it has no subdirectory that is a replica's",
-            "Name the directory that holds those of the replicas and of the operator, each under its own name.",
-            service.Problems.Select(problem => $"{problem.Key} is left out: {problem.Value}")
-        );
+        var keys = service.Keys
+            ?? throw converter.Refusal(
+                service.Chain is { Links.Count: > 0 } known
+                    ? $"no directory of a member is here: {string.Join(", ", known.Head.Members.Select(member => member.Name))}"
+                    : "it has no subdirectory that is a replica's",
+                "Name the directory that holds those of the replicas and of the operator, each under its own name.",
+                service.Problems.Select(problem => $"{problem.Key} is left out: {problem.Value}")
+            );
         List<Candidate> members = service.Chain is { Links.Count: > 0, Head: var head }
-            ? [.. head.Members.Select(member => new Candidate(member.Name, member.Address, "", null) { IsAbsent = member.SigningKey is null })]
+            ?
+            [
+                .. head.Members.Select(member => new Candidate(member.Name, member.Address, "", null)
+                {
+                    IsAbsent = member.SigningKey is null,
+                }),
+            ]
             : [.. keys.Replicas.Select(name => new Candidate(name, keys.Addresses[name], "", null))];
         members.ForEach(RequireStopped);
         var state = new Agreement(converter, workspace, service, keys, cancellation).Reach();
@@ -165,11 +194,21 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
         // The successor may have opened and taken writes, although no directory here has stored its link.
         if (record is { Phase: Phase.Sealed, Departure: { } departure })
         {
-            return Convert(workspace, StoredService.Read(root, authority.Seal(departure.Proposal.Epoch, departure.Step, departure.Root) ?? throw Unsigned()));
+            return Convert(
+                workspace,
+                StoredService.Read(
+                    root,
+                    authority.Seal(departure.Proposal.Epoch, departure.Step, departure.Root) ?? throw Unsigned()
+                )
+            );
         }
 
         converter.Approve(state.Outcome);
-        var source = service.Members.Select(member => member.Proposal).FirstOrDefault(own => own?.Epoch.Configuration.Blueprint == Epoch.HashOf(own?.Blueprint))?.ReadBlueprint().Source;
+        var source = service
+            .Members.Select(member => member.Proposal)
+            .FirstOrDefault(own => own?.Epoch.Configuration.Blueprint == Epoch.HashOf(own?.Blueprint))
+            ?.ReadBlueprint()
+            .Source;
         if (converter.Host.Prove(keys.Plan, source, members) is not var (plan, deployment))
         {
             return null;
@@ -177,8 +216,17 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
 
         // The protocol's clients were callers before format 3, and after it until the first handover.
         var configuration = authority.Chain.Head.Configuration;
-        var newCallers = record is null ? ServiceProtocol.Clients(keys.Plan)
-            : configuration.HasClientLanes ? [.. ServiceProtocol.Clients(keys.Plan).SkipLast(1).Except(state.Outcome.Callers.Select(caller => caller.Name)).Except(state.Outcome.Revoked)]
+        var newCallers =
+            record is null ? ServiceProtocol.Clients(keys.Plan)
+            : configuration.HasClientLanes
+                ?
+                [
+                    .. ServiceProtocol
+                        .Clients(keys.Plan)
+                        .SkipLast(1)
+                        .Except(state.Outcome.Callers.Select(caller => caller.Name))
+                        .Except(state.Outcome.Revoked),
+                ]
             : [];
         var chain = new Successor(root, swap.Arriving, state).Write(
             authority,
@@ -194,21 +242,33 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
     // The agreed state names its epoch, even if the step to format 3 is only in the logs.
     private Authority AuthorityOf(StoredService service, Epoch own)
     {
-        var key = own.Configuration.Operators.SelectMany(one =>
-            Directory.GetDirectories(root).Where(directory => Path.GetFileName(directory) == one.Name || CallerDirectory.All(directory) is [{ Name: var name }] && name == one.Name)
-                .Select(directory => Credential.Load(directory)?.KeyFor(one.Key))).FirstOrDefault(found => found is not null);
+        var key = own
+            .Configuration.Operators.SelectMany(one =>
+                Directory
+                    .GetDirectories(root)
+                    .Where(directory =>
+                        Path.GetFileName(directory) == one.Name
+                        || CallerDirectory.All(directory) is [{ Name: var name }] && name == one.Name
+                    )
+                    .Select(directory => Credential.Load(directory)?.KeyFor(one.Key))
+            )
+            .FirstOrDefault(found => found is not null);
         return new(
             own.Number == 0 ? new(own, []) : service.Chain!,
-            key ?? throw converter.Refusal(
-                "no operator's credential is here to sign the next epoch",
-                $"Copy the directory of {string.Join(" or ", own.Configuration.Operators.Select(one => one.Name))} into {root}."
-            ),
+            key
+                ?? throw converter.Refusal(
+                    "no operator's credential is here to sign the next epoch",
+                    $"Copy the directory of {string.Join(" or ", own.Configuration.Operators.Select(one => one.Name))} into {root}."
+                ),
             SignersOf(service)
         );
     }
 
     private ChangeRefusedException Unsigned() =>
-        converter.Refusal($"too few replicas' directories have the {MemberKeys.FileName} of their epoch", "Copy each whole, with its secrets.");
+        converter.Refusal(
+            $"too few replicas' directories have the {MemberKeys.FileName} of their epoch",
+            "Copy each whole, with its secrets."
+        );
 
     // Its directory may be a copy. A replica that runs elsewhere would go on acknowledging writes that the new epoch lacks.
     private void RequireStopped(Candidate member)
@@ -220,11 +280,15 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
             var address = NodeAddress.Parse(member.Address)!;
             client.ConnectAsync(address.Host, address.Port, deadline.Token).AsTask().GetAwaiter().GetResult();
         }
-        catch (Exception e) when (e is SocketException || (e is OperationCanceledException && !cancellation.IsCancellationRequested))
+        catch (Exception e)
+            when (e is SocketException || (e is OperationCanceledException && !cancellation.IsCancellationRequested))
         {
             return;
         }
 
-        throw converter.Refusal($"something listens at {member.Address}, the address of {member.Name}", "Stop every replica, and only then copy their directories.");
+        throw converter.Refusal(
+            $"something listens at {member.Address}, the address of {member.Name}",
+            "Stop every replica, and only then copy their directories."
+        );
     }
 }

@@ -17,7 +17,8 @@ internal sealed record StoredMember(HostDirectory Host, ServiceDirectory Keys, P
 internal sealed record StoredService(Chain? Chain, List<StoredMember> Members, Dictionary<string, string> Problems)
 {
     /// <summary>The epoch's keys; null if no directory has them.</summary>
-    public ServiceDirectory? Keys => Commonest(Members, member => Blueprint.TextOf(member.Keys.Plan)).FirstOrDefault()?.Keys;
+    public ServiceDirectory? Keys =>
+        Commonest(Members, member => Blueprint.TextOf(member.Keys.Plan)).FirstOrDefault()?.Keys;
 
     /// <summary>The longest chain that the directories prove. Each link is verified, so only the first epoch needs a vote.</summary>
     public static Chain? ChainOf(string root)

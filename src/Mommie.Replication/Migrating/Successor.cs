@@ -12,8 +12,20 @@ internal sealed record Authority(Chain Chain, SigningKey Operator, IReadOnlyDict
     /// <summary>Founds a chain for a service that has none. No caller knows it yet, so its keys are needed only for the next link.</summary>
     public static Authority Found(ServiceDirectory keys, int maxByzantine)
     {
-        var (own, signers) = (new SigningKey(SigningKey.NewSeed()), keys.Replicas.ToDictionary(name => name, _ => new SigningKey(SigningKey.NewSeed())));
-        Member[] members = [.. keys.Replicas.Select(name => new Member(name, keys.Addresses.GetValueOrDefault(name, ""), signers[name].Public, null, []))];
+        var (own, signers) = (
+            new SigningKey(SigningKey.NewSeed()),
+            keys.Replicas.ToDictionary(name => name, _ => new SigningKey(SigningKey.NewSeed()))
+        );
+        Member[] members =
+        [
+            .. keys.Replicas.Select(name => new Member(
+                name,
+                keys.Addresses.GetValueOrDefault(name, ""),
+                signers[name].Public,
+                null,
+                []
+            )),
+        ];
         var first = Configuration.First(keys.Plan, maxByzantine, members, new(keys.Operator, own.Public), []);
         return new(new(Epoch.Sign(first, own), []), own, signers);
     }
@@ -23,7 +35,9 @@ internal sealed record Authority(Chain Chain, SigningKey Operator, IReadOnlyDict
     {
         var fact = new Fact(FactKind.Sealed, Chain.Head.Id, successor.Id, step, root);
         var votes = Members.Select(member => new Vote(member.Key, member.Value.Sign(Purpose.Fact, fact.Encode())));
-        var links = Certificate.Collect([new(fact, [.. votes])], Chain.Head, _ => true).Select(seal => new ChainLink(successor, seal));
+        var links = Certificate
+            .Collect([new(fact, [.. votes])], Chain.Head, _ => true)
+            .Select(seal => new ChainLink(successor, seal));
         return Chain.Extend(links) is var longer && longer != Chain ? longer : null;
     }
 }
@@ -44,7 +58,13 @@ internal sealed class Successor(string root, string target, Converted state)
     /// <returns>The chain; null if the old epoch cannot be sealed.</returns>
     public Chain? Write(Authority authority, NextEpoch next, long serial, IReadOnlyList<string> newCallers)
     {
-        var plan = next.Plan with { Epoch = "", ServiceFormat = state.Outcome.NewFormat, Backup = state.Outcome.Hash, Revision = null };
+        var plan = next.Plan with
+        {
+            Epoch = "",
+            ServiceFormat = state.Outcome.NewFormat,
+            Backup = state.Outcome.Hash,
+            Revision = null,
+        };
         plan = plan with { DeploymentHash = PlanText.HashOf(plan) };
         var cards = next.Members.Select(member => member.IsAbsent ? null : PrepareHost(plan, member)).ToArray();
         var dealt = newCallers.Select(name => new Caller(name, NewCredential(name))).ToList();
@@ -53,7 +73,14 @@ internal sealed class Successor(string root, string target, Converted state)
             Callers = [.. next.Callers, .. dealt.Where(caller => next.Operators.All(one => one.Name != caller.Name))],
             Operators = [.. next.Operators.Select(one => dealt.Find(caller => caller.Name == one.Name) ?? one)],
         };
-        var proposal = next.Propose(authority.Chain.Head, plan, cards, serial, new Dictionary<string, string>(), authority.Operator);
+        var proposal = next.Propose(
+            authority.Chain.Head,
+            plan,
+            cards,
+            serial,
+            new Dictionary<string, string>(),
+            authority.Operator
+        );
         if (authority.Seal(proposal.Epoch, 1, state.Outcome.Hash) is not { } chain)
         {
             return null;
@@ -93,11 +120,19 @@ internal sealed class Successor(string root, string target, Converted state)
         foreach (var old in Directory.GetDirectories(root).Except(hosts))
         {
             var copy = Path.Combine(target, Path.GetFileName(old));
-            if (!Directory.Exists(copy) && Credential.NameIn(old) is not null && (Chain.Load(old) ?? chain).First.Id == chain.First.Id)
+            if (
+                !Directory.Exists(copy)
+                && Credential.NameIn(old) is not null
+                && (Chain.Load(old) ?? chain).First.Id == chain.First.Id
+            )
             {
                 KeyDirectories.CreateDurably(Path.GetFullPath(copy));
                 Credential.Copy(old, copy);
-                foreach (var file in Array.FindAll([IdentityCard.FileName, CallerDirectory.RevokedFile], file => File.Exists(Path.Combine(old, file))))
+                foreach (
+                    var file in Array.FindAll([IdentityCard.FileName, CallerDirectory.RevokedFile], file =>
+                        File.Exists(Path.Combine(old, file))
+                    )
+                )
                 {
                     File.Copy(Path.Combine(old, file), Path.Combine(copy, file));
                 }

@@ -14,11 +14,21 @@ internal sealed class Workspace : IDisposable
     public Workspace(string location)
     {
         Location = Path.GetFullPath(location);
-        turn = new(Location + ".lock", FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, 0, FileOptions.DeleteOnClose);
+        turn = new(
+            Location + ".lock",
+            FileMode.OpenOrCreate,
+            FileAccess.Write,
+            FileShare.None,
+            0,
+            FileOptions.DeleteOnClose
+        );
         HostDirectory.Delete(Location);
         _ = OperatingSystem.IsWindows()
             ? Directory.CreateDirectory(Location)
-            : Directory.CreateDirectory(Location, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+            : Directory.CreateDirectory(
+                Location,
+                UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute
+            );
         KeyDirectories.HideFromGit(Location);
     }
 

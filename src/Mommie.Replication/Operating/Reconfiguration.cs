@@ -56,10 +56,19 @@ internal sealed record NextEpoch(
     /// <param name="serial">See <see cref="Configuration.Serial"/>.</param>
     /// <param name="oldAddresses">See <see cref="Blueprint.PredecessorAddresses"/>.</param>
     /// <param name="key">An operator's key.</param>
-    public Proposal Propose(Epoch head, Plan plan, Card?[] cards, long serial, IReadOnlyDictionary<string, string> oldAddresses, SigningKey key)
+    public Proposal Propose(
+        Epoch head,
+        Plan plan,
+        Card?[] cards,
+        long serial,
+        IReadOnlyDictionary<string, string> oldAddresses,
+        SigningKey key
+    )
     {
         // The protocol needs public keys for a vacant seat too. Their secrets are dropped here.
-        var all = Members.Zip(cards, (member, card) => card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card);
+        var all = Members.Zip(cards, (member, card) =>
+            card ?? CardSecrets.Create(plan, member.Name, member.Lanes).Card
+        );
         var blueprint = ServiceJson.Write(new Blueprint(Blueprint.TextOf(plan), Source, [.. all], oldAddresses));
         var configuration = new Configuration
         {
@@ -69,13 +78,20 @@ internal sealed record NextEpoch(
             Predecessor = head.Id,
             Program = plan.Program,
             MaxByzantine = ServiceProtocol.Of(plan).MaxByzantine(cards.Length),
-            Members = [.. Members.Zip(cards, (m, card) => new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes))],
+            Members =
+            [
+                .. Members.Zip(cards, (m, card) =>
+                    new Member(m.Name, m.Address, card?.SigningKey, card?.TlsPin, m.Lanes)
+                ),
+            ],
             Operator = Operators[0],
             MoreOperators = Operators.Count > 1 ? [.. Operators.Skip(1)] : null,
             Callers =
             [
                 .. Callers,
-                .. cards.Where(card => card?.CallerKey is not null).Select(card => new Caller(card!.Name, card.CallerKey)),
+                .. cards
+                    .Where(card => card?.CallerKey is not null)
+                    .Select(card => new Caller(card!.Name, card.CallerKey)),
             ],
             Blueprint = Epoch.HashOf(blueprint),
         };
@@ -167,7 +183,14 @@ internal sealed class Reconfiguration(ServiceConnection connection, IChangeHost 
             .NoContext();
 
         var serial = (await CurrentAsync(cancellation).NoContext()).Serial + 1;
-        var proposal = next.Propose(Head, plan, cards, serial, Members().ToDictionary(m => m.Name, m => m.Address), key);
+        var proposal = next.Propose(
+            Head,
+            plan,
+            cards,
+            serial,
+            Members().ToDictionary(m => m.Name, m => m.Address),
+            key
+        );
         var answer = await connection
             .SendAsync(new(CallKind.Propose, ServiceJson.Write(proposal)), cancellation)
             .NoContext();

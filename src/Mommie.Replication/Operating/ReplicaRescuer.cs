@@ -50,7 +50,12 @@ internal static class ReplicaRescuer
     /// <param name="cancellation">Ends the work.</param>
     /// <exception cref="SettingException">The directory is not that of one replica.</exception>
     /// <exception cref="Runtime.Modules.Logs.LogException">The replica is running, or its log is missing or damaged.</exception>
-    public static RescueReport Write(string directory, string path, Func<Plan, ServiceProtocol> bind, CancellationToken cancellation)
+    public static RescueReport Write(
+        string directory,
+        string path,
+        Func<Plan, ServiceProtocol> bind,
+        CancellationToken cancellation
+    )
     {
         var host = PlanFiles.HostOf(PlanFiles.Current(directory));
         var slots = new HostDirectory(directory, "").Slots();
@@ -78,13 +83,26 @@ internal static class ReplicaRescuer
     private static RescueReport? Write(ServiceDirectory keys, string host, string path, CancellationToken cancellation)
     {
         using var replica = StoppedReplica.Open(keys, host);
-        var (chain, files, recorder) = (Chain.Load(host), new ReplicaFiles(keys.Root), new BatchRecorder(keys.Operator));
+        var (chain, files, recorder) = (
+            Chain.Load(host),
+            new ReplicaFiles(keys.Root),
+            new BatchRecorder(keys.Operator)
+        );
         var initial = HostDirectory.InitialRecord(keys, chain);
-        var (term, later) = replica.Recover(recorder, recorder.CaptureReset, $"{path}.scratch-{Guid.NewGuid():N}", core =>
+        var (term, later) = replica.Recover(
+            recorder,
+            recorder.CaptureReset,
+            $"{path}.scratch-{Guid.NewGuid():N}",
+            core =>
             {
                 var log = keys.Protocol.LogOf(core);
-                return (log.Term, log.Execute(keys.Protocol.SlotsAfter(log.Applied, core, keys.Replicas.Count)).ToList());
-            }, cancellation);
+                return (
+                    log.Term,
+                    log.Execute(keys.Protocol.SlotsAfter(log.Applied, core, keys.Replicas.Count)).ToList()
+                );
+            },
+            cancellation
+        );
         later.ForEach(request => recorder.Execute(request.Client, request.Op));
         var counter = new PositionCounter(keys.CodecFormat, initial, recorder.Start, files.Skipped);
         var batches = recorder.Batches.Select(counter.Count).ToList();
@@ -111,8 +129,16 @@ internal static class ReplicaRescuer
         );
 
         // The snapshot of a staging epoch has no format of its own.
-        var (version, format) = (start?.Version ?? origin?.Header.Version ?? 1, Math.Max(start?.CodecFormat ?? 0, keys.CodecFormat));
-        var (header, hash) = BackupFile.Write(path, new(counter.Position, version, IsFinal: false, 0, format, IsRescue: true), rescue.ToPages(), cancellation);
+        var (version, format) = (
+            start?.Version ?? origin?.Header.Version ?? 1,
+            Math.Max(start?.CodecFormat ?? 0, keys.CodecFormat)
+        );
+        var (header, hash) = BackupFile.Write(
+            path,
+            new(counter.Position, version, IsFinal: false, 0, format, IsRescue: true),
+            rescue.ToPages(),
+            cancellation
+        );
         return new(
             replica.Name,
             header,

@@ -14,7 +14,10 @@ internal sealed record LoggedSlot(long Number, long Term, IReadOnlyList<LoggedRe
 {
     /// <summary>Is equal for slots that order the same requests.</summary>
     public string Content =>
-        field ??= string.Join(' ', Requests.Select(r => $"{r.Client.Name} {r.Stamp} {Convert.ToHexString(r.Op.Value.Root.Span)}"));
+        field ??= string.Join(
+            ' ',
+            Requests.Select(r => $"{r.Client.Name} {r.Stamp} {Convert.ToHexString(r.Op.Value.Root.Span)}")
+        );
 }
 
 /// <summary>What the protocol of a stopped replica knows of the service's history.</summary>
@@ -30,7 +33,8 @@ internal sealed record ReplicaLog(
 )
 {
     /// <summary>That of a replica which has never started.</summary>
-    public static ReplicaLog Empty { get; } = new(0, 0, new Dictionary<long, LoggedSlot>(), new Dictionary<Principal, long>());
+    public static ReplicaLog Empty { get; } =
+        new(0, 0, new Dictionary<long, LoggedSlot>(), new Dictionary<Principal, long>());
 
     public long End => Slots.Keys.Append(Applied).Max();
 

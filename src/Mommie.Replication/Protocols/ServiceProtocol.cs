@@ -55,7 +55,8 @@ internal abstract class ServiceProtocol
     public static ServiceProtocol Of(Plan plan) =>
         All.FirstOrDefault(protocol => protocol.Program.Hash == plan.ProgramHash)
         ?? throw new SettingException(
-            Superseded.ContainsKey(plan.ProgramHash) ? $"{plan.Program} is superseded: run `mommie migrate` on the service's key directory"
+            Superseded.ContainsKey(plan.ProgramHash)
+                ? $"{plan.Program} is superseded: run `mommie migrate` on the service's key directory"
             : All.Any(protocol => protocol.Program.Name == plan.Program)
                 ? $"this version of Mommie.Replication was generated from another version of {plan.Program}"
             : $"Mommie.Replication runs {string.Join(" and ", All.Select(p => p.Program.Name))}, not {plan.Program}"

@@ -12,14 +12,18 @@ internal static class ServedFormats
 {
     /// <summary>Whether the files alone show that hosts serve an epoch. The plan of a raised service still names its first format.</summary>
     public static bool IsKnownToBeServed(ServiceDirectory keys) =>
-        ServiceProtocol.Runs(keys.Plan) && (keys.Format >= ServiceFormat.Portable || new ReplicaFiles(keys.Root).IsRaised);
+        ServiceProtocol.Runs(keys.Plan)
+        && (keys.Format >= ServiceFormat.Portable || new ReplicaFiles(keys.Root).IsRaised);
 
     /// <summary>Checks a directory before anything writes to it, so that its own release can still open it.</summary>
     /// <exception cref="SettingException">It needs a migration.</exception>
     public static void Require(HostDirectory host)
     {
         var chain = Chain.Load(host.Location);
-        if (host.Chosen(chain) is not { } slot || ServiceDirectory.Read(slot.Location) is var keys && IsKnownToBeServed(keys))
+        if (
+            host.Chosen(chain) is not { } slot
+            || ServiceDirectory.Read(slot.Location) is var keys && IsKnownToBeServed(keys)
+        )
         {
             return;
         }
@@ -38,10 +42,21 @@ internal static class ServedFormats
         var recorder = new BatchRecorder(keys.Operator);
         if (replica.HasStarted)
         {
-            replica.Recover(recorder, recorder.CaptureReset, Path.Combine(host.Location, "scratch"), _ => true, default);
+            replica.Recover(
+                recorder,
+                recorder.CaptureReset,
+                Path.Combine(host.Location, "scratch"),
+                _ => true,
+                default
+            );
         }
 
-        var counter = new PositionCounter(keys.CodecFormat, HostDirectory.InitialRecord(keys, chain), recorder.Start, new ReplicaFiles(keys.Root).Skipped);
+        var counter = new PositionCounter(
+            keys.CodecFormat,
+            HostDirectory.InitialRecord(keys, chain),
+            recorder.Start,
+            new ReplicaFiles(keys.Root).Skipped
+        );
         Require(keys, counter.FormatAfter(recorder.Batches));
     }
 

@@ -47,14 +47,29 @@ internal sealed class StoppedReplica(ServiceDirectory keys, NodeDirectory node) 
     /// <param name="read">Reads the core.</param>
     /// <param name="cancellation">Ends the replay.</param>
     /// <exception cref="Runtime.Modules.Logs.LogException">The replica is running, or its log is missing, damaged or not reproduced.</exception>
-    public T Recover<T>(IReplicatedState state, Func<Action> captureReset, string scratch, Func<NodeCore, T> read, CancellationToken cancellation)
+    public T Recover<T>(
+        IReplicatedState state,
+        Func<Action> captureReset,
+        string scratch,
+        Func<NodeCore, T> read,
+        CancellationToken cancellation
+    )
     {
         HostDirectory.Delete(scratch);
         Directory.CreateDirectory(scratch);
         try
         {
             var application = keys.Protocol.Application(state, null);
-            return OfflineReplay.Run(keys.Protocol.Program, node, application, state as INodeExtension, captureReset, scratch, read, cancellation);
+            return OfflineReplay.Run(
+                keys.Protocol.Program,
+                node,
+                application,
+                state as INodeExtension,
+                captureReset,
+                scratch,
+                read,
+                cancellation
+            );
         }
         finally
         {

@@ -41,6 +41,10 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
     public Answer Answer =>
         recorded is { } text ? Answer.Ok(text) : Answer.Reject($"{name} has no description of its types");
 
+    /// <summary>Whether an exception is a guard's refusal of a build.</summary>
+    public static bool HasRefused(Exception? cause) =>
+        cause is not null && (cause.Data.Contains(nameof(TypeGuard)) || HasRefused(cause.InnerException));
+
     /// <summary>Checks the declarations, before the log is replayed. Only the first successful call counts.</summary>
     /// <param name="machine">The state machine.</param>
     /// <param name="hasData">False if any file is left over from another service.</param>
@@ -116,13 +120,14 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
         }
     }
 
+    private SettingException Refuse(string reason) =>
+        new($"{name} {Refusal}{reason}") { Data = { [nameof(TypeGuard)] = true } };
+
     private TypeDescription? Describe(MachineRunner machine)
     {
         if (machine.ObjectionsToTypes() is { } objections)
         {
-            throw new SettingException(
-                $"{name} {Refusal}, because it stores types that are not plain data: {objections}"
-            );
+            throw Refuse($", because it stores types that are not plain data: {objections}");
         }
 
         try
@@ -135,9 +140,7 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
             ReplicationLog.NoDescription(
                 logger,
                 name,
-                machine.IsPlain
-                    ? throw new SettingException($"{name} {Refusal}: {e.Message}. {machine.AdviceToExempt([null])}")
-                    : e.Message
+                machine.IsPlain ? throw Refuse($": {e.Message}. {machine.AdviceToExempt([null])}") : e.Message
             );
             return null;
         }
@@ -165,8 +168,8 @@ internal sealed class TypeGuard(string name, TypeFile file, bool acceptsChanges,
         var list = string.Concat(TypeDifferences.List(causes).Take(4096).Select(c => char.IsControl(c) ? '?' : c));
         if (isRefusal && !acceptsChanges)
         {
-            throw new SettingException(
-                $"{name} {Refusal}, because {reason}: {list}. No data has changed, so the service's present build can start here. "
+            throw Refuse(
+                $", because {reason}: {list}. No data has changed, so the service's present build can start here. "
                     + "To start regardless, set ReplicationOptions.AcceptChangedTypes"
             );
         }

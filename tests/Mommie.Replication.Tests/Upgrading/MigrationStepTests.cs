@@ -48,8 +48,10 @@ public sealed class MigrationStepTests : IDisposable
     [InlineData("a", "0a 0x 0y |", "0a |", "0a |", "0a |")]
     [InlineData("ab", "0a | 9x", "0a | 0x", "0a 1b |", "0a | 1b")]
     [InlineData("ab", "|", "0a 0b |", "0a | 0b", "0a |")]
-    public void Pbft_takes_what_an_honest_replica_has_prepared_in_the_latest_view(string expected, params string[] logs) =>
-        Assert.Equal(expected, Text(History.OfPbft([.. logs.Select(Log)], 2)));
+    public void Pbft_takes_what_an_honest_replica_has_prepared_in_the_latest_view(
+        string expected,
+        params string[] logs
+    ) => Assert.Equal(expected, Text(History.OfPbft([.. logs.Select(Log)], 2)));
 
     [Fact]
     public void A_replica_skips_a_repeated_request_and_cannot_cross_a_gap()
@@ -87,7 +89,13 @@ public sealed class MigrationStepTests : IDisposable
     [InlineData(false, "", "r1 r2", "r1 r2", "")]
     [InlineData(true, "", "r1 r2", "", "r1 r2")]
     [InlineData(true, "r1", "r2", "", "r1 r2")]
-    public void An_interrupted_exchange_ends_with_all_old_directories_or_all_new_ones(bool isNew, string placed, string arriving, string leaving, string kept)
+    public void An_interrupted_exchange_ends_with_all_old_directories_or_all_new_ones(
+        bool isNew,
+        string placed,
+        string arriving,
+        string leaving,
+        string kept
+    )
     {
         var swap = new DirectorySwap(scratch["keys"]);
         Make(scratch["keys"], placed, isNew ? "new" : "old");
@@ -119,7 +127,14 @@ public sealed class MigrationStepTests : IDisposable
         var words = text.Split(' ');
         var slots = words
             .Where(word => word != "|")
-            .Select((word, i) => new LoggedSlot(i + 1, word[0] - '0', [new(new("c1"), word[1], new Op(new([new(new[] { (byte)word[1] })])))]))
+            .Select(
+                (word, i) =>
+                    new LoggedSlot(
+                        i + 1,
+                        word[0] - '0',
+                        [new(new("c1"), word[1], new Op(new([new(new[] { (byte)word[1] })])))]
+                    )
+            )
             .ToList();
         return ReplicaLog.Empty with
         {

@@ -89,7 +89,10 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
     [InlineData("0.3.0/raft", "Shelf", "Shelf")]
     [InlineData("0.4.0/raft", "Bank", "Branches")]
     public async Task Another_state_machine_is_refused(string name, string application, string machine) =>
-        Assert.Contains("cannot be converted", await new Specimen(name, applications[application], machine, scratch).RefusalAsync());
+        Assert.Contains(
+            "cannot be converted",
+            await new Specimen(name, applications[application], machine, scratch).RefusalAsync()
+        );
 
     [Fact]
     public async Task A_replica_that_runs_here_or_elsewhere_is_refused()
@@ -129,13 +132,23 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
     [Theory]
     [InlineData("0.3.0/raft", "Shelf", "Ledger", 0)]
     [InlineData("0.4.0/raft", "Bank", "Bank", 2)]
-    public async Task Only_a_state_that_is_stored_migrates_by_default(string name, string application, string machine, int code)
+    public async Task Only_a_state_that_is_stored_migrates_by_default(
+        string name,
+        string application,
+        string machine,
+        int code
+    )
     {
         var specimen = new Specimen(name, applications[application], machine, scratch);
 
-        var outcome = await Tool.OutcomeAsync([.. specimen.Migration(specimen.Keys).Where(word => word != "--accept-replay")]);
+        var outcome = await Tool.OutcomeAsync([
+            .. specimen.Migration(specimen.Keys).Where(word => word != "--accept-replay"),
+        ]);
 
-        Assert.Equal((code, code != 0), (outcome.Code, outcome.Output.Contains("--accept-replay", StringComparison.Ordinal)));
+        Assert.Equal(
+            (code, code != 0),
+            (outcome.Code, outcome.Output.Contains("--accept-replay", StringComparison.Ordinal))
+        );
     }
 
     [Fact]
@@ -170,7 +183,12 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
     [InlineData("{chain} {version}", "{version} {chain}", "does not reproduce")]
     public async Task An_edited_application_of_format_1_is_refused(string text, string replacement, string reason)
     {
-        var specimen = new Specimen(reason == "would be lost" ? "0.3.0/raft" : "0.3.0/pbft", applications.Edited("Shelf", text, replacement), "Ledger", scratch);
+        var specimen = new Specimen(
+            reason == "would be lost" ? "0.3.0/raft" : "0.3.0/pbft",
+            applications.Edited("Shelf", text, replacement),
+            "Ledger",
+            scratch
+        );
 
         Assert.Contains(reason, await specimen.RefusalAsync());
     }

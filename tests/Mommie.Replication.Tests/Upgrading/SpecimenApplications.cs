@@ -20,13 +20,24 @@ public sealed class SpecimenApplications : ICollectionFixture<SpecimenApplicatio
 
     /// <summary>The same with one text of its source replaced.</summary>
     public string Edited(string application, string text, string replacement) =>
-        Build(application, Path.GetRandomFileName(), source => source.Replace(text, replacement, StringComparison.Ordinal));
+        Build(application, Path.GetRandomFileName(), source =>
+            source.Replace(text, replacement, StringComparison.Ordinal)
+        );
 
     public static string PathOf(string name) => Repository.PathOf("tests", "cases", "specimens", name);
 
     /// <summary>What <c>dotnet</c> needs to host a service.</summary>
     public static string[] ArgumentsOf(string assembly, string machine, string keys) =>
-        ["exec", "--runtimeconfig", $"{Settings}.runtimeconfig.json", "--depsfile", $"{Settings}.deps.json", assembly, machine, keys];
+        [
+            "exec",
+            "--runtimeconfig",
+            $"{Settings}.runtimeconfig.json",
+            "--depsfile",
+            $"{Settings}.deps.json",
+            assembly,
+            machine,
+            keys,
+        ];
 
     /// <summary>Hosts a service, makes the calls of a transcript, and kills it. Returns the transcript with the actual answers.</summary>
     public static async Task<List<string>> PlayAsync(string assembly, string machine, string keys, string[] transcript)

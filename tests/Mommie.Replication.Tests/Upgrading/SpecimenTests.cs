@@ -18,7 +18,11 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IDisposab
     [InlineData("0.4.0/raft", "Bank", "Bank")]
     [InlineData("0.5.0/raft", "Depot", "Depot")]
     [InlineData("0.5.0/raft-journal", "Depot", "Jammed")]
-    public async Task An_older_service_is_refused_unchanged_and_has_every_value_once_it_is_migrated(string name, string application, string machine)
+    public async Task An_older_service_is_refused_unchanged_and_has_every_value_once_it_is_migrated(
+        string name,
+        string application,
+        string machine
+    )
     {
         var specimen = new Specimen(name, applications[application], machine, scratch);
         var before = specimen.Files();
@@ -36,8 +40,11 @@ public sealed class SpecimenTests(SpecimenApplications applications) : IDisposab
     [InlineData("0.6.0/raft", "Book", "Book")]
     [InlineData("0.7.0/raft", "Shop", "Catalogue")]
     [InlineData("0.7.0/pbft", "Shop", "Warehouse")]
-    public Task Every_replica_of_a_service_in_format_5_has_every_value(string name, string application, string machine) =>
-        new Specimen(name, applications[application], machine, scratch).CompareAsync();
+    public Task Every_replica_of_a_service_in_format_5_has_every_value(
+        string name,
+        string application,
+        string machine
+    ) => new Specimen(name, applications[application], machine, scratch).CompareAsync();
 
     [Theory]
     [InlineData("0.3.0/backup", "Shelf", "Shelf")]

@@ -74,7 +74,12 @@ internal static class BackupCommand
         var (programs, scratch) = (new SupersededPrograms(terminal), Directory.CreateTempSubdirectory("mommie-"));
         try
         {
-            var report = ReplicaRescuer.Write(directory, WholeFile.TargetOf(path), plan => programs.Bind(plan, scratch.FullName), terminal.Interrupted);
+            var report = ReplicaRescuer.Write(
+                directory,
+                WholeFile.TargetOf(path),
+                plan => programs.Bind(plan, scratch.FullName),
+                terminal.Interrupted
+            );
             renderer.Line(Wrote(path, report.Header, report.Hash));
             renderer.Line($"rank {report.Rank}");
             renderer.Line(

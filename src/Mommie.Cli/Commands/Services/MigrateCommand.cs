@@ -13,7 +13,10 @@ internal sealed class MigrateCommand(Session session)
 {
     private readonly PlanArguments plan = new();
     private readonly Argument<string> path = Arguments.NoOption(
-        new Argument<string>("PATH") { Description = "A backup, or a directory with those of the stopped replicas and the operator" }
+        new Argument<string>("PATH")
+        {
+            Description = "A backup, or a directory with those of the stopped replicas and the operator",
+        }
     );
     private readonly Argument<string[]> words = Arguments.NoOption(
         new Argument<string[]>("COMMAND")
@@ -24,7 +27,8 @@ internal sealed class MigrateCommand(Session session)
     );
     private readonly Option<string?> repair = new("--repair")
     {
-        Description = "First execute the commands in this file, one on each line as the old service format encodes them",
+        Description =
+            "First execute the commands in this file, one on each line as the old service format encodes them",
         HelpName = "FILE",
     };
     private readonly Option<string?> deployment = new("--deployment")
@@ -43,7 +47,8 @@ internal sealed class MigrateCommand(Session session)
 
     private readonly Option<bool> acceptReplay = new("--accept-replay")
     {
-        Description = "Accept the effects that this application gives to the last commands, although nothing stored confirms them",
+        Description =
+            "Accept the effects that this application gives to the last commands, although nothing stored confirms them",
     };
     private readonly Option<bool> neverStarted = new("--never-started")
     {
@@ -69,15 +74,24 @@ internal sealed class MigrateCommand(Session session)
             acceptReplay,
             neverStarted,
         };
-        command.SetAction(parse => session.Run(parse, renderer => OperatorArguments.Checked(() => Run(parse, renderer))));
+        command.SetAction(parse =>
+            session.Run(parse, renderer => OperatorArguments.Checked(() => Run(parse, renderer)))
+        );
         return command;
     }
 
     private ExitCode Run(ParseResult parse, IRenderer renderer)
     {
         var target = parse.GetRequiredValue(path);
-        var next = new NextDeployment(Read(parse, deployment), null, parse.GetValue(encrypt) ?? true, plan.ReadSettings(parse), new Dictionary<string, long?>());
-        var repairs = Read(parse, repair)?.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
+        var next = new NextDeployment(
+            Read(parse, deployment),
+            null,
+            parse.GetValue(encrypt) ?? true,
+            plan.ReadSettings(parse),
+            new Dictionary<string, long?>()
+        );
+        var repairs = Read(parse, repair)
+            ?.Text.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
         using var change = new ChangeHost(session, renderer, () => next);
         var host = new MigrationHost(session.Terminal, change, parse.GetRequiredValue(words));
         var converter = new Converter(target, host, repairs ?? [])
@@ -93,11 +107,22 @@ internal sealed class MigrateCommand(Session session)
             else if (File.Exists(target))
                 BackupMigration.Run(converter with { Target = WholeFile.TargetOf(target) });
             else
-                throw new InputException("MOM8002", target, "there is no such directory or file", "Name a service's key directory, or a backup.");
+                throw new InputException(
+                    "MOM8002",
+                    target,
+                    "there is no such directory or file",
+                    "Name a service's key directory, or a backup."
+                );
         }
-        catch (Exception e) when (e is SettingException or InvalidDataException or IOException or UnauthorizedAccessException)
+        catch (Exception e)
+            when (e is SettingException or InvalidDataException or IOException or UnauthorizedAccessException)
         {
-            throw new InputException(Converter.Code, target, $"the migration has stopped: {e.Message}", "Remove the cause, and run this command again. No data is lost.");
+            throw new InputException(
+                Converter.Code,
+                target,
+                $"the migration has stopped: {e.Message}",
+                "Remove the cause, and run this command again. No data is lost."
+            );
         }
         catch (OperationCanceledException)
         {
@@ -107,10 +132,13 @@ internal sealed class MigrateCommand(Session session)
 
         change.Dispose();
         var code = change.Proof?.Code ?? ExitCode.Ok;
-        var warnings = host.Warnings.Select(text => Diagnostic.Create(Converter.Code, Severity.Warning, SourceSpan.WholeFile(target), text, null));
+        var warnings = host.Warnings.Select(text =>
+            Diagnostic.Create(Converter.Code, Severity.Warning, SourceSpan.WholeFile(target), text, null)
+        );
         renderer.Diagnostics([.. warnings, .. change.Proof?.Diagnostics ?? []], code);
         return code;
     }
 
-    private SourceText? Read(ParseResult parse, Option<string?> option) => parse.GetValue(option) is { } file ? session.Files.Read(file) : null;
+    private SourceText? Read(ParseResult parse, Option<string?> option) =>
+        parse.GetValue(option) is { } file ? session.Files.Read(file) : null;
 }

@@ -14,7 +14,8 @@ namespace Mommie.Cli.Commands;
 /// <param name="terminal">The terminal.</param>
 /// <param name="change">Proves and reports.</param>
 /// <param name="command">The program and arguments that start the application.</param>
-internal sealed class MigrationHost(Terminal terminal, IChangeHost change, IReadOnlyList<string> command) : IMigrationHost
+internal sealed class MigrationHost(Terminal terminal, IChangeHost change, IReadOnlyList<string> command)
+    : IMigrationHost
 {
     private const int ShownLines = 8;
 
@@ -29,8 +30,11 @@ internal sealed class MigrationHost(Terminal terminal, IChangeHost change, IRead
 
     public ServiceProtocol Bind(Plan plan, string scratch) => programs.Bind(plan, scratch);
 
-    public (Plan Plan, DeploymentSource Source)? Prove(Plan current, DeploymentSource? source, IReadOnlyList<Candidate> members) =>
-        change.Prove(current, source, members);
+    public (Plan Plan, DeploymentSource Source)? Prove(
+        Plan current,
+        DeploymentSource? source,
+        IReadOnlyList<Candidate> members
+    ) => change.Prove(current, source, members);
 
     public void Say(string line) => change.Say(line);
 
@@ -43,9 +47,19 @@ internal sealed class MigrationHost(Terminal terminal, IChangeHost change, IRead
         try
         {
             var output = RunAsync(job).GetAwaiter().GetResult();
-            var lines = $"{output.StandardOutput}\n{output.StandardError}".Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-            var said = lines.Where(line => !line.StartsWith("at ", StringComparison.Ordinal)).TakeLast(ShownLines).Select(line => $"the application: {Words.Printable(line)}");
-            return job.Outcome ?? throw Refusal($"has exited with code {output.ExitStatus.ExitCode} before it converted the state", said);
+            var lines = $"{output.StandardOutput}\n{output.StandardError}".Split(
+                '\n',
+                StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries
+            );
+            var said = lines
+                .Where(line => !line.StartsWith("at ", StringComparison.Ordinal))
+                .TakeLast(ShownLines)
+                .Select(line => $"the application: {Words.Printable(line)}");
+            return job.Outcome
+                ?? throw Refusal(
+                    $"has exited with code {output.ExitStatus.ExitCode} before it converted the state",
+                    said
+                );
         }
         catch (OperationCanceledException) when (!terminal.Interrupted.IsCancellationRequested)
         {

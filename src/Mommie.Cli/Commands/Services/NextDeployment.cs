@@ -36,7 +36,8 @@ internal sealed record NextDeployment(
         IReadOnlyList<Candidate> members
     )
     {
-        var chosen = Protocol ?? (ServiceProtocol.Superseded.TryGetValue(current.ProgramHash, out var old) ? old : null);
+        var chosen = Protocol
+            ?? (ServiceProtocol.Superseded.TryGetValue(current.ProgramHash, out var old) ? old : null);
         var text = File?.Text
             ?? (chosen is { } family ? Default(ServiceProtocol.Of(family)) : source?.Text ?? Inferred(current));
         var protocol = ProtocolOf(text);

@@ -22,7 +22,11 @@ internal sealed class SupersededPrograms(Terminal terminal)
         if (compiled.TryGetValue(plan.ProgramHash, out var known))
             return known;
         var (program, binding) = ($"{family}Service.mommie", $"{family}Protocol.cs");
-        var generated = NodeGenerator.Generate(new(program, Page.Resource($"services/{program}")), typeof(ServiceProtocol).Namespace, []);
+        var generated = NodeGenerator.Generate(
+            new(program, Page.Resource($"services/{program}")),
+            typeof(ServiceProtocol).Namespace,
+            []
+        );
         return compiled[plan.ProgramHash] = ProgramCompiler.Compile(
             $"Mommie.Superseded.{family}",
             [.. generated.Files, new(binding, Page.Resource($"services/{binding}"))],

@@ -61,7 +61,7 @@ internal sealed class Staging(HostDirectory directory)
     /// <summary>What the host says when its replica of a proposed epoch has failed.</summary>
     public string ReasonFor(Exception? cause) =>
         IsDiskLow ? NoSpace
-        : cause?.Message.Contains(Replicas.TypeGuard.Refusal, StringComparison.Ordinal) == true
+        : Replicas.TypeGuard.HasRefused(cause)
             ? "has a build whose types do not fit; its log has the differences (event 106 or 3)"
         : cause?.GetBaseException() is NotSupportedException ? "has a build that lacks the state's version"
         : "cannot run the epoch; its log has the reason (event 106 or 3)";

@@ -29,7 +29,13 @@ internal sealed class PbftProtocol : PbftFamily<Prepare, Commit>
     private sealed record PagedState(PagedValue Value) : AppState, IPaged;
 
     private sealed class Externs(IReplicatedState? state)
-        : PagedExterns<Op, Result, AppState>(state, null, v => new PagedOp(v), v => new PagedResult(v), v => new PagedState(v)),
+        : PagedExterns<Op, Result, AppState>(
+            state,
+            null,
+            v => new PagedOp(v),
+            v => new PagedResult(v),
+            v => new PagedState(v)
+        ),
             IPbftServiceExterns,
             IPbftServiceFormats;
 }

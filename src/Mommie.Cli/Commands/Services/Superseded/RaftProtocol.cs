@@ -25,7 +25,13 @@ internal sealed class RaftProtocol : RaftFamily<Entry>
     private sealed record PagedState(PagedValue Value) : AppState, IPaged;
 
     private sealed class Externs(IReplicatedState? state)
-        : PagedExterns<Op, Result, AppState>(state, null, v => new PagedOp(v), v => new PagedResult(v), v => new PagedState(v)),
+        : PagedExterns<Op, Result, AppState>(
+            state,
+            null,
+            v => new PagedOp(v),
+            v => new PagedResult(v),
+            v => new PagedState(v)
+        ),
             IRaftServiceExterns,
             IRaftServiceFormats;
 }
