@@ -172,8 +172,7 @@ internal sealed class JsonCodec<T> : ICodec<T>
         if ((context.Source ?? context).IsLegacy)
         {
             return usage == Usage.State && bytes is [ExactMark, ..] ? DecodeExact(bytes[1..], usage)
-                : context.IsMigrating ? Migrate(bytes)
-                : context.IsRestoring ? context.Legacy.DecodeWhole<T>(bytes)
+                : context.IsMigrating || context.IsRestoring ? Migrate(bytes)
                 : context.Legacy.Decode<T>(bytes);
         }
 

@@ -62,7 +62,9 @@ internal sealed class Conversion(
         {
             Hash = BackupFile.Write(files.Backup, header, new Rescue(null, state.Carry(), [], null).ToPages()).Hash,
             Position = state.Position,
-            Unchecked = replayed,
+
+            // A journal holds commands, and so confirms none of their effects.
+            Unchecked = replayed + (machine.Rules.IsAtomic ? 0 : machine.JournalAnswers.Count),
             OldFormat = oldFormat,
             NewFormat = machine.Format,
             Record = record is null ? null : ServiceJson.Write(record),
@@ -160,7 +162,8 @@ internal sealed class Conversion(
         {
             throw new InvalidDataException(
                 $"the application does not reproduce what the replica logged, by position {state.Position}. Its code, its configuration "
-                    + "(such as the appsettings.json in its working directory) or the version of .NET differs from the replica's",
+                    + "(such as the appsettings.json in its working directory) or the version of .NET differs from the replica's. "
+                    + "A clean stop of the old build leaves nothing to replay",
                 e
             );
         }

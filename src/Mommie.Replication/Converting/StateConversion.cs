@@ -1,6 +1,7 @@
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Execution;
 using Mommie.Replication.Messages;
+using Mommie.Runtime.Wire;
 
 namespace Mommie.Replication.Converting;
 
@@ -19,6 +20,7 @@ internal static class StateConversion
                 : ConvertJournal(machine, stored, format, version);
         }
 
+        RequireReplacing(machine, stored);
         var inspection = ToPortable(machine);
         if (!machine.Rules.IsAtomic)
         {
@@ -32,6 +34,23 @@ internal static class StateConversion
             version
         );
         return inspection;
+    }
+
+    // Each step restores into the same instance. An old service may only ever have restored into a new one.
+    private static void RequireReplacing(MachineRunner machine, MachinePages stored)
+    {
+        PagedValue Restored()
+        {
+            machine.Restore(stored, machine.Format, machine.Version);
+            return new(machine.Snapshot());
+        }
+
+        if (Restored() is var once && !once.Equals(Restored()))
+        {
+            throw new InvalidDataException(
+                $"{machine.Instance.GetType().Name}.Restore adds to the present state: let it replace all of it"
+            );
+        }
     }
 
     private static Inspection ToPortable(MachineRunner machine)
@@ -67,6 +86,7 @@ internal static class StateConversion
             CommandJournal.Split(journal.Pages)
         );
         machine.Restore(new(start, IsJournal: false), format, startVersion);
+        RequireReplacing(machine, new(start, IsJournal: false));
         var inspection = ToPortable(machine);
         var converted = machine.Snapshot();
         machine.Restore(

@@ -26,6 +26,10 @@ internal sealed record ReplicaFiles(string Directory)
 
     public string? Diverged => Read("diverged")?.Trim();
 
+    /// <summary>Why the replica was stopped as diverged, or as an old copy of itself; null if it was not.</summary>
+    public string? Fault =>
+        Diverged ?? (File.Exists(PathOf("rolled-back")) ? "the replica has lost state, as a peer has proved" : null);
+
     /// <summary>The positions of the batches that are not executed.</summary>
     public HashSet<long> Skipped => [.. Numbers("skipped")];
 

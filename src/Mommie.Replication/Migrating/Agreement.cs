@@ -21,7 +21,7 @@ internal sealed class Agreement(
 )
 {
     private const string FailureFix =
-        $"Run the application as its replica ran. If a replay still differs: {Converter.CleanStop} If only this directory is damaged, move it away.";
+        "Correct that, and run this command again. If only this directory is damaged, move it away.";
 
     private const string RescueFix =
         "If they are lost for good, save the best one with `mommie backup --from`, and migrate and restore that backup.";
@@ -62,7 +62,7 @@ internal sealed class Agreement(
             .Keys.Except(agreeing)
             .ToList()
             .ForEach(name => problems[name] = results[name].Outcome.Failure ?? "its state differs from the others'");
-        Causes.ToList().ForEach(converter.Host.Warn);
+        Causes.ToList().ForEach(cause => converter.Host.Warn($"{cause}. The others are enough"));
         var state = agreeing.Select(name => results[name]).MinBy(result => result.Outcome.Unchecked)!;
         converter.Host.Say(
             (
@@ -112,7 +112,7 @@ internal sealed class Agreement(
     {
         using var replica = StoppedReplica.Open(member.Keys with { Protocol = protocol }, member.Host.Location);
         var recorder = new BatchRecorder(keys.Operator);
-        return new ReplicaFiles(member.Keys.Root).Diverged is { } reason ? throw new InvalidDataException(reason)
+        return new ReplicaFiles(member.Keys.Root).Fault is { } reason ? throw new InvalidDataException(reason)
             : replica.Name != member.Name ? throw new InvalidDataException($"it holds the keys of {replica.Name}")
             : replica.HasStarted
                 ? replica.Recover(

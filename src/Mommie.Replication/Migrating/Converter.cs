@@ -32,7 +32,7 @@ internal sealed record Converted(JobDirectory Files, ConversionOutcome Outcome);
 internal sealed record Converter(string Target, IMigrationHost Host, IReadOnlyList<string> Repairs)
 {
     public const string CleanStop =
-        "Start the old build, and stop it cleanly once it is idle, so that it leaves nothing to replay.";
+        "Start the old build, stop its callers and background tasks, and then stop all replicas cleanly and at once.";
     public const string Code = "MOM6045";
 
     /// <summary>Whether commands may break.</summary>

@@ -11,7 +11,8 @@ namespace Mommie.Replication.Migrating;
 /// </remarks>
 internal sealed class DirectorySwap(string root)
 {
-    private const string Notice = "README";
+    // It is hidden, so that it stays behind when the operator moves the directories back.
+    public const string Notice = ".migrated";
 
     private readonly string leaving = Path.Combine(root, ".migration-old");
 
@@ -22,9 +23,7 @@ internal sealed class DirectorySwap(string root)
     public string Kept { get; } = Path.Combine(root, "before-migration");
 
     /// <summary>Whether the root is itself where a migration has put old directories.</summary>
-    public bool IsKept =>
-        File.Exists(Path.Combine(root, Notice))
-        && File.ReadAllBytes(Path.Combine(root, Notice)).SequenceEqual(NoticeText);
+    public bool IsKept => File.Exists(Path.Combine(root, Notice));
 
     private static ReadOnlySpan<byte> NoticeText =>
         "`mommie migrate` has replaced these directories. Never run them beside the new ones, and delete them once those work.\n"u8;

@@ -87,7 +87,7 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
 
     private void SayHowToGoOn() =>
         converter.Host.Say(
-            $"install each directory on its machine, in place of the old one. Those are in {swap.Kept}: delete that once the service works"
+            $"install each directory on its machine, and keep the old one until the service works. Those that were here are in {swap.Kept}"
         );
 
     // Nothing shows which is the old copy.
@@ -114,7 +114,7 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
         {
             throw converter.Refusal(
                 "these directories have been migrated already, and a second service from them would repeat the ids and fencing tokens of the first",
-                "To migrate them again, delete the new directories everywhere, and move these back in their place."
+                $"To migrate them again, first delete the new directories everywhere, and then {Path.Combine(root, DirectorySwap.Notice)}."
             );
         }
 

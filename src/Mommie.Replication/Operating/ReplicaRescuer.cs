@@ -28,7 +28,7 @@ internal readonly record struct Rank(int Epoch, long Term, long Position)
 /// <param name="Rank">Its rank among survivors.</param>
 /// <param name="Batches">How many batches the restored service will execute.</param>
 /// <param name="Unconfirmed">How many of those the replica had not yet seen committed.</param>
-/// <param name="Divergence">Why the replica was stopped as diverged; null if it was not.</param>
+/// <param name="Divergence">See <see cref="ReplicaFiles.Fault"/>.</param>
 /// <param name="Interrupted">The batch that it was executing when it died, unless that is skipped.</param>
 internal sealed record RescueReport(
     string Replica,
@@ -146,7 +146,7 @@ internal static class ReplicaRescuer
             new(initial?.Own.Number ?? 0, term, counter.Position),
             batches.Count,
             later.Count,
-            files.Diverged,
+            files.Fault,
             files.Executing is { } position && !files.Skipped.Contains(position) ? position : null
         );
     }

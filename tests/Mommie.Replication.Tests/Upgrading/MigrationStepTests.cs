@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Logging.Abstractions;
 using Mommie.Replication.Codecs;
 using Mommie.Replication.Converting;
 using Mommie.Replication.Epochs;
@@ -82,6 +83,19 @@ public sealed class MigrationStepTests : IDisposable
         Assert.Equal("second", next.Call(DirectEpoch.Command("get", "k")));
     }
 
+    [Theory]
+    [InlineData(ServiceFormat.Legacy)]
+    [InlineData(ServiceFormat.Verified)]
+    public void A_restore_that_adds_to_the_state_is_refused(int format)
+    {
+        var machine = new MachineRunner(() => new Appending(), format, "", NullLogger.Instance);
+
+        Assert.Contains(
+            "adds to the present state",
+            Assert.Throws<InvalidDataException>(() => StateConversion.Run(machine)).Message
+        );
+    }
+
     // Each row is what a kill leaves between two renames.
     [Theory]
     [InlineData(false, "r1 r2", "r1 r2", "", "")]
@@ -146,6 +160,19 @@ public sealed class MigrationStepTests : IDisposable
 
     private static string Text(History history) =>
         string.Concat(history.After(ReplicaLog.Empty)!.Select(batch => (char)batch.Op.Pages[0].Bytes.Span[0]));
+
+    private sealed class Appending : ICommandExecutor
+    {
+        private readonly List<Page> all = [new(new byte[] { 1 })];
+
+        public State.ICheckedState? Checked => null;
+
+        public Answer Apply(Call command) => Answer.Ok();
+
+        public IReadOnlyList<Page> Snapshot() => [.. all];
+
+        public void Restore(IReadOnlyList<Page> pages) => all.AddRange(pages);
+    }
 
     private sealed record Op(PagedValue Value) : IPaged;
 }

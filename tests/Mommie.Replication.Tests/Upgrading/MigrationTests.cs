@@ -36,13 +36,29 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
         Assert.Empty(before.Except(specimen.Files("before-migration")));
     }
 
-    [Fact]
-    public async Task Raft_migrates_without_a_diverged_directory_and_gives_that_member_a_new_one()
+    [Theory]
+    [InlineData("diverged")]
+    [InlineData("rolled-back")]
+    public async Task Raft_migrates_without_a_marked_directory_and_gives_that_member_a_new_one(string mark)
     {
         var specimen = Bank();
-        File.WriteAllText(specimen["r1", "diverged"], "r1 has diverged\n");
+        File.WriteAllText(specimen["r1", mark], "r1 has diverged\n");
 
-        Assert.Contains("r1 is left out: r1 has diverged", await specimen.MigrateAsync());
+        Assert.Contains("r1 is left out", await specimen.MigrateAsync());
+        await specimen.CompareAsync();
+    }
+
+    [Fact]
+    public async Task What_format_1_wrote_and_never_read_is_recovered()
+    {
+        var application = applications.Edited(
+            "Shelf",
+            "List<long> Sizes { get; set; }",
+            "List<long> Sizes { get; private set; }"
+        );
+        var specimen = new Specimen("0.3.0/raft", application, "Ledger", scratch);
+
+        await specimen.MigrateAsync();
         await specimen.CompareAsync();
     }
 
