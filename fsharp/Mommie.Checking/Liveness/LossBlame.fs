@@ -13,7 +13,7 @@ let explain (machine: LiveMachine) (state: State) (node: Instance) (used: Used l
     let world = machine.World
 
     let isMissed (u: Used) : bool =
-        contains (Losing.lostBy world state u.Record node.Principal) (Firing.heldAs u)
+        contains (Losing.lostBy world (View.Plain state) u.Record node.Principal) (Firing.heldAs u)
         && node.Plan.Tracked
            |> List.tryFindIndex ((=) u.Record)
            |> Option.exists (fun k -> not (contains (machine.Sure(node, state, k)) (Firing.heldAs u)))

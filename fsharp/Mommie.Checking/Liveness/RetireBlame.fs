@@ -81,7 +81,7 @@ let explain
                 for s in published u do
                     for principal in [ receiver.Principal; u.Issuer ] do
                         let isRetired (at: State) : bool =
-                            Retiring.hasRetired world at u.Record principal s
+                            Retiring.hasRetired world (View.Plain at) u.Record principal s
 
                         if isRetired state then
                             for step in Option.toList (cause world u.Record graph lasso isRetired) do

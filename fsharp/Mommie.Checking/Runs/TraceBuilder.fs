@@ -102,8 +102,8 @@ let placement (world: World) (state: State) : string =
 let private promised (world: World) (before: State) (after: State) (principal: Value) (record: string) : Change list =
     [
         for name, statements in [ "cited ", Citations.promisedTo; "lost ", Losing.lostBy ] do
-            let was = statements world before record principal
-            let now = statements world after record principal
+            let was = statements world (View.Plain before) record principal
+            let now = statements world (View.Plain after) record principal
 
             if not (Value.Same(was, now)) then
                 {

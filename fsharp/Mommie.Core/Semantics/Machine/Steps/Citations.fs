@@ -19,7 +19,7 @@ let carrier (citation: Value) : Value = citation.Items[1]
 let statement (citation: Value) : Value = citation.Items[2]
 
 /// The statements of a record type that citations promise to the principal, as it would hold them.
-let promisedTo (world: World) (state: State) (record: string) (principal: Value) : Value =
+let promisedTo (world: World) (state: View) (record: string) (principal: Value) : Value =
     set
         [
             for places in world.CitedAt do

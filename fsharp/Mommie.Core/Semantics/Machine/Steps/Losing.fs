@@ -13,11 +13,11 @@ let private remove (isRemoved: Value -> bool) (items: Value) : Value =
     sortedSet (Array.filter (isRemoved >> not) items.Items)
 
 /// Whether the principal has lost the published statement since it was last published.
-let hasLost (world: World) (state: State) (record: string) (principal: Value) (published: Value) : bool =
-    Retiring.isNoted world.LostAt (Plain state) record principal published
+let hasLost (world: World) (state: View) (record: string) (principal: Value) (published: Value) : bool =
+    Retiring.isNoted world.LostAt state record principal published
 
 /// The statements of a type that the principal has lost, as it would hold them.
-let lostBy (world: World) (state: State) (record: string) (principal: Value) : Value =
+let lostBy (world: World) (state: View) (record: string) (principal: Value) : Value =
     match world.LostAt.TryGetValue record with
     | true, place ->
         state[place].Items
@@ -31,7 +31,7 @@ let counter (world: World) : Counter =
     world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Losses
 
 /// Whether the MODEL allows another loss.
-let mayLose (world: World) (state: State) : bool =
+let mayLose (world: World) (state: View) : bool =
     let losses = counter world
     losses.IsPresent && state[losses.At].Number < losses.Most
 
@@ -39,8 +39,8 @@ let mayLose (world: World) (state: State) : bool =
 ///
 /// Citations are removed and not masked by `lost`. Otherwise a PUBLISH by the issuer would bring back a lost citation, which would
 /// then outlive the issuer's crash although nobody has sent it again.
-let lose (world: World) (state: State) (record: string) (principal: Value) (held: Value) : State =
-    let next = Array.copy state
+let lose (world: World) (state: View) (record: string) (principal: Value) (held: Value) : View =
+    let next = state.Copy()
     let losses = (counter world).At
     next[losses] <- ofInt (state[losses].Number + 1L)
 

@@ -27,8 +27,8 @@ let isNoted
     | _ -> false
 
 /// Whether the principal has retired the published statement.
-let hasRetired (world: World) (state: State) (record: string) (principal: Value) (statement: Value) : bool =
-    isNoted world.RetiredAt (Plain state) record principal statement
+let hasRetired (world: World) (state: View) (record: string) (principal: Value) (statement: Value) : bool =
+    isNoted world.RetiredAt state record principal statement
 
 let private filter (keep: Value -> bool) (items: Value) : Value =
     sortedSet (Array.filter keep items.Items)
@@ -39,7 +39,7 @@ let republish (ctx: Context) (place: int) (statement: Value) : unit =
         ctx.State[place] <- ctx.State[place] |> filter (fun e -> not (Value.Same(e.Items[1], statement)))
 
 /// Those of the principal's held statements that it has not shelved.
-let unshelved (world: World) (state: State) (record: string) (principal: Value) (held: Value) : Value =
+let unshelved (world: World) (state: View) (record: string) (principal: Value) (held: Value) : Value =
     match world.ShelvedAt.TryGetValue record with
     | true, place -> held |> filter (fun h -> not (contains state[place] (entry principal h)))
     | _ -> held

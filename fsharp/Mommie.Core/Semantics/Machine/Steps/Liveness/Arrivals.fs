@@ -22,21 +22,20 @@ type Arrivals(started: Started, firing: Firing, holdings: Holdings) =
     let forms = lieForms started
 
     /// Statements of these explicit types that arrive.
-    member _.Visit(records: Set<string>, index: int, state: State, visit: MoveVisit) : unit =
+    member _.Visit(records: Set<string>, index: int, state: View, visit: LiveVisit) : unit =
         let instance = world.Instances[index]
 
         for k in 0 .. instance.Known.Length - 1 do
             if records.Contains(recordAt instance k) then
-                firing.EnterHolding(instance, Plain state)
+                firing.EnterHolding(instance, state)
                 let record = recordAt instance k
                 let n = instance.Principal
                 let arriving = List<Value>()
 
                 match world.PublishedAt.TryGetValue record with
                 | true, place ->
-                    for s in state[place].Items do
-                        if Pool.reaches n s then
-                            arriving.Add(Pool.asHeld n s)
+                    for s in state.Visible(place, n, everything).Items do
+                        arriving.Add(Pool.asHeld n s)
                 | _ -> ()
 
                 for mine, auditors in forms[instance.Plan.Node.Role][k] do
@@ -49,15 +48,15 @@ type Arrivals(started: Started, firing: Firing, holdings: Holdings) =
                     arriving.Add cited
 
                     // Its issuer may have made the node a verifier too, so that a RETIRE matches it.
-                    if live.Retire.Strict.ContainsKey record && isByzantine state (Pool.issuer cited) then
+                    if live.Retire.Strict.ContainsKey record && state.IsByzantine(Pool.issuer cited) then
                         arriving.Add(Citations.asVerifier cited)
 
                 for h in (minus (set arriving) (holdings.Usable(instance, state, k))).Items do
-                    let next = Array.copy state
+                    let next = state.Copy()
                     next[instance.Known[k]] <- add state[instance.Known[k]] h
-                    Retiring.unshelve world (Plain next) record n h
+                    Retiring.unshelve world next record n h
                     firing.Clear()
-                    ctx.Used.Add(usedOf record (isByzantine state (Pool.issuer h)) h)
+                    ctx.Used.Add(usedOf record (state.IsByzantine(Pool.issuer h)) h)
 
                     visit.Invoke(
                         ordinary

@@ -22,7 +22,7 @@ type Duties
     let owed: Map<string, Trigger[]> = firing.Triggers Reading.Held
 
     /// Visits the instances of a transition that are due if the node holds `held`.
-    let dueInstances (index: int) (state: State) (held: Value[]) (t: Trigger) (visit: Duty -> unit) : unit =
+    let dueInstances (index: int) (state: View) (held: Value[]) (t: Trigger) (visit: Duty -> unit) : unit =
         let instance = world.Instances[index]
 
         let fair =
@@ -36,8 +36,7 @@ type Duties
 
         if fair then
             let idle = firings.Idle(index, instance, state, t)
-            let view = Plain state
-            let opens = firing.Begin(instance, view, t)
+            let opens = firing.Begin(instance, state, t)
             ctx.Held <- held
 
             if t.Input >= 0 then
@@ -56,12 +55,12 @@ type Duties
                 ctx.AsksDue <- true
 
                 try
-                    firing.Matches(instance, view, t, id, note)
+                    firing.Matches(instance, state, t, id, note)
                 finally
                     ctx.AsksDue <- false
 
     /// Visits what is due at a node that has started.
-    let duties (index: int) (state: State) (visit: Duty -> unit) : unit =
+    let duties (index: int) (state: View) (visit: Duty -> unit) : unit =
         let instance = world.Instances[index]
 
         let sures =
@@ -87,7 +86,9 @@ type Duties
             visit (duty Trace.StepKind.Call index i nil)
 
     /// Whether a node would have work to do once its promised statements have arrived.
-    let hasWork (state: State) (index: int, instance: Instance) : bool =
+    let hasWork (state: View) (index: int) : bool =
+        let instance = world.Instances[index]
+
         let held =
             instance.Known
             |> Array.mapi (fun k place -> union state[place] (holdings.Sure(instance, state, k)))
@@ -101,23 +102,19 @@ type Duties
         || owed[instance.Plan.Node.Role]
            |> Array.exists (fun t -> Timeouts.isWork plan t.Plan.Transition && isDue t)
 
-    /// Whether a TIMELY timeout would be early.
-    member _.IsBusy(state: State) : bool =
-        Array.indexed world.Instances
-        |> Array.exists (fun (index, instance) -> isRunning state instance && hasWork state (index, instance))
+    /// Whether the node makes a TIMELY timeout early.
+    member _.IsBusy(index: int, state: View) : bool =
+        isRunning state world.Instances[index] && hasWork state index
 
-    /// Visits what is owed in the state.
-    member _.Visit(state: State, visit: Duty -> unit) : unit =
-        // No step does this, so no fair run stops within the scenario of its START.
-        if isInOpening world state then
-            visit (duty Trace.StepKind.Drop 0 -1 nil)
+    /// Visits what the node owes in the state.
+    member _.Visit(index: int, state: View, visit: Duty -> unit) : unit =
+        let instance = world.Instances[index]
 
-        for index, instance in Array.indexed world.Instances do
-            for t in firings.PassingAlone(state, instance) do
-                dueInstances index state (Array.map (Array.get state) instance.Known) t visit
+        for t in firings.PassingAlone(state, instance) do
+            dueInstances index state (instance.Known |> Array.map (fun place -> state[place])) t visit
 
-            if isRunning state instance then
-                if awaitsInit state instance then
-                    visit (duty Trace.StepKind.Init index -1 nil)
-                else
-                    duties index state visit
+        if isRunning state instance then
+            if awaitsInit state instance then
+                visit (duty Trace.StepKind.Init index -1 nil)
+            else
+                duties index state visit

@@ -4,6 +4,7 @@ module internal Mommie.Core.Semantics.FairCalls
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Trigger
 open Mommie.Core.Semantics.Firing
@@ -25,7 +26,7 @@ type FairCalls(world: World, firing: Firing) =
         |> Map.ofList
 
     /// FAIR inputs of which a call can come: their places.
-    member _.Callable(index: int, instance: Instance, state: State) : int list =
+    member _.Callable(index: int, instance: Instance, state: View) : int list =
         [
             for i, name in List.indexed instance.Plan.Inputs do
                 if
@@ -37,13 +38,13 @@ type FairCalls(world: World, firing: Firing) =
                     i
         ]
 
-    member this.Visit(index: int, state: State, visit: MoveVisit) : unit =
+    member this.Visit(index: int, state: View, visit: LiveVisit) : unit =
         let instance = world.Instances[index]
         firing.Clear()
 
         for i in this.Callable(index, instance, state) do
             for a in fairCalls[instance.Plan.Node.Role, instance.Plan.Inputs[i]] do
-                let next = Array.copy state
+                let next = state.Copy()
                 next[instance.Calls[i]] <- ofInt (state[instance.Calls[i]].Number + 1L)
                 next[instance.Queues[i]] <- ofSeq [| tuple a |]
 

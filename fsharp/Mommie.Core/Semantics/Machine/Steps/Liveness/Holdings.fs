@@ -4,6 +4,7 @@ module internal Mommie.Core.Semantics.Holdings
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.Plan
 open Mommie.Core.Semantics.World
+open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Context
 open Mommie.Core.Semantics.Firing
 
@@ -22,7 +23,7 @@ type Holdings(world: World, ctx: Context) =
     let hasLosses: bool = (Losing.counter world).IsPresent
 
     /// Whether the issuer of a published statement that it has not retired still sees to it that it arrives.
-    let promised (state: State) (record: string) (s: Value) : bool =
+    let promised (state: View) (record: string) (s: Value) : bool =
         not (contains state[Place.crashed] (Pool.issuer s))
         && (not (live.Until.Contains record)
             || world.Instances
@@ -32,10 +33,10 @@ type Holdings(world: World, ctx: Context) =
                    && state[i.Promises].Items |> Array.exists (Promise.isOf record s)))
 
     /// The statements of a type that their issuers promise to a principal, as it would hold them.
-    let addressed (state: State) (record: string) (n: Value) : Value =
+    let addressed (state: View) (record: string) (n: Value) : Value =
         match world.PublishedAt.TryGetValue record with
         | true, place when not (live.Retire.Unpromised.Contains record) ->
-            state[place].Items
+            state.Visible(place, n, everything).Items
             |> Array.filter (fun s ->
                 contains (Pool.verifiers s) n
                 && not (Losing.hasLost world state record n s)
@@ -47,7 +48,7 @@ type Holdings(world: World, ctx: Context) =
         | _ -> emptySet
 
     /// Whether a statement used is sure for good: then nobody needs to remember that it was used.
-    let forGood (instance: Instance) (state: State) (u: Used) : bool =
+    let forGood (instance: Instance) (state: View) (u: Used) : bool =
         not u.Lie
         && u.Mine
         && not (retirable.Contains u.Record)
@@ -57,14 +58,14 @@ type Holdings(world: World, ctx: Context) =
                && not (live.Cite.Remembered.Contains(instance.Plan.Node.Role, u.Record))
                && not (contains state[Place.mayCrash] u.Issuer))
 
-    member _.IsPromised(state: State, record: string, s: Value) : bool = promised state record s
+    member _.IsPromised(state: View, record: string, s: Value) : bool = promised state record s
 
     /// What the node holds of a tracked type, less what it has shelved.
-    member _.Usable(instance: Instance, state: State, k: int) : Value =
+    member _.Usable(instance: Instance, state: View, k: int) : Value =
         Retiring.unshelved world state (recordAt instance k) instance.Principal state[instance.Known[k]]
 
     /// What is sure of the node, of a tracked type. Only a citation brings back a shelved statement.
-    member _.Sure(instance: Instance, state: State, k: int) : Value =
+    member _.Sure(instance: Instance, state: View, k: int) : Value =
         let n = instance.Principal
         let record = recordAt instance k
 
@@ -73,7 +74,7 @@ type Holdings(world: World, ctx: Context) =
         |> union (Citations.promisedTo world state record n)
 
     /// What the node holds after using statements; of the types that it does not remember, no more than before.
-    member _.AfterUse (remembers: string -> bool) (instance: Instance) (state: State) (held: Value[]) : Value[] =
+    member _.AfterUse (remembers: string -> bool) (instance: Instance) (state: View) (held: Value[]) : Value[] =
         let held = Array.copy held
 
         for u in ctx.Used do

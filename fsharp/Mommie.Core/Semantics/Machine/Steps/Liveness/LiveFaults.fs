@@ -21,46 +21,46 @@ type Faults(started: Started, firing: Firing, holdings: Holdings) =
     let lossy: LinkQueue[][] = Array.map (LinkLosses.exposed world) world.Instances
 
     /// Losses of the statements of others that are promised to the node, and that it does not hold.
-    let losses (index: int) (instance: Instance) (state: State) (visit: MoveVisit) : unit =
+    let losses (index: int) (instance: Instance) (state: View) (visit: LiveVisit) : unit =
         let move: Move = ordinary (plainly Trace.StepKind.Loss index) ValueNone
 
         for k, record in List.indexed instance.Plan.Tracked do
             for h in (minus (holdings.Sure(instance, state, k)) (holdings.Usable(instance, state, k))).Items do
                 if not (Value.Same(Pool.issuer h, instance.Principal)) then
                     firing.Clear()
-                    ctx.Used.Add(usedOf record (isByzantine state (Pool.issuer h)) h)
+                    ctx.Used.Add(usedOf record (state.IsByzantine(Pool.issuer h)) h)
                     visit.Invoke(move, Losing.lose world state record instance.Principal h, None)
 
         firing.Clear()
 
-    member _.VisitRestarts(index: int, state: State, visit: MoveVisit) : unit =
+    member _.VisitRestarts(index: int, state: View, visit: LiveVisit) : unit =
         for id in restarts[index] do
-            for next in restarter.Take(id, Plain state) do
+            for next in restarter.Take(id, state) do
                 firing.Clear()
 
-                visit.Invoke(ordinary id ValueNone, stateOf next, None)
+                visit.Invoke(ordinary id ValueNone, next, None)
 
-    member _.VisitLosses(index: int, state: State, visit: MoveVisit) : unit =
+    member _.VisitLosses(index: int, state: View, visit: LiveVisit) : unit =
         if Losing.mayLose world state then
             losses index world.Instances[index] state visit
 
-            LinkLosses.visit firing lossy[index] (Plain state) (fun next ->
-                visit.Invoke(ordinary (plainly Trace.StepKind.Loss index) ValueNone, stateOf next, None))
+            LinkLosses.visit firing lossy[index] state (fun next ->
+                visit.Invoke(ordinary (plainly Trace.StepKind.Loss index) ValueNone, next, None))
 
-    member _.VisitCrash(index: int, state: State, visit: MoveVisit) : unit =
+    member _.VisitCrash(index: int, state: View, visit: LiveVisit) : unit =
         let p = world.Instances[index].Principal
 
         if contains state[Place.mayCrash] p then
             firing.Clear()
-            let next = Array.copy state
+            let next = state.Copy()
             next[Place.crashed] <- add state[Place.crashed] p
-            Queues.disconnect world (Plain next) p
+            Queues.disconnect world next p
 
             // Its promises end with it, in whatever role it made them: who would send again is gone.
             for other in world.Instances do
                 if other.Promises >= 0 && Value.Same(other.Principal, p) then
                     next[other.Promises] <- emptySet
 
-            Citations.forget world (Plain next) (fun _ carrier -> Value.Same(Pool.issuer carrier, p))
+            Citations.forget world next (fun _ carrier -> Value.Same(Pool.issuer carrier, p))
 
             visit.Invoke(ordinary (plainly Trace.StepKind.Crash index) ValueNone, next, None)

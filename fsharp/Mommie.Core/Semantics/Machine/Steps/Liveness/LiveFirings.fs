@@ -42,7 +42,7 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
             ]
 
     /// Whether what is promised and has not arrived would have prevented the firing.
-    let isPrevented (instance: Instance) (state: State) (t: Trigger) : bool =
+    let isPrevented (instance: Instance) (state: View) (t: Trigger) : bool =
         let held = ctx.Held
 
         ctx.Held <-
@@ -92,11 +92,10 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
         (onTime: bool)
         (index: int)
         (instance: Instance)
-        (state: State)
+        (state: View)
         (t: Trigger)
-        (visit: MoveVisit)
+        (visit: LiveVisit)
         : unit =
-        let view = Plain state
         let timely = isDelay live.Property.Timely t
 
         let move (does: Duty voption) (untimely: bool) : Move =
@@ -114,7 +113,7 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
         let fire (takeCall: View -> unit) : unit =
             firing.Matches(
                 instance,
-                view,
+                state,
                 t,
                 holdings.AfterUse remembered[instance.Plan.Node.Role].[t.Index].Contains instance state,
                 fun remember ->
@@ -141,27 +140,27 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
                     let tell (next: View) (failure: Failure option) : unit =
                         if failure.IsNone then
                             for other in postponed index t.Plan.Transition @ forRivals do
-                                visit.Invoke({ move with Does = ValueSome other }, Array.copy (stateOf next), None)
+                                visit.Invoke({ move with Does = ValueSome other }, next.Copy(), None)
 
-                        visit.Invoke(move, stateOf next, failure)
+                        visit.Invoke(move, next, failure)
 
                     if not (onTime && isPrevented instance state t) then
-                        firing.Run(instance, view, prepare, t.Body, isExplicit instance, tell)
+                        firing.Run(instance, state, prepare, t.Body, isExplicit instance, tell)
 
                     false
             )
 
         try
-            if firing.Begin(instance, view, t) then
-                firing.Called(index, instance, view, t, fire)
+            if firing.Begin(instance, state, t) then
+                firing.Called(index, instance, state, t, fire)
         with NoValue(span, message, kind) ->
-            visit.Invoke(move ValueNone false, [||], Some(noSuccessor kind span message))
+            visit.Invoke(move ValueNone false, null, Some(noSuccessor kind span message))
 
     /// Fires a TIMELY transition: on time unless the system is busy, and early while the MODEL allows that.
-    let expire (busy: bool) (index: int) (state: State) (t: Trigger) (visit: MoveVisit) : unit =
+    let expire (busy: bool) (index: int) (state: View) (t: Trigger) (visit: LiveVisit) : unit =
         let instance = world.Instances[index]
 
-        let counted (move: Move) (next: State) (failure: Failure option) : unit =
+        let counted (move: Move) (next: View) (failure: Failure option) : unit =
             if failure.IsNone then
                 next[world.EarlyAt] <- ofInt (state[world.EarlyAt].Number + 1L)
 
@@ -174,15 +173,15 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
             world.EarlyAt >= 0
             && state[world.EarlyAt].Number < plan.Model.Timely.Value.Except
         then
-            transition false index instance state t (MoveVisit counted)
+            transition false index instance state t (LiveVisit counted)
 
     /// The transitions of the node.
     member _.Of(instance: Instance) : Trigger[] = triggers[instance.Plan.Node.Role]
 
     /// The passing transitions of an honest node that takes no others: it has crashed, or has yet to run its INIT.
-    member _.PassingAlone(state: State, instance: Instance) : Trigger[] =
+    member _.PassingAlone(state: View, instance: Instance) : Trigger[] =
         if
-            isByzantine state instance.Principal
+            state.IsByzantine instance.Principal
             || isRunning state instance && not (awaitsInit state instance)
         then
             [||]
@@ -190,36 +189,36 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
             passings[instance.Plan.Node.Role]
 
     /// The instances of a recurring transition that can fire without changing the state. They are not owed: a fair run could never get rid of them.
-    member _.Idle(index: int, instance: Instance, state: State, t: Trigger) : Duty list =
+    member _.Idle(index: int, instance: Instance, state: View, t: Trigger) : Duty list =
         let found = List<Duty>()
 
-        let note (move: Move) (next: State) (failure: Failure option) : unit =
-            if failure.IsNone && fingerprint next = fingerprint state then
+        let note (move: Move) (next: View) (failure: Failure option) : unit =
+            if failure.IsNone && next.Same state then
                 ValueOption.iter found.Add move.Does
 
         if Mommie.Core.Model.Links.mayIdle world.Program t.Plan.Transition then
-            transition false index instance state t (MoveVisit note)
+            transition false index instance state t (LiveVisit note)
 
         List.ofSeq found
 
     /// Visits the firings of a transition. `busy`: whether a TIMELY timeout would be early.
-    member _.Visit(busy: bool, index: int, state: State, t: Trigger, visit: MoveVisit) : unit =
+    member _.Visit(busy: bool, index: int, state: View, t: Trigger, visit: LiveVisit) : unit =
         if Timeouts.isTimely plan t.Plan.Transition then
             expire busy index state t visit
         else
             transition false index world.Instances[index] state t visit
 
     /// Visits the ways in which the node's INIT can run.
-    member _.VisitInit(index: int, state: State, visit: MoveVisit) : unit =
+    member _.VisitInit(index: int, state: View, visit: LiveVisit) : unit =
         let instance = world.Instances[index]
-        firing.EnterHolding(instance, Plain state)
+        firing.EnterHolding(instance, state)
 
         let move =
             ordinary (plainly Trace.StepKind.Init index) (ValueSome(duty Trace.StepKind.Init index -1 nil))
 
         firing.Initialise(
             instance,
-            Plain state,
+            state,
             isExplicit instance,
-            fun next failure -> visit.Invoke(move, stateOf next, failure)
+            fun next failure -> visit.Invoke(move, next, failure)
         )

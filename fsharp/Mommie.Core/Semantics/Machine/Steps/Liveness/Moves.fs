@@ -43,6 +43,9 @@ type Move =
 /// Receives the successors: the state, or the empty array and why there is none.
 type MoveVisit = delegate of Move * State * Failure option -> unit
 
+/// The same for views. The successor of a step that fails is null.
+type LiveVisit = delegate of Move * View * Failure option -> unit
+
 /// A step of a node that belongs to no transition.
 let internal plainly (kind: Trace.StepKind) (index: int) : StepId =
     {
@@ -74,11 +77,11 @@ let internal stateOf (next: View) : State =
     | _ -> [||]
 
 /// Whether the node is honest and has not crashed.
-let internal isRunning (state: State) (instance: Instance) : bool =
+let internal isRunning (state: View) (instance: Instance) : bool =
     not (
-        isByzantine state instance.Principal
+        state.IsByzantine instance.Principal
         || contains state[Place.crashed] instance.Principal
     )
 
-let internal awaitsInit (state: State) (instance: Instance) : bool =
+let internal awaitsInit (state: View) (instance: Instance) : bool =
     instance.Started >= 0 && not (isTrue state[instance.Started])

@@ -52,7 +52,7 @@ type PromiseEnds(started: Started, firing: Firing, holdings: Holdings) =
         |> Map.ofList
 
     /// Promises whose UNTIL holds in what is available to their publisher, which holds from then on what it used for that.
-    member _.Visit(index: int, state: State, visit: MoveVisit) : unit =
+    member _.Visit(index: int, state: View, visit: LiveVisit) : unit =
         let instance = world.Instances[index]
 
         if instance.Promises >= 0 then
@@ -60,26 +60,26 @@ type PromiseEnds(started: Started, firing: Firing, holdings: Holdings) =
                 match untils[instance.Plan.Node.Role][Promise.site p] with
                 | None -> ()
                 | Some(scope, slots, variables, matcher, remembers) ->
-                    firing.EnterHolding(instance, Plain state)
+                    firing.EnterHolding(instance, state)
                     let values = Promise.kept p
-                    let seen = Array.copy state
+                    let seen = state.Copy()
 
                     variables
                     |> Array.iteri (fun i v -> seen[instance.Base + v] <- values[slots.Length + i])
 
-                    ctx.State <- Plain seen
+                    ctx.State <- seen
                     ctx.Frame <- Array.zeroCreate (max 1 scope.Size)
                     slots |> Array.iteri (fun i slot -> ctx.Frame[slot] <- values[i])
 
                     matcher ctx (fun () ->
-                        let next = Array.copy state
+                        let next = state.Copy()
                         let held = holdings.AfterUse (fun _ -> remembers) instance state ctx.Held
                         instance.Known |> Array.iteri (fun k place -> next[place] <- held[k])
                         next[instance.Promises] <- minus state[instance.Promises] (sortedSet [| p |])
 
                         for places in world.CitedAt do
                             Citations.remove
-                                (Plain next)
+                                next
                                 (fun carrier -> not (holdings.IsPromised(next, places.Carrier, carrier)))
                                 places.Cited
 
