@@ -42,7 +42,7 @@ type Layout(world: World) =
             Array.concat
                 [
                     Array.init i.Plan.Node.Variables.Length (fun k -> i.Base + k)
-                    [| i.Started; i.History; i.Answered |]
+                    [| i.Started; i.History; i.Answered; i.Promises |]
                     i.Calls
                     i.Queues
                     i.Fired
@@ -76,6 +76,14 @@ type Layout(world: World) =
                 yield [| world.StageAt |]
             if not world.SharedAt.IsEmpty then
                 yield Array.ofSeq world.SharedAt.Values
+            // These exist only in the machine for a temporal property.
+            for places in [ world.RetiredAt; world.ShelvedAt; world.LostAt ] do
+                for place in places.Values do
+                    yield [| place |]
+            for citations in world.CitedAt do
+                yield Array.ofList citations.All
+            if world.EarlyAt >= 0 then
+                yield [| world.EarlyAt |]
             if not counters.IsEmpty then
                 yield Array.ofList counters
             // A move reads this counter before it writes it. Since it is a whole group, the move's memo then covers all that it changes.

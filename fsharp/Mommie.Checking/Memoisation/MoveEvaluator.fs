@@ -27,7 +27,8 @@ type PartResult(value: Value, outcomes: Outcome[]) =
 /// The memos of one move's parts, by key. Shared by all threads.
 type PartMemos = ConcurrentDictionary<Value, Memo<PartResult>>
 
-let private outcome (id: StepId) (next: View) (failure: Failure option) : Outcome =
+/// What a successor, which is null if the step fails, has written to its tracked view.
+let outcome (id: StepId) (next: View) (failure: Failure option) : Outcome =
     let places, statements, answers =
         match next with
         | :? Tracked as t -> t.Places.ToArray(), t.Statements.ToArray(), t.Answers.ToArray()

@@ -161,7 +161,8 @@ type SharedSuccessors
 type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
     let store = shared.Store
     let layout = store.Layout
-    let evaluator = MoveEvaluator(store, shared.Alike, started, shared.Listing)
+    // The search of a temporal property uses only `Change` and `Apply`.
+    let evaluator = lazy (MoveEvaluator(store, shared.Alike, started, shared.Listing))
     let sweeper = Sweeper(started, layout, shared.Dead)
 
     let groupsOf (o: Outcome) =
@@ -189,7 +190,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 look o
 
             let struct (listed, asked) =
-                evaluator.Evaluate(shared.Moves[index], shared.Parts[index], vector, check)
+                evaluator.Value.Evaluate(shared.Moves[index], shared.Parts[index], vector, check)
 
             let found = ValueOption.defaultValue [||] listed
             let groups = found |> Seq.collect groupsOf |> Seq.distinct |> List.ofSeq
