@@ -98,11 +98,13 @@ type internal Searches =
 exception internal RefusedException of Refusal
 
 let internal onDemand (resolved: ResolvedModel) : Searches =
+    let checks = Liveness.Stages.Checks resolved
+
     {
         Safety = fun options -> Search.SafetySearch.search Search.SafetySearch.whole options resolved
         Temporal =
             fun options placements property ->
-                let answer = Liveness.Stages.check options resolved property
+                let answer = checks.Check(options, property)
                 answer, lazy (Shrinking.livenessExplosion resolved.Program placements answer)
     }
 

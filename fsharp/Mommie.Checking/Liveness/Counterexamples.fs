@@ -26,10 +26,11 @@ open Mommie.Checking.Liveness.LassoReports
 /// More states than this are not kept in memory, where --max-states says nothing.
 let defaultLimit: int64 = 1_000_000L
 
-/// The first of the ways to violate the property that the graph has a fair run for.
-let search (options: Options) (started: Started) (graph: Graph) : (Violation * State list) option =
+/// The first of the ways to violate the property that the graph has a fair run for. The formula is evaluated by `judge`, which may be
+/// `started` with permuted types.
+let search (options: Options) (started: Started, judge: Started) (graph: Graph) : (Violation * State list) option =
     let property = started.World.Plan.Live.Value.Property
-    let cases, conditions = violations started graph.States[0] property.Formula
+    let cases, conditions = violations judge graph.States[0] property.Formula
 
     cases
     |> List.tryPick (fun case ->
@@ -39,23 +40,14 @@ let search (options: Options) (started: Started) (graph: Graph) : (Violation * S
             Cycles.find graph conditions (automaton case.Formula)
             |> Option.map (fun lasso ->
                 let places = lasso.Start :: (lasso.Way @ lasso.Cycle |> List.map _.To)
-                violation started graph (case, conditions) lasso, List.map (Array.get graph.States) places))
+                violation started graph (case, conditions) lasso, [ for place in places -> graph.States[place] ]))
 
 /// The violation of a run that was found otherwise, by its states, where there is one among these and the steps between them.
 let among (options: Options) (started: Started) (states: State list) : Graph * Violation option =
-    let wanted = states |> List.map fingerprint |> HashSet
-
-    let graph =
-        exploreAmong
-            wanted.Contains
-            (fun _ -> false)
-            options
-            defaultLimit
-            started
-            (states.Head[Place.byz], states.Head[Place.mayCrash])
+    let graph = Explorer.Explorer(started).Among(options, defaultLimit, states)
 
     graph,
     if graph.Stopped.IsSome then
         None
     else
-        search options started graph |> Option.map fst
+        search options (started, started) graph |> Option.map fst

@@ -6,8 +6,9 @@
 /// not owed. So a component has such a cycle exactly if it meets them all, and no smaller one needs to be tried.
 module internal Mommie.Checking.Liveness.Cycles
 
+open System
+open System.Collections
 open System.Collections.Generic
-open Mommie.Core.Semantics.World
 open Mommie.Checking.Liveness.Formula
 open Mommie.Checking.Liveness.Graph
 
@@ -25,102 +26,171 @@ type Lasso =
 
 let private stutter = -2
 
-/// Visits the strongly connected components that `roots` reach, by Tarjan's algorithm without recursion. Nodes are below `size`.
-let private eachComponent
-    (size: int)
-    (successors: int -> List<Hop>)
-    (roots: int seq)
-    (found: HashSet<int> -> unit)
-    : unit =
-    let index = Array.create size -1
-    let low = Array.zeroCreate<int> size
-    let onStack = System.Collections.BitArray size
-    let stack = Stack<int>()
-    let mutable counter = 0
+/// Appends the hops from a node to a list.
+type private Follow = int -> List<Hop> -> unit
 
-    let visit root =
-        let frames = Stack<struct (int * List<Hop> * int)>()
+/// A strongly connected component, during its visit: the top of the stack of Tarjan's algorithm.
+[<Sealed>]
+type private Component(stack: List<int>, positions: int[]) =
+    member val First: int = 0 with get, set
+    member this.Count: int = stack.Count - this.First
 
-        let openNode node =
-            index[node] <- counter
-            low[node] <- counter
-            counter <- counter + 1
-            stack.Push node
-            onStack[node] <- true
-            frames.Push(struct (node, successors node, 0))
+    member this.Item
+        with get (i: int): int = stack[this.First + i]
 
-        openNode root
+    member this.Contains(node: int) : bool = positions[node] > this.First
+
+/// Visits the strongly connected components that `roots` reach, each after those that it reaches, by Tarjan's algorithm without recursion.
+/// Nodes are below `size`.
+let private eachComponent (size: int) (follow: Follow) (roots: int seq) (found: Component -> unit) : unit =
+    // By node: 0 before its visit, then its position on the stack plus 1, and -1 once its component has been found.
+    let positions: int[] = Array.zeroCreate size
+    let stack = List<int>()
+    let inside = Component(stack, positions)
+
+    // For each node of the search's path: its position, the lowest that it reaches, and where its hops begin in `pending`.
+    let frames = Stack<struct (int * int * int)>()
+    let pending = List<Hop>()
+
+    let enter (node: int) : unit =
+        stack.Add node
+        positions[node] <- stack.Count
+        frames.Push(struct (stack.Count, stack.Count, pending.Count))
+        follow node pending
+
+    let leave (position: int) : unit =
+        inside.First <- position - 1
+        found inside
+
+        for i in 0 .. inside.Count - 1 do
+            positions[inside[i]] <- -1
+
+        stack.RemoveRange(inside.First, inside.Count)
+
+    for root in roots do
+        if positions[root] = 0 then
+            enter root
 
         while frames.Count > 0 do
-            let struct (node, next, i) = frames.Pop()
+            let struct (position, lowest, firstHop) = frames.Pop()
+            let mutable low = lowest
+            let mutable unvisited = -1
 
-            if i < next.Count then
-                frames.Push(struct (node, next, i + 1))
-                let other = next[i].To
+            while unvisited < 0 && pending.Count > firstHop do
+                let other = pending[pending.Count - 1].To
+                pending.RemoveAt(pending.Count - 1)
 
-                if index[other] = -1 then
-                    openNode other
-                elif onStack[other] then
-                    low[node] <- min low[node] index[other]
+                match positions[other] with
+                | 0 -> unvisited <- other
+                | -1 -> ()
+                | onStack -> low <- min low onStack
+
+            if unvisited >= 0 then
+                frames.Push(struct (position, low, firstHop))
+                enter unvisited
+            elif low = position then
+                leave position
             else
-                if low[node] = index[node] then
-                    let component' = HashSet<int>()
-                    let mutable go = true
+                let struct (above, itsLow, itsHop) = frames.Pop()
+                frames.Push(struct (above, min itsLow low, itsHop))
 
-                    while go do
-                        let member' = stack.Pop()
-                        onStack[member'] <- false
-                        component'.Add member' |> ignore
-                        go <- member' <> node
+/// Whether each duty is done by a hop within a component, or is not owed at one of its nodes. A node is `width` times its state, plus less.
+let private isFair (graph: Graph) (width: int) (follow: Follow) : Component -> bool =
+    let due = List<int>()
+    let hops = List<Hop>()
 
-                    found component'
+    fun inside ->
+        due.Clear()
 
-                if frames.Count > 0 then
-                    let struct (above, _, _) = frames.Peek()
-                    low[above] <- min low[above] low[node]
+        for duty in graph.Owed[inside[0] / width] do
+            due.Add duty
 
-    for node in roots do
-        if index[node] = -1 then
-            visit node
+        let mutable i = 0
+
+        while due.Count > 0 && i < inside.Count do
+            let owed = graph.Owed[inside[i] / width]
+
+            for k in due.Count - 1 .. -1 .. 0 do
+                if not (MemoryExtensions.Contains(ReadOnlySpan.op_Implicit owed, due[k])) then
+                    due.RemoveAt k
+
+            hops.Clear()
+            follow inside[i] hops
+
+            for hop in hops do
+                if inside.Contains hop.To then
+                    due.Remove hop.Does |> ignore
+
+            i <- i + 1
+
+        due.Count = 0
 
 /// By state: whether a fair run passes through it. Such a run ends in a component of timely steps that does all that is due throughout it.
 let onFairRuns (graph: Graph) : bool[] =
-    let isFair = Array.create graph.States.Length false
-    let waiting = Stack<int>()
+    let size = graph.States.Length
+    let states = seq { 0 .. size - 1 }
+    let marked = Array.create size false
 
-    let timely (state: int) : List<Hop> =
-        List
-            [
-                for e in graph.Edges[state] do
-                    if not e.Untimely then
-                        { To = e.Target; Does = e.Does }
-            ]
+    let follow (timelyOnly: bool) : Follow =
+        fun state hops ->
+            for e in graph.Edges[state] do
+                if not (timelyOnly && e.Untimely) then
+                    hops.Add { To = e.Target; Does = e.Does }
 
-    let mark (state: int) : unit =
-        if not isFair[state] then
-            isFair[state] <- true
-            waiting.Push state
+    let markIf (isWanted: Component -> bool) (inside: Component) : unit =
+        if isWanted inside then
+            for i in 0 .. inside.Count - 1 do
+                marked[inside[i]] <- true
 
-    eachComponent graph.States.Length timely (seq { 0 .. graph.States.Length - 1 }) (fun inside ->
-        let due = HashSet graph.Owed[Seq.head inside]
+    let reachesMarked (inside: Component) : bool =
+        let mutable reaches = false
 
-        for state in inside do
-            due.IntersectWith graph.Owed[state]
-            due.ExceptWith(timely state |> Seq.filter (_.To >> inside.Contains) |> Seq.map _.Does)
+        for i in 0 .. inside.Count - 1 do
+            for e in graph.Edges[inside[i]] do
+                reaches <- reaches || marked[e.Target]
 
-        if due.Count = 0 then
-            Seq.iter mark inside)
+        reaches
 
-    let predecessors: int list[] = Array.create graph.States.Length []
+    eachComponent size (follow true) states (markIf (isFair graph 1 (follow true)))
+    eachComponent size (follow false) states (markIf reachesMarked)
+    marked
 
-    for source, edges in Seq.indexed graph.Edges do
-        for e in edges do
-            predecessors[e.Target] <- source :: predecessors[e.Target]
+/// Whether no EVENTUALLY is put off at every node of a component. A node is a multiple of `width`, plus its way.
+let private meetsEventualities (automaton: Automaton) (width: int) : Component -> bool =
+    let putOff: bool[][] =
+        [|
+            for f in automaton.Eventualities -> automaton.Ways |> Array.map _.PutOff.Contains(f)
+        |]
 
-    while waiting.Count > 0 do
-        List.iter mark predecessors[waiting.Pop()]
+    fun inside ->
+        let mutable meets = true
 
-    isFair
+        for isPutOff in putOff do
+            let mutable i = 0
+
+            while i < inside.Count && isPutOff[inside[i] % width] do
+                i <- i + 1
+
+            meets <- meets && i < inside.Count
+
+        meets
+
+/// By way: whether an accepted run of the automaton can take it infinitely often.
+let private recurrent (automaton: Automaton) : bool[] =
+    let ways = automaton.Ways
+    let found = Array.create ways.Length false
+    let meets = meetsEventualities automaton (max 1 ways.Length)
+
+    let follow: Follow =
+        fun way hops ->
+            for next in automaton.Of[ways[way].Next] do
+                hops.Add { To = next; Does = stutter }
+
+    eachComponent ways.Length follow (seq { 0 .. ways.Length - 1 }) (fun inside ->
+        for i in 0 .. inside.Count - 1 do
+            found[inside[i]] <- meets inside)
+
+    found
 
 /// The shortest path of at least one hop inside a component, from a node to a hop that is wanted.
 let private shortestPath
@@ -162,43 +232,60 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
     let n = graph.States.Length
     let ways = automaton.Ways
     let width = max 1 ways.Length
-    let truths = conditions |> Array.map (fun _ -> Array.zeroCreate<sbyte> n)
+    let size = Checked.(*) n width
+
+    let tests =
+        conditions
+        |> Array.map (fun condition -> lazy (graph.States.Test condition, Array.zeroCreate<sbyte> n))
 
     let holds condition state =
-        match truths[condition][state] with
-        | 0y ->
-            let v = (conditions[condition]) (graph.States[state])
-            truths[condition][state] <- (if v then 1y else -1y)
-            v
-        | v -> v > 0y
+        let test, truths = tests[condition].Value
+
+        if truths[state] = 0y then
+            truths[state] <- if test state then 1y else -1y
+
+        truths[state] > 0y
 
     let fits state (w: int) =
-        ways[w].Now |> Array.forall (fun (c, wanted) -> holds c state = wanted)
+        let mutable fits = true
+
+        for c, wanted in ways[w].Now do
+            fits <- fits && holds c state = wanted
+
+        fits
 
     let stateOf node = node / width
     let wayOf node = node % width
 
-    // The nodes that follow, by a step or by stuttering, with what the step does.
-    let successors timelyOnly (node: int) : List<Hop> =
-        let s = stateOf node
-        let result = List<Hop>()
-        let next = automaton.Of[ways[wayOf node].Next]
-
-        let add target does =
+    // The nodes that follow, by a step or by stuttering, with what the step does. `after` has the ways that may follow each.
+    let follow (timelyOnly: bool) (after: int[][]) : Follow =
+        let add (hops: List<Hop>) (next: int[]) target does =
             for w in next do
                 if fits target w then
-                    result.Add { To = target * width + w; Does = does }
+                    hops.Add { To = target * width + w; Does = does }
 
-        for e in graph.Edges[s] do
-            if not (timelyOnly && e.Untimely) then
-                add e.Target e.Does
+        fun node hops ->
+            let s = stateOf node
+            let next = after[wayOf node]
 
-        add s stutter
-        result
+            for e in graph.Edges[s] do
+                if not (timelyOnly && e.Untimely) then
+                    add hops next e.Target e.Does
 
-    // Reachable nodes, breadth first: parents, and the hop that led to each.
-    let parent = Array.create (n * width) -1
-    let by = Array.zeroCreate<int>(n * width)
+            add hops next s stutter
+
+    let listed (follow: Follow) (node: int) : List<Hop> =
+        let hops = List<Hop>()
+        follow node hops
+        hops
+
+    let after = ways |> Array.map (fun way -> automaton.Of[way.Next])
+    let isRecurrent = recurrent automaton
+    let onWay = follow false after
+    let onCycle = follow true (after |> Array.map (Array.filter (Array.get isRecurrent)))
+
+    // Reachable nodes, breadth first, and their parents.
+    let parent = Array.create size -1
     let order = List<int>()
 
     for s in 0 .. graph.Initial - 1 do
@@ -210,20 +297,19 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
                     parent[node] <- -2
                     order.Add node
 
+    let hops = List<Hop>()
     let mutable at = 0
 
     while at < order.Count do
         let node = order[at]
         at <- at + 1
+        hops.Clear()
+        onWay node hops
 
-        for h in successors false node do
+        for h in hops do
             if parent[h.To] = -1 then
                 parent[h.To] <- node
-                by[h.To] <- h.Does
                 order.Add h.To
-
-    let rank = Array.create (n * width) -1
-    order |> Seq.iteri (fun i node -> rank[node] <- i)
 
     // What is owed in every state of the nodes and done by no step between them; the EVENTUALLYs put off at all of them.
     let continuously (nodes: seq<int>) =
@@ -246,41 +332,28 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
         automaton.Eventualities
         |> List.filter (fun f -> nodes |> Seq.forall (fun node -> ways[wayOf node].PutOff.Contains f))
 
-    let accepted (inside: HashSet<int>) =
-        let closes =
-            inside.Count > 1
-            || (let node = Seq.head inside in successors true node |> Seq.exists (fun h -> h.To = node))
+    let meets = meetsEventualities automaton width
+    let isFair = isFair graph width onCycle
 
-        closes
-        && (putOff inside).IsEmpty
-        && (let left = continuously inside
+    // A node's way fits its state, so it follows itself by stuttering if the automaton allows that.
+    let repeats = after |> Array.mapi Array.contains
+    let accepted = BitArray size
 
-            if left.Count > 0 then
-                for node in inside do
-                    for h in successors true node do
-                        if h.Does >= 0 && inside.Contains h.To then
-                            left.Remove h.Does |> ignore
+    eachComponent size onCycle (order |> Seq.filter (fun node -> isRecurrent[wayOf node])) (fun inside ->
+        if (inside.Count > 1 || repeats[wayOf inside[0]]) && meets inside && isFair inside then
+            for i in 0 .. inside.Count - 1 do
+                accepted[inside[i]] <- true)
 
-            left.Count = 0)
+    order
+    |> Seq.tryFind accepted.Get
+    |> Option.map (fun start ->
+        let members = HashSet<int>()
 
-    let mutable best: (int * HashSet<int>) option = None
+        eachComponent size onCycle [ start ] (fun inside ->
+            if inside.Contains start then
+                members.UnionWith(Seq.init inside.Count (fun i -> inside[i])))
 
-    eachComponent (n * width) (successors true) order (fun component' ->
-        let first = component' |> Seq.map (fun m -> rank[m]) |> Seq.min
-
-        if
-            (match best with
-             | Some(r, _) -> first < r
-             | None -> true)
-            && accepted component'
-        then
-            best <- Some(first, component'))
-
-    best
-    |> Option.map (fun (first, inside) ->
-        let start = order[first]
-
-        let towards = shortestPath (successors true) inside
+        let towards = shortestPath (listed onCycle) members
         let cycle = List<Hop>()
 
         let nodes () =
@@ -302,7 +375,7 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
                 | Some d ->
                     cycle.AddRange(
                         towards (last ()) (fun h ->
-                            h.Does = d || System.Array.BinarySearch(graph.Owed[stateOf h.To], d) < 0)
+                            h.Does = d || not (Seq.contains d graph.Owed[stateOf h.To]))
                     )
                 | None -> go <- false
 
@@ -313,7 +386,8 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
             if parent[node] = -2 then
                 stateOf node, acc
             else
-                prefix parent[node] ({ To = stateOf node; Does = by[node] } :: acc)
+                let hop = listed onWay parent[node] |> Seq.find (fun h -> h.To = node)
+                prefix parent[node] ({ hop with To = stateOf node } :: acc)
 
         let first, way = prefix start []
 

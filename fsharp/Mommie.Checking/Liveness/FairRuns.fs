@@ -25,9 +25,8 @@ let starvesTimeout (plan: Plan) (graph: Graph) (world: World) (isFair: bool[]) :
     && plan.Program.Nodes
        |> List.collect _.Transitions
        |> List.exists (fun t -> not t.Recurrence.IsOnce)
-    && graph.States
-       |> Array.indexed
-       |> Array.exists (fun (k, state) -> not (isFair[k] || isInOpening world state))
+    && seq { 0 .. isFair.Length - 1 }
+       |> Seq.exists (fun state -> not (isFair[state] || isInOpening world graph.States[state]))
 
 /// What is missing if a machine has no fair run.
 let lack (model: Model) : string =
@@ -64,7 +63,7 @@ let dropped (world: World) (graph: Graph) (isFair: bool[]) : string list =
 
     if Array.contains false (Array.take graph.Initial isFair) then
         [ 0 .. graph.Initial - 1 ]
-        |> List.groupBy (Array.get graph.States >> TraceBuilder.placement world)
+        |> List.groupBy (fun state -> TraceBuilder.placement world graph.States[state])
         |> List.choose line
     else
         []

@@ -29,7 +29,7 @@ type Formula =
     | Eventually of Formula
 
 /// A condition on one state. Raises `NoValue` where it has none.
-type Condition = State -> bool
+type Condition = View -> bool
 
 /// One way to violate the property: the values of its quantified names, and the formula that a run satisfies which does so.
 type Case =
@@ -72,7 +72,7 @@ let private eventually f =
 /// A value that an unfolding took from an initial state.
 type private Folded =
     {
-        Evaluate: State -> Value
+        Evaluate: View -> Value
         Value: Value
     }
 
@@ -86,7 +86,7 @@ type private Origin =
 /// The value of an expression that is constant along a run, given the values of its names.
 type private Fold = (string * Value) list -> Expr -> Value
 
-let private agrees (folded: Folded list) (state: State) : bool =
+let private agrees (folded: Folded list) (state: View) : bool =
     try
         folded |> List.forall (fun f -> Value.Same(f.Evaluate state, f.Value))
     with NoValue _ ->
@@ -94,7 +94,7 @@ let private agrees (folded: Folded list) (state: State) : bool =
 
 /// Runs `unfold` once for each class of initial states that agree on all that it folds.
 let private partition
-    (evaluate: (string * Value) list -> Expr -> State -> Value)
+    (evaluate: (string * Value) list -> Expr -> View -> Value)
     (origin: Origin)
     (unfold: Fold -> 'a)
     : (Origin * 'a) list =
@@ -103,13 +103,13 @@ let private partition
 
         let result =
             unfold (fun names e ->
-                let code = evaluate names e
-                let value = code first
+                let code: View -> Value = evaluate names e
+                let value = code (Plain first)
                 log.Add { Evaluate = code; Value = value }
                 value)
 
         let folded = List.ofSeq log
-        let alike, others = List.partition (agrees folded) rest
+        let alike, others = rest |> List.partition (fun state -> agrees folded (Plain state))
 
         let found: Origin =
             {
@@ -144,13 +144,13 @@ let violations (started: Started) (state: State) (property: Expr) : Case list * 
     let conditions = List<Condition>()
     let initialStates = initialStatesLike started state
 
-    let evaluate (names: (string * Value) list) (e: Expr) : State -> Value =
+    let evaluate (names: (string * Value) list) (e: Expr) : View -> Value =
         let scope = Scope None
         let slots = names |> List.map (fun (n, v) -> scope.Slot n, v)
         let code = started.Compiler.Expr scope e
 
         fun state ->
-            ctx.State <- Plain state
+            ctx.State <- state
             ctx.Me <- absent
             ctx.Frame <- Array.zeroCreate (max 1 scope.Size)
 

@@ -187,12 +187,7 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
                     | ValueNone -> -1
 
                 let edge target does =
-                    edges[offsets[at] + l.From].Add
-                        {
-                            Target = target
-                            Does = does
-                            Untimely = l.Untimely
-                        }
+                    edges[offsets[at] + l.From].Add(Edge(target, does, l.Untimely))
 
                 if at < last then
                     edge (offsets[at + 1] + l.To) does
@@ -228,21 +223,15 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
 
                     Array.ofSeq mine)
 
-            let graph owed timely : Graph =
+            let graph (owed: int[][]) timely : Graph =
                 {
-                    States = states
+                    States = listed states
                     Initial = places[0].Length
                     Edges =
                         edges
-                        |> Array.map (fun es ->
-                            es
-                            |> Seq.map (fun e ->
-                                { e with
-                                    Untimely = e.Untimely && timely
-                                })
-                            |> Seq.distinct
-                            |> Array.ofSeq)
-                    Owed = owed
+                        |> Seq.map (Seq.map (fun e -> Edge(e.Target, e.Does, e.Untimely && timely)) >> Seq.distinct)
+                        |> Rows.ofSeq
+                    Owed = Rows.ofSeq owed
                     Duties = [||]
                     Fired = Map.empty
                     Cut = false

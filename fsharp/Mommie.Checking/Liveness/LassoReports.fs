@@ -139,7 +139,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
     let done' = lasso.Cycle @ actual.Cycle |> List.map _.Does |> Set.ofList
 
     let owed =
-        states |> List.collect (fun s -> List.ofArray graph.Owed[s]) |> Set.ofList
+        states |> List.collect (fun s -> List.ofSeq graph.Owed[s]) |> Set.ofList
 
     let result = List<NamedValue>()
     let losses = List<TraceValue.Datum>()
@@ -287,7 +287,7 @@ let rec private settledBy (conditions: Condition[]) (states: State[]) (formula: 
         states
         |> Array.mapi (fun i state ->
             try
-                if conditions[k] state = wanted then i else never
+                if conditions[k] (Plain state) = wanted then i else never
             with NoValue _ ->
                 never)
     | Formula.And(a, b) -> Array.map2 max (inner a) (inner b)
@@ -307,7 +307,7 @@ let violation
     let states =
         lasso.Start
         :: List.map (fun (hop: Cycles.Hop) -> hop.To) (lasso.Way @ lasso.Cycle)
-        |> List.map (Array.get graph.States)
+        |> List.map (fun state -> graph.States[state])
         |> Array.ofList
 
     // Fairness plays no part if a prefix is enough.

@@ -8,6 +8,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Result
 open Mommie.Checking.Liveness.Formula
+open Mommie.Checking.Liveness.Sharing
 open Mommie.Checking.Liveness.Answers
 open Mommie.Checking.Liveness.Counterexamples
 open Mommie.Checking.Liveness.Temporal
@@ -30,15 +31,14 @@ let private on (plan: Plan) (search: Started -> Answer) : Answer =
     | NoValue(_, message, _)
     | Unsupported(_, message) -> undecided plan message
 
-let private search (options: Options) (plan: Plan) : Answer =
+let private search (explorers: Explorers) (options: Options) (plan: Plan) : Answer =
     on plan (fun started ->
         started.World.Left <- options.MaxEffort
-        decide options plan started)
+        decide explorers options started)
 
-/// What the coarse machine says about an exact plan. A violation is a run of the exact machine.
-let coarsely (options: Options) (exact: Plan) : Answer =
+let private coarselyWith (explorers: Explorers) (options: Options) (exact: Plan) : Answer =
     let plan = CoarsePlan.make exact
-    let coarse = search { options with WalksBeside = false } plan
+    let coarse = search explorers { options with WalksBeside = false } plan
 
     let concretize (started: Started) : Answer =
         started.World.Interrupt <- interrupt options.Cancel
@@ -56,6 +56,9 @@ let coarsely (options: Options) (exact: Plan) : Answer =
     else
         coarse
 
+/// What the coarse machine says about an exact plan. A violation is a run of the exact machine.
+let coarsely (options: Options) (exact: Plan) : Answer = coarselyWith (Explorers()) options exact
+
 /// The exact machine's answer, with the coarse machine's if neither decides.
 let private together (coarse: Answer) (exact: Answer) : Answer =
     match coarse.Verdict, exact.Verdict with
@@ -66,27 +69,26 @@ let private together (coarse: Answer) (exact: Answer) : Answer =
         }
     | _ -> exact
 
-let private inStages (options: Options) (plan: Plan) : Answer =
+let private inStages (explorers: Explorers) (options: Options) (plan: Plan) : Answer =
     let limit = defaultArg options.MaxStates defaultLimit
     let budget = min small limit
-    let first = search { options with MaxStates = Some budget } plan
+    let first = search explorers { options with MaxStates = Some budget } plan
 
     if first.Verdict.IsUndecided && first.States >= budget then
-        let coarse = coarsely options plan
+        let coarse = coarselyWith explorers options plan
 
         if not coarse.Verdict.IsUndecided then
             coarse
         elif options.Cancel.IsCancellationRequested then
             coarse
         elif budget < limit then
-            together coarse (search options plan)
+            together coarse (search explorers options plan)
         else
             together coarse first
     else
         first
 
-/// Decides one temporal property of a MODEL. Never raises on account of the program.
-let check (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: Property) : Answer =
+let private checkWith (explorers: Explorers) (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: Property) : Answer =
     let plan = resolved.Plan(ResolvedModel.Check.Property property, options.Reductions)
 
     if not plan.Problems.IsEmpty then
@@ -95,6 +97,27 @@ let check (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: 
         options.Reductions.IsSupersetOf(set [ Reduction.Lazy; Reduction.Deliver ])
         && Stances.supports SearchReductions.coarse plan.Features.Contains
     then
-        inStages options plan
+        inStages explorers options plan
     else
-        search options plan
+        search explorers options plan
+
+/// Decides the temporal properties of a MODEL, on one thread. Asked in the order of their declarations, those with equal machines share
+/// their graphs. Never raises on account of the program.
+[<Sealed>]
+type Checks(resolved: ResolvedModel.ResolvedModel) =
+    let explorers = Explorers()
+
+    let after (property: Property) : Property list =
+        resolved.Program.Properties
+        |> List.filter (fun p -> not p.IsInvariant && List.contains p.Name resolved.Model.Check)
+        |> List.rev
+        |> List.takeWhile (fun p -> p.Name <> property.Name)
+
+    member _.Check(options: Options, property: Property) : Answer =
+        let answer = checkWith explorers options resolved property
+        explorers.KeepFor(after property)
+        answer
+
+/// Decides one temporal property of a MODEL. Never raises on account of the program.
+let check (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: Property) : Answer =
+    Checks(resolved).Check(options, property)

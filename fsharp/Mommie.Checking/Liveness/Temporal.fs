@@ -23,10 +23,9 @@ open Mommie.Checking.Liveness.Formula
 open Mommie.Checking.Liveness.Graph
 open Mommie.Checking.Liveness.Answers
 open Mommie.Checking.Liveness.Counterexamples
-open Mommie.Checking.Liveness.Walking
-
-/// Walks are taken beside the search of a property's machine when it has so many states, and whenever it has four times as many; a tenth of that in steps.
-let private firstWalks = 10_000L
+open Mommie.Checking.Liveness.Explorer
+open Mommie.Checking.Liveness.PlacementOrbits
+open Mommie.Checking.Liveness.WalkTurns
 
 /// Up to 20,000 states, evenly spaced from the first.
 let private sample (graph: Graph) : State list =
@@ -34,152 +33,161 @@ let private sample (graph: Graph) : State list =
         for i in 0 .. 1 + graph.States.Length / 20_000 .. graph.States.Length - 1 -> graph.States[i]
     ]
 
-/// Searches the machine of a temporal property. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
-let decide (options: Options) (plan: Plan) (started: Started) : Answer =
+/// The `bound` line of a search.
+let private describe (plan: Plan) (states: int64) : string =
+    let live = plan.Live.Value
+
+    let arriving =
+        plan.Nodes |> List.collect (fun n -> Set.toList n.Explicit) |> List.distinct
+
+    sprintf
+        "PROPERTY %s: %s search: %s states%s"
+        live.Property.Name
+        (if live.Coarse then "coarse liveness" else "liveness")
+        (states.ToString("N0", System.Globalization.CultureInfo.InvariantCulture))
+        (match arriving with
+         | [] -> ""
+         | names -> ", with a separate step for the delivery of each " + String.concat ", " names)
+
+/// The answer of a walk, as that of the search beside which it was taken.
+let private walked (plan: Plan) (answer: Answer) : Answer =
+    let how = [ describe plan answer.States ]
+    { answer with Bounds = how; Remarks = how }
+
+let private searchPlacements
+    (options: Options)
+    (started: Started, placements: (Value * Value) list)
+    (orbits: Orbits, turns: WalkTurns)
+    (explorer: Explorer)
+    : Answer =
+    let plan = started.World.Plan
     let live = plan.Live.Value
     let limit = defaultArg options.MaxStates defaultLimit
+    let workBefore = explorer.Work
     let mutable untested = Vacuity.probes plan.Program live.Property
+    let mutable states = 0L
+    let mutable stopped = None
+    let mutable unfinished = None
+    let mutable cut = false
+    let mutable found = None
+    let mutable hasFairRun = false
+    let mutable starves = false
+    let mutable dropped: string list = []
+    let mutable fired = Map.empty
+
+    let walk (before: int64) (count: int) : bool =
+        turns.Reached(before + int64 count, explorer.Work - workBefore)
+
+    for placement in placements do
+        if Option.isNone found && Option.isNone stopped then
+            // The lines of `dropped` name their placement.
+            let searched = if dropped.IsEmpty then orbits.First placement else placement
+            let graph = explorer.Explore (walk states) (options, max 1L (limit - states)) searched
+            states <- states + int64 graph.States.Length
+
+            match graph.Stopped with
+            | Some why ->
+                stopped <- Some why
+
+                if states >= limit || options.Cancel.IsCancellationRequested then
+                    unfinished <- Some(started, sample graph)
+            | None ->
+                cut <- cut || graph.Cut
+                fired <- addFirings (Map.toList graph.Fired) fired
+
+                if graph.Initial > 0 && searched = placement then
+                    found <- search options (started, orbits.Machine) graph
+
+                    if Option.isNone found then
+                        let isFair = FairRuns.onFairRuns plan graph
+                        hasFairRun <- hasFairRun || Array.contains true isFair
+                        starves <- starves || FairRuns.starvesTimeout plan graph started.World isFair
+                        dropped <- dropped @ FairRuns.dropped started.World graph isFair
+                        untested <- Vacuity.remaining orbits.Machine (graph, isFair) untested
+
+                if options.Cancel.IsCancellationRequested then
+                    stopped <- Some "cancelled"
+
+    let byWalk =
+        if found.IsSome || stopped.IsSome then turns.Finish() else None
+
+    let how = describe plan states
+
+    let remarked (a: Answer) : Answer = { a with Remarks = [ how ] }
+
+    (if byWalk.IsSome then walked plan else remarked)
+    <| match found, stopped with
+       | _ when byWalk.IsSome -> byWalk.Value
+       | Some(v, run), _ ->
+           { violated live v states [ how ] with
+               Run = run
+           }
+       | None, Some why ->
+           { answer (Verdict.Undecided(live.Property.Name + ": " + why)) None states [ how ] with
+               Unfinished = unfinished
+           }
+       | None, None when states = 0L ->
+           answer (Verdict.Undecided "no initial state is within BOUND") None states [ how ]
+       | None, None when cut && (Mommie.Core.Model.Links.limitIn plan.Model).IsSome ->
+           let why =
+               "a BOUND or the length of a queue cut off some runs, so how they continue is not known"
+
+           { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
+               Fix = Some "Let a sender's timer wait for an idle system with TIMELY, or raise LINK AT MOST."
+           }
+       | None, None when cut ->
+           answer
+               (Verdict.Undecided(
+                   live.Property.Name
+                   + ": BOUND cut off some runs, so how they continue is not known"
+               ))
+               None
+               states
+               [ how ]
+       | None, None when not hasFairRun ->
+           { answer (Verdict.Undecided $"{live.Property.Name}: {FairRuns.lack plan.Model}") None states [ how ] with
+               Fix = Some(FairRuns.fix plan.Model)
+           }
+       | None, None when starves ->
+           let why =
+               "in some runs the system is never idle again, so a TIMELY timeout that is FAIR never expires"
+
+           { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
+               Fix = Some "Take that duration out of TIMELY or FAIR, or let the endless exchange wait for a timer."
+           }
+       | None, None ->
+           { answer Verdict.Holds None states (dropped @ [ how ]) with
+               Fired = fired
+               Unmet = untested |> List.map _.Unmet
+               Lies = List.distinct [ plan.LieLog; explorer.Started.World.Plan.LieLog ] |> List.collect _.Notes
+           }
+
+/// Searches the machine of a temporal property. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
+let decide (explorers: Sharing.Explorers) (options: Options) (started: Started) : Answer =
     started.World.Interrupt <- interrupt options.Cancel
+
+    let attempt (placements: (Value * Value) list) (orbits: Orbits) : Answer =
+        let turns = WalkTurns(options, started)
+
+        try
+            explorers.With(orbits.Machine, searchPlacements options (started, placements) (orbits, turns))
+        with
+        | NoValue _
+        | TooLarge _ when turns.Finish().IsSome -> walked started.World.Plan (turns.Finish().Value)
 
     match placements started with
     | Error _ -> answer (Verdict.Undecided "FAULTY is not allowed by FAULTS") None 0L []
     | Ok placements ->
-        let mutable states = 0L
-        let mutable stopped = None
-        let mutable unfinished = None
-        let mutable cut = false
-        let mutable found = None
-        let mutable byWalk = None
-        let mutable due = firstWalks
-        let mutable turn = 0L
-        let mutable hasFairRun = false
-        let mutable starves = false
-        let mutable dropped: string list = []
-        let mutable fired = Map.empty
+        let orbits =
+            if options.Reductions.Contains Reduction.Symmetry then
+                PlacementOrbits.find started placements
+            else
+                None
 
-        let walks = lazy (PropertyWalks.On(options, plan, started))
-
-        let walk before count =
-            if options.WalksBeside && before + int64 count >= due then
-                byWalk <-
-                    walks.Value
-                    |> Option.bind (fun w ->
-                        w.Take(
-                            walksOf
-                                System.Int64.MaxValue
-                                turn
-                                (Mommie.Checking.Search.RandomWalk.depthInTurn (int turn)),
-                            due / 10L
-                        )
-                        |> Option.map w.Answer)
-
-                turn <- turn + 1L
-                due <- 4L * due
-
-            Option.isSome byWalk
-
-        for placement in placements do
-            if Option.isNone found && Option.isNone stopped then
-                let graph =
-                    explore (walk states) options (max 1L (limit - states)) started placement
-
-                states <- states + int64 graph.States.Length
-
-                match graph.Stopped with
-                | Some why ->
-                    stopped <- Some why
-
-                    if states >= limit || options.Cancel.IsCancellationRequested then
-                        unfinished <- Some(started, sample graph)
-                | None ->
-                    cut <- cut || graph.Cut
-
-                    if graph.Initial > 0 then
-                        found <- search options started graph
-
-                        if Option.isNone found then
-                            let isFair = FairRuns.onFairRuns plan graph
-
-                            let fair =
-                                graph.States
-                                |> Array.indexed
-                                |> Array.filter (fst >> Array.get isFair)
-                                |> Array.map snd
-
-                            hasFairRun <- hasFairRun || fair.Length > 0
-                            starves <- starves || FairRuns.starvesTimeout plan graph started.World isFair
-                            dropped <- dropped @ FairRuns.dropped started.World graph isFair
-                            fired <- addFirings (Map.toList graph.Fired) fired
-                            untested <- Vacuity.remaining started (graph, fair) untested
-
-                        if options.Cancel.IsCancellationRequested then
-                            stopped <- Some "cancelled"
-
-        let arriving =
-            plan.Nodes |> List.collect (fun n -> Set.toList n.Explicit) |> List.distinct
-
-        let how =
-            sprintf
-                "PROPERTY %s: %s search: %s states%s"
-                live.Property.Name
-                (if live.Coarse then "coarse liveness" else "liveness")
-                (states.ToString("N0", System.Globalization.CultureInfo.InvariantCulture))
-                (match arriving with
-                 | [] -> ""
-                 | names -> ", with a separate step for the delivery of each " + String.concat ", " names)
-
-        let remarked (a: Answer) : Answer = { a with Remarks = [ how ] }
-
-        remarked
-        <| match found, stopped with
-           | _ when byWalk.IsSome ->
-               { byWalk.Value with
-                   States = states
-                   Bounds = [ how ]
-               }
-           | Some(v, run), _ ->
-               { violated live v states [ how ] with
-                   Run = run
-               }
-           | None, Some why ->
-               { answer (Verdict.Undecided(live.Property.Name + ": " + why)) None states [ how ] with
-                   Unfinished = unfinished
-               }
-           | None, None when states = 0L ->
-               answer (Verdict.Undecided "no initial state is within BOUND") None states [ how ]
-           | None, None when cut && (Mommie.Core.Model.Links.limitIn plan.Model).IsSome ->
-               let why =
-                   "a BOUND or the length of a queue cut off some runs, so how they continue is not known"
-
-               { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
-                   Fix = Some "Let a sender's timer wait for an idle system with TIMELY, or raise LINK AT MOST."
-               }
-           | None, None when cut ->
-               answer
-                   (Verdict.Undecided(
-                       live.Property.Name
-                       + ": BOUND cut off some runs, so how they continue is not known"
-                   ))
-                   None
-                   states
-                   [ how ]
-           | None, None when not hasFairRun ->
-               { answer (Verdict.Undecided $"{live.Property.Name}: {FairRuns.lack plan.Model}") None states [ how ] with
-                   Fix = Some(FairRuns.fix plan.Model)
-               }
-           | None, None when starves ->
-               let why =
-                   "in some runs the system is never idle again, so a TIMELY timeout that is FAIR never expires"
-
-               { answer (Verdict.Undecided $"{live.Property.Name}: {why}") None states [ how ] with
-                   Fix = Some "Take that duration out of TIMELY or FAIR, or let the endless exchange wait for a timer."
-               }
-           | None, None ->
-               { answer Verdict.Holds None states (dropped @ [ how ]) with
-                   Fired = fired
-                   Unmet = untested |> List.map _.Unmet
-                   Lies = plan.LieLog.Notes
-               }
+        try
+            attempt placements (defaultArg orbits (none started))
+        with OrderMatters ->
+            attempt placements (none started)
 
 /// Owed steps may never end, as with a retry that is FAIR.
 let private longestContinuation: int = 2_000
@@ -229,7 +237,7 @@ let confirm (options: Options) (started: Started) (states: State list) : Answer 
         let graph, found =
             among options started (states @ continued started (List.last states))
 
-        let reached = graph.States |> Seq.map fingerprint |> HashSet
+        let reached = HashSet(Seq.init graph.States.Length (fun state -> fingerprint graph.States[state]))
 
         match graph.Stopped, found with
         | Some why, _ -> undecided why

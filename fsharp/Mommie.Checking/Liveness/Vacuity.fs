@@ -154,31 +154,35 @@ let probes (program: Program) (property: Property) : Probe list =
     collect true property.Formula
 
 /// Whether a fair run of the graph satisfies the formula. Given the states on fair runs, the common forms need no search for cycles.
-let private isSatisfiable (graph: Graph, fair: State[]) (conditions: Condition[]) (formula: Formula) : bool =
+let private isSatisfiable (graph: Graph, isFair: bool[]) (conditions: Condition[]) (formula: Formula) : bool =
     match formula with
-    | Formula.Constant truth -> truth && fair.Length > 0
-    | Formula.Eventually(Formula.Atom(i, wanted)) -> fair |> Array.exists (fun s -> conditions[i] s = wanted)
+    | Formula.Constant truth -> truth && Array.contains true isFair
+    | Formula.Eventually(Formula.Atom(i, wanted)) ->
+        let holds = graph.States.Test conditions[i]
+
+        seq { 0 .. isFair.Length - 1 }
+        |> Seq.exists (fun state -> isFair[state] && holds state = wanted)
     | Formula.Atom _
     | Formula.And _
     | Formula.Or _
     | Formula.Always _
     | Formula.Eventually _ -> (Cycles.find graph conditions (automaton formula)).IsSome
 
-let private isExercised (started: Started) (graph: Graph, fair: State[]) (probe: Probe) : bool =
+let private isExercised (started: Started) (graph: Graph, isFair: bool[]) (probe: Probe) : bool =
     try
         let cases, conditions = violations started graph.States[0] probe.Never
 
         cases
-        |> List.exists (fun case -> isSatisfiable (graph, fair) conditions case.Formula)
+        |> List.exists (fun case -> isSatisfiable (graph, isFair) conditions case.Formula)
     with NoValue _ ->
         // The property's own search did not need this value, so it must not affect the verdict.
         true
 
-/// The outermost probes that the graph of one placement of faults leaves unexercised. `fair`: its states that are on fair runs.
-let rec remaining (started: Started) (graph: Graph, fair: State[]) (untested: Probe list) : Probe list =
+/// The outermost probes that the graph of one placement of faults leaves unexercised. `isFair`: by state, whether a fair run passes through it.
+let rec remaining (started: Started) (graph: Graph, isFair: bool[]) (untested: Probe list) : Probe list =
     untested
     |> List.collect (fun probe ->
-        if isExercised started (graph, fair) probe then
-            remaining started (graph, fair) probe.Inner
+        if isExercised started (graph, isFair) probe then
+            remaining started (graph, isFair) probe.Inner
         else
             [ probe ])

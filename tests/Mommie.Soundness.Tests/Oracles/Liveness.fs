@@ -42,7 +42,7 @@ let private within
 
 let private decide (observe: Expr -> (Value.Value -> unit) option) (limit: int) (plan: Plan) : Answers.Answer option =
     within observe plan (fun started ->
-        Temporal.decide (options started.World.Interrupt plan.Reductions limit) plan started)
+        Temporal.decide (Sharing.Explorers()) (options started.World.Interrupt plan.Reductions limit) started)
     |> Option.filter (fun answer -> not answer.Verdict.IsUndecided)
 
 let private planOf (reductions: Set<Reduction>) (program: Program) : Plan =
@@ -120,7 +120,7 @@ let private fairStates (graph: Graph.Graph) : int[] =
 
         let isTaken (duty: int) : bool =
             members
-            |> Seq.collect (Array.get graph.Edges)
+            |> Seq.collect (fun state -> graph.Edges[state])
             |> Seq.exists (fun edge -> edge.Does = duty && not edge.Untimely && inside.Contains edge.Target)
 
         members
@@ -146,9 +146,9 @@ let private fairnessIsFeasible (world: World.World) (graph: Graph.Graph) : Outco
 
     let isStuck (state: int) : bool =
         graph.Owed[state]
-        |> Array.exists (fun duty ->
+        |> Seq.exists (fun duty ->
             not (isTimeout graph.Duties[duty])
-            && graph.Edges[state] |> Array.forall (fun edge -> edge.Does <> duty))
+            && graph.Edges[state] |> Seq.forall (fun edge -> edge.Does <> duty))
 
     let afterStart =
         [ 0 .. graph.States.Length - 1 ]
@@ -168,9 +168,11 @@ let private fairnessIsFeasible (world: World.World) (graph: Graph.Graph) : Outco
 
 let private dueActionsHaveSteps (subject: Subject) : Outcome =
     let inMachine (started: Start.Started) : Outcome =
+        let explorer = Explorer.Explorer started
+
         Start.placements started
         |> Result.defaultValue []
-        |> List.map (Graph.explore (fun _ -> false) defaults variantStates started)
+        |> List.map (explorer.Explore (fun _ -> false) (defaults, variantStates))
         |> List.filter (fun graph -> not graph.Cut && graph.Stopped.IsNone)
         |> List.map (fairnessIsFeasible started.World)
         |> combine
