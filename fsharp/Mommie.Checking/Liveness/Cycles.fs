@@ -246,13 +246,18 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
 
         truths[state] > 0y
 
-    let fits state (w: int) =
-        let mutable fits = true
+    // By node: 1 if its way fits its state, -1 if not, and 0 until that is asked.
+    let fitting = Array.zeroCreate<sbyte> size
 
-        for c, wanted in ways[w].Now do
-            fits <- fits && holds c state = wanted
-
+    let judge state (w: int) =
+        let fits = ways[w].Now |> Array.forall (fun (c, wanted) -> holds c state = wanted)
+        fitting[state * width + w] <- if fits then 1y else -1y
         fits
+
+    let inline fits state (w: int) =
+        match fitting[state * width + w] with
+        | 0y -> judge state w
+        | known -> known > 0y
 
     let stateOf node = node / width
     let wayOf node = node % width

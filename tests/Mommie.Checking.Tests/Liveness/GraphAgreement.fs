@@ -18,7 +18,7 @@ open Mommie.Testing
 open Mommie.Seeding
 
 /// For each placement.
-let private mostStates: int64 = 600L
+let private mostStates: int64 = Tier.size 300L 1_500L
 
 let private mostPlacements: int = 4
 let private mostEffort: int64 = 100_000L
@@ -90,10 +90,13 @@ let private compareMachines (reference: Started) (fast: Started) : bool list =
     |> Option.bind Result.toOption
     |> Option.fold (fun _ all -> compareFrom (List.truncate mostPlacements (List.rev all))) []
 
-/// What a report takes from an answer.
-let private reported (answer: Answers.Answer) : string =
-    let run = answer.Violation |> Option.map (fun v -> v.Values, v.Trace)
-    $"%A{answer.Verdict} {answer.States} %A{answer.Bounds} %A{Map.toList answer.Fired} %A{answer.Unmet} %A{run}"
+let private expectSameAnswer (name: string) (actual: Answers.Answer) (expected: Answers.Answer) : unit =
+    let run (answer: Answers.Answer) : (Trace.NamedValue list * Trace.Trace) option =
+        answer.Violation |> Option.map (fun v -> v.Values, v.Trace)
+
+    Expect.equal (actual.Verdict, actual.States, actual.Bounds) (expected.Verdict, expected.States, expected.Bounds) name
+    Expect.equal (actual.Fired, actual.Unmet) (expected.Fired, expected.Unmet) $"{name}: coverage"
+    Expect.equal (run actual) (run expected) $"{name}: counterexample"
 
 let private limited: Options =
     { defaults with
@@ -115,8 +118,10 @@ let private compareAnswers (program: Program) (property: Property) : unit =
                 Name = "Opposite"
                 Formula = Build.make Types.TBool (Unary(UnaryOp.Not, property.Formula))
             }
-            { property with Name = "Untimed"; Timely = [] }
-            { property with Name = "Unfair"; Fair = [] }
+            if not property.Timely.IsEmpty then
+                { property with Name = "Untimed"; Timely = [] }
+            if not property.Fair.IsEmpty then
+                { property with Name = "Unfair"; Fair = [] }
         ]
 
     let model =
@@ -133,7 +138,7 @@ let private compareAnswers (program: Program) (property: Property) : unit =
 
         // Where a search is cut off depends on the order of its states, which a permutation changes.
         if not (expected.Verdict.IsUndecided && actual.Verdict.IsUndecided) then
-            Expect.equal (reported actual) (reported expected) variant.Name
+            expectSameAnswer variant.Name actual expected
 
 /// What a comparison has exercised.
 let private traitsOf (started: Started) (hasLasso: bool list) : string list =
@@ -190,10 +195,22 @@ let private agreement (name: string) (count: int) (generate: int -> string) (wan
                 Random.Programs.typed text |> Result.toOption |> Option.bind (compareOne seed))
 
         if Seeds.AreFixed then
-            Expect.isEmpty (List.except (List.concat exercised) ([ "a lasso"; "no lasso" ] @ wanted)) "not exercised"
+            Expect.equal (List.except (List.concat exercised) ([ "a lasso"; "no lasso" ] @ wanted)) [] "not exercised"
     }
 
 let private nameOf (feature: Feature) : string = $"%A{feature}"
+
+/// Generators of fixed shapes name the faulty nodes, which leaves one placement.
+let private anyPlacement (generate: int -> string) (seed: int) : string =
+    if seed % 3 = 0 then
+        generate seed
+    else
+        System.Text.RegularExpressions.Regex.Replace(generate seed, @"FAULTY = \{[^}]*\};", "")
+
+/// The first program with a PROPERTY in a stretch of seeds that is this one's own.
+let private temporalFrom (first: int) (seed: int) : string =
+    Seq.initInfinite (fun k -> Random.Programs.generate (first + seed % 4_000_000 * 20 + k))
+    |> Seq.find _.Contains("PROPERTY")
 
 /// Every node may crash, or else raises its flag.
 let private flags (claim: string) : string =
@@ -224,33 +241,49 @@ let tests: Test =
                         Expect.isSome (compareOne (index / 4) (typed text)) name
             }
 
-            agreement "promises" 12 Liveness.generate [ "orbits" ]
-            agreement "periodic transitions" 12 Periodic.generate [ nameOf Feature.Periodic ]
-            agreement "retirement" 12 RetireLiveness.generate [ nameOf Feature.Retirement ]
-            agreement "citations" 12 CiteGenerator.generate []
-            agreement "timeouts" 12 Timeouts.generate [ "TIMELY"; "a FAIR duration" ]
+            agreement "promises" 8 (anyPlacement Liveness.generate) [ nameOf Feature.Byzantine ]
+            agreement "periodic transitions" 8 (anyPlacement Periodic.generate) [ nameOf Feature.Periodic ]
+            agreement "retirement" 12 (anyPlacement RetireLiveness.generate) [ nameOf Feature.Retirement; "orbits" ]
+            agreement "citations" 8 (anyPlacement CiteGenerator.generate) [ nameOf Feature.Crashes ]
+            agreement "timeouts" 12 (anyPlacement Timeouts.generate) [ "TIMELY"; "a FAIR duration" ]
 
             agreement
-                "every feature"
-                150
-                Random.Programs.generate
-                [
-                    yield!
-                        List.map
-                            nameOf
-                            [
-                                Feature.Links
-                                Feature.PerRun RunBudget.Losses
-                                Feature.PerRun RunBudget.Restarts
-                                Feature.Crashes
-                                Feature.Deadlines
-                                Feature.Byzantine
-                            ]
-                    "a FAIR input"
-                    "a FAIR duration"
-                    "EVENTUALLY TIMELY"
-                    "orbits"
-                ]
+                "any construct"
+                30
+                (temporalFrom Random.Programs.firstFeatured)
+                [ nameOf (Feature.PerRun RunBudget.Restarts); "a FAIR input"; "EVENTUALLY TIMELY"; "orbits" ]
+
+            agreement
+                "deadlines and losses"
+                20
+                (temporalFrom Random.Programs.firstTimed)
+                [ nameOf Feature.Deadlines; nameOf (Feature.PerRun RunBudget.Losses) ]
+
+            agreement
+                "links"
+                30
+                (temporalFrom Random.Programs.firstLinked)
+                (List.map nameOf [ Feature.Links; Feature.LinkFaults; Feature.RestartingLinks ])
+
+            test "a search that reaches its limit takes the walks that it has put off" {
+                let text =
+                    program
+                        ""
+                        ""
+                        "VAR Int n <- 0;\nTRANSITION Up FOR Int k IN { n } WHERE n < 9 @@{ n <- k + 1; @@}"
+                        "TRUE\nPROPERTY P : FORALL r IN R : EVENTUALLY r.n == 10"
+                        "R = {u, v, w, x, y};"
+
+                let options =
+                    { defaults with
+                        Reductions = without "lazy"
+                        MaxStates = Some 30_000L
+                    }
+
+                let answer = decide options text
+                Expect.equal (answer.Verdict, answer.ByWalk) (Verdict.Violated, true) "a walk reaches the end"
+                Expect.isLessThan answer.States 30_000L "the count at which the walks were due"
+            }
 
             test "one placement of each orbit is searched" {
                 let program = typed (flags "FORALL r IN CORRECT(R) : EVENTUALLY r.up")
