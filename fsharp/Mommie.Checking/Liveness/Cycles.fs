@@ -287,7 +287,9 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
     let after = ways |> Array.map (fun way -> automaton.Of[way.Next])
     let isRecurrent = recurrent automaton
     let onWay = follow false after
-    let onCycle = follow true (after |> Array.map (Array.filter (Array.get isRecurrent)))
+
+    let onCycle =
+        follow true (after |> Array.map (Array.filter (Array.get isRecurrent)))
 
     // Reachable nodes, breadth first, and their parents.
     let parent = Array.create size -1
@@ -379,8 +381,7 @@ let find (graph: Graph) (conditions: Condition[]) (automaton: Automaton) : Lasso
                 match Seq.sort left |> Seq.tryHead with
                 | Some d ->
                     cycle.AddRange(
-                        towards (last ()) (fun h ->
-                            h.Does = d || not (Seq.contains d graph.Owed[stateOf h.To]))
+                        towards (last ()) (fun h -> h.Does = d || not (Seq.contains d graph.Owed[stateOf h.To]))
                     )
                 | None -> go <- false
 

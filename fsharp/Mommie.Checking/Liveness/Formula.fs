@@ -109,7 +109,9 @@ let private partition
                 value)
 
         let folded = List.ofSeq log
-        let alike, others = rest |> List.partition (fun state -> agrees folded (Plain state))
+
+        let alike, others =
+            rest |> List.partition (fun state -> agrees folded (Plain state))
 
         let found: Origin =
             {

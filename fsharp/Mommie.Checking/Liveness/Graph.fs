@@ -38,7 +38,8 @@ let listed (states: State[]) : States =
         member _.Item
             with get state = states[state]
 
-        member _.Test condition = fun state -> condition (Plain states[state])
+        member _.Test condition =
+            fun state -> condition (Plain states[state])
     }
 
 /// A graph; states, and duties, by index. The initial states come first.

@@ -138,8 +138,7 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
     let actual = asFired started graph lasso
     let done' = lasso.Cycle @ actual.Cycle |> List.map _.Does |> Set.ofList
 
-    let owed =
-        states |> List.collect (fun s -> List.ofSeq graph.Owed[s]) |> Set.ofList
+    let owed = states |> List.collect (fun s -> List.ofSeq graph.Owed[s]) |> Set.ofList
 
     let result = List<NamedValue>()
     let losses = List<TraceValue.Datum>()
@@ -287,7 +286,7 @@ let rec private settledBy (conditions: Condition[]) (states: State[]) (formula: 
         states
         |> Array.mapi (fun i state ->
             try
-                if conditions[k] (Plain state) = wanted then i else never
+                if conditions[k](Plain state) = wanted then i else never
             with NoValue _ ->
                 never)
     | Formula.And(a, b) -> Array.map2 max (inner a) (inner b)

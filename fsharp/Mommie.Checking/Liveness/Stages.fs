@@ -57,7 +57,8 @@ let private coarselyWith (explorers: Explorers) (options: Options) (exact: Plan)
         coarse
 
 /// What the coarse machine says about an exact plan. A violation is a run of the exact machine.
-let coarsely (options: Options) (exact: Plan) : Answer = coarselyWith (Explorers()) options exact
+let coarsely (options: Options) (exact: Plan) : Answer =
+    coarselyWith (Explorers()) options exact
 
 /// The exact machine's answer, with the coarse machine's if neither decides.
 let private together (coarse: Answer) (exact: Answer) : Answer =
@@ -88,7 +89,12 @@ let private inStages (explorers: Explorers) (options: Options) (plan: Plan) : An
     else
         first
 
-let private checkWith (explorers: Explorers) (options: Options) (resolved: ResolvedModel.ResolvedModel) (property: Property) : Answer =
+let private checkWith
+    (explorers: Explorers)
+    (options: Options)
+    (resolved: ResolvedModel.ResolvedModel)
+    (property: Property)
+    : Answer =
     let plan = resolved.Plan(ResolvedModel.Check.Property property, options.Reductions)
 
     if not plan.Problems.IsEmpty then

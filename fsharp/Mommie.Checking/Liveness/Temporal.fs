@@ -52,7 +52,11 @@ let private describe (plan: Plan) (states: int64) : string =
 /// The answer of a walk, as that of the search beside which it was taken.
 let private walked (plan: Plan) (answer: Answer) : Answer =
     let how = [ describe plan answer.States ]
-    { answer with Bounds = how; Remarks = how }
+
+    { answer with
+        Bounds = how
+        Remarks = how
+    }
 
 let private searchPlacements
     (options: Options)
@@ -81,8 +85,15 @@ let private searchPlacements
     for placement in placements do
         if Option.isNone found && Option.isNone stopped then
             // The lines of `dropped` name their placement.
-            let searched = if dropped.IsEmpty then orbits.First placement else placement
-            let graph = explorer.Explore (walk states) (options, max 1L (limit - states)) searched
+            let searched =
+                if dropped.IsEmpty then
+                    orbits.First placement
+                else
+                    placement
+
+            let graph =
+                explorer.Explore (walk states) (options, max 1L (limit - states)) searched
+
             states <- states + int64 graph.States.Length
 
             match graph.Stopped with
@@ -109,15 +120,19 @@ let private searchPlacements
                     stopped <- Some "cancelled"
 
     let byWalk =
-        if found.IsSome || stopped.IsSome then turns.Finish() else None
+        if found.IsSome || stopped.IsSome then
+            turns.Finish()
+        else
+            None
 
-    let how = describe plan states
+    let how =
+        describe plan (byWalk |> Option.fold (fun _ answer -> answer.States) states)
 
     let remarked (a: Answer) : Answer = { a with Remarks = [ how ] }
 
-    (if byWalk.IsSome then walked plan else remarked)
+    remarked
     <| match found, stopped with
-       | _ when byWalk.IsSome -> byWalk.Value
+       | _ when byWalk.IsSome -> walked plan byWalk.Value
        | Some(v, run), _ ->
            { violated live v states [ how ] with
                Run = run
@@ -159,7 +174,9 @@ let private searchPlacements
            { answer Verdict.Holds None states (dropped @ [ how ]) with
                Fired = fired
                Unmet = untested |> List.map _.Unmet
-               Lies = List.distinct [ plan.LieLog; explorer.Started.World.Plan.LieLog ] |> List.collect _.Notes
+               Lies =
+                   List.distinct [ plan.LieLog; explorer.Started.World.Plan.LieLog ]
+                   |> List.collect _.Notes
            }
 
 /// Searches the machine of a temporal property. Raises `NoValue`, `TooLarge`, `Unsupported`, `Interrupted`.
@@ -237,7 +254,8 @@ let confirm (options: Options) (started: Started) (states: State list) : Answer 
         let graph, found =
             among options started (states @ continued started (List.last states))
 
-        let reached = HashSet(Seq.init graph.States.Length (fun state -> fingerprint graph.States[state]))
+        let reached =
+            HashSet(Seq.init graph.States.Length (fun state -> fingerprint graph.States[state]))
 
         match graph.Stopped, found with
         | Some why, _ -> undecided why

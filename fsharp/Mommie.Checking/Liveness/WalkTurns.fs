@@ -32,14 +32,24 @@ type WalkTurns(options: Options, started: Started) =
         lazy (PropertyWalks.On(options, started.World.Plan, started))
 
     let waiting = Queue<Turn>()
-    let mutable next: Turn = { Number = 0; Due = firstDue; States = 0L }
+
+    let mutable next: Turn =
+        {
+            Number = 0
+            Due = firstDue
+            States = 0L
+        }
+
     let mutable found: Answer option = None
 
     let take (turn: Turn) (walks: PropertyWalks) : Answer option =
         let depth = Mommie.Checking.Search.RandomWalk.depthInTurn turn.Number
 
         walks.Take(walksOf System.Int64.MaxValue (int64 turn.Number) depth, turn.Due / statesPerStep)
-        |> Option.map (fun violation -> { walks.Answer violation with States = turn.States })
+        |> Option.map (fun violation ->
+            { walks.Answer violation with
+                States = turn.States
+            })
 
     let takeUpTo (work: int64) : unit =
         while found.IsNone && waiting.Count > 0 && waiting.Peek().Due <= work do

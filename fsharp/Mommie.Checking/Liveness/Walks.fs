@@ -37,7 +37,7 @@ let private isTrueOf (conditions: Condition[]) (states: List<State>) (cycle: int
     let rec along formula : bool[] =
         match formula with
         | Constant c -> Array.create states.Count c
-        | Atom(i, wanted) -> Array.init states.Count (fun k -> conditions[i] (Plain states[k]) = wanted)
+        | Atom(i, wanted) -> Array.init states.Count (fun k -> conditions[i](Plain states[k]) = wanted)
         | And(a, b) -> Array.map2 (&&) (along a) (along b)
         | Or(a, b) -> Array.map2 (||) (along a) (along b)
         | Always a -> along a |> backwards (&&)

@@ -50,9 +50,15 @@ let private compareGraphs (expected: ReferenceGraph.Graph) (actual: Graph.Graph)
 
         Expect.equal (Array.sort (actual.Owed[index].ToArray())) expected.Owed[index] "a state's duties"
 
-let private lassos (started: Started) (first: State) (find: Formula.Condition[] -> Formula.Automaton -> Cycles.Lasso option) : Cycles.Lasso option list option =
+let private lassos
+    (started: Started)
+    (first: State)
+    (find: Formula.Condition[] -> Formula.Automaton -> Cycles.Lasso option)
+    : Cycles.Lasso option list option =
     defined (fun () ->
-        let cases, conditions = Formula.violations started first started.World.Plan.Live.Value.Property.Formula
+        let cases, conditions =
+            Formula.violations started first started.World.Plan.Live.Value.Property.Formula
+
         [ for case in cases -> find conditions (Formula.automaton case.Formula) ])
 
 /// Compares the machines of two equal plans, and says for each complete graph whether it has a lasso.
@@ -63,13 +69,18 @@ let private compareMachines (reference: Started) (fast: Started) : bool list =
         match placements with
         | [] ->
             let facts (started: Started) : (_ * LieLog.Fact) list =
-                [ for note in started.World.Plan.LieLog.Notes -> LieLog.placeOf note.At, note.Fact ]
+                [
+                    for note in started.World.Plan.LieLog.Notes -> LieLog.placeOf note.At, note.Fact
+                ]
 
             Expect.equal (facts fast) (facts reference) "what was noted of lies"
             []
         | placement :: rest ->
-            let expected = defined (fun () -> ReferenceGraph.explore mostStates reference placement)
-            let actual = defined (fun () -> explorer.Value.Explore (fun _ -> false) (defaults, mostStates) placement)
+            let expected =
+                defined (fun () -> ReferenceGraph.explore mostStates reference placement)
+
+            let actual =
+                defined (fun () -> explorer.Value.Explore (fun _ -> false) (defaults, mostStates) placement)
 
             match expected, actual with
             | Some expected, Some actual ->
@@ -81,7 +92,9 @@ let private compareMachines (reference: Started) (fast: Started) : bool list =
                     let found = lassos reference expected.States[0] (ReferenceCycles.find expected)
                     Expect.equal (lassos fast expected.States[0] (Cycles.find actual)) found "lassos"
                     Expect.equal (Cycles.onFairRuns actual) (ReferenceCycles.onFairRuns expected) "fair runs"
-                    [ for all in Option.toList found -> List.exists Option.isSome all ] @ compareFrom rest
+
+                    [ for all in Option.toList found -> List.exists Option.isSome all ]
+                    @ compareFrom rest
             | _ ->
                 Expect.equal actual.IsSome expected.IsSome "whether the graph is defined"
                 []
@@ -94,7 +107,11 @@ let private expectSameAnswer (name: string) (actual: Answers.Answer) (expected: 
     let run (answer: Answers.Answer) : (Trace.NamedValue list * Trace.Trace) option =
         answer.Violation |> Option.map (fun v -> v.Values, v.Trace)
 
-    Expect.equal (actual.Verdict, actual.States, actual.Bounds) (expected.Verdict, expected.States, expected.Bounds) name
+    Expect.equal
+        (actual.Verdict, actual.States, actual.Bounds)
+        (expected.Verdict, expected.States, expected.Bounds)
+        name
+
     Expect.equal (actual.Fired, actual.Unmet) (expected.Fired, expected.Unmet) $"{name}: coverage"
     Expect.equal (run actual) (run expected) $"{name}: counterexample"
 
@@ -119,9 +136,15 @@ let private compareAnswers (program: Program) (property: Property) : unit =
                 Formula = Build.make Types.TBool (Unary(UnaryOp.Not, property.Formula))
             }
             if not property.Timely.IsEmpty then
-                { property with Name = "Untimed"; Timely = [] }
+                { property with
+                    Name = "Untimed"
+                    Timely = []
+                }
             if not property.Fair.IsEmpty then
-                { property with Name = "Unfair"; Fair = [] }
+                { property with
+                    Name = "Unfair"
+                    Fair = []
+                }
         ]
 
     let model =
@@ -129,7 +152,9 @@ let private compareAnswers (program: Program) (property: Property) : unit =
             Check = List.map (fun (p: Property) -> p.Name) variants
         }
 
-    let resolved = ResolvedModel.ResolvedModel({ program with Properties = variants }, model)
+    let resolved =
+        ResolvedModel.ResolvedModel({ program with Properties = variants }, model)
+
     let together = Stages.Checks resolved
 
     for variant in variants do
@@ -152,7 +177,10 @@ let private traitsOf (started: Started) (hasLasso: bool list) : string list =
         for violated in hasLasso do
             if violated then "a lasso" else "no lasso"
         for name in property.Fair do
-            if List.contains name inputs then "a FAIR input" else "a FAIR duration"
+            if List.contains name inputs then
+                "a FAIR input"
+            else
+                "a FAIR duration"
         if not property.Timely.IsEmpty then
             "EVENTUALLY TIMELY"
         if plan.Model.Timely.IsSome then
@@ -177,7 +205,14 @@ let private compareOne (seed: int) (program: Program) : string list option =
         try
             match compare (planWith allReductions) with
             | Some(started, (_ :: _ as hasLasso)) ->
-                compare (if seed % 2 = 0 then planWith allReductions >> CoarsePlan.make else planWith Set.empty) |> ignore
+                compare (
+                    if seed % 2 = 0 then
+                        planWith allReductions >> CoarsePlan.make
+                    else
+                        planWith Set.empty
+                )
+                |> ignore
+
                 compareAnswers program property
                 Some(traitsOf started hasLasso)
             | _ -> None
@@ -251,7 +286,12 @@ let tests: Test =
                 "any construct"
                 30
                 (temporalFrom Random.Programs.firstFeatured)
-                [ nameOf (Feature.PerRun RunBudget.Restarts); "a FAIR input"; "EVENTUALLY TIMELY"; "orbits" ]
+                [
+                    nameOf (Feature.PerRun RunBudget.Restarts)
+                    "a FAIR input"
+                    "EVENTUALLY TIMELY"
+                    "orbits"
+                ]
 
             agreement
                 "deadlines and losses"
@@ -326,7 +366,9 @@ PROPERTY C FAIR go : EVENTUALLY EXISTS r IN R : r.up"
                 let explorers = Sharing.Explorers()
 
                 let used =
-                    [ for property in program.Properties.Tail -> explorers.With(startedOf resolved property, id) ]
+                    [
+                        for property in program.Properties.Tail -> explorers.With(startedOf resolved property, id)
+                    ]
 
                 Expect.equal (List.map (fun one -> List.findIndex ((=) one) used) used) [ 0; 1; 0 ] "explorers"
             }

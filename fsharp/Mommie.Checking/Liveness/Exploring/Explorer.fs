@@ -195,6 +195,9 @@ type private Builder(engine: Engine, among: uint64 -> bool) =
 /// About this many states are expanded from the caches in the time that the reference machine takes for one.
 let private speedUp: int64 = 32L
 
+/// Once the graphs that an explorer keeps have this many states, it builds further ones again when they are needed.
+let private mostKept: int64 = 2_000_000L
+
 /// Explores one machine, on one thread, and keeps its complete graphs. Raises `NoValue`, `TooLarge` and `Interrupted`, and is then of no
 /// further use.
 [<Sealed>]
@@ -215,6 +218,7 @@ type Explorer(started: Started) =
     /// By placement: its graph, and the sizes with which `enough` was asked.
     let complete = Dictionary<Value * Value, Graph * int list>()
 
+    let mutable kept = 0L
     let mutable expanded = 0L
 
     let report (builder: Builder) (tell: Progress -> unit) : unit =
@@ -227,7 +231,12 @@ type Explorer(started: Started) =
                 Waiting = int64 (builder.Count - builder.Expanded)
             }
 
-    let build (among: uint64 -> bool) (enough: int -> bool) (options: Options, limit: int64) (placement: Value * Value) : Graph =
+    let build
+        (among: uint64 -> bool)
+        (enough: int -> bool)
+        (options: Options, limit: int64)
+        (placement: Value * Value)
+        : Graph =
         let builder = Builder(engine, among)
         initial started [ placement ] builder.AddInitial
 
@@ -260,7 +269,11 @@ type Explorer(started: Started) =
         match complete.TryGetValue placement with
         | true, (graph, sizes) when int64 graph.States.Length < limit ->
             { graph with
-                Stopped = if List.exists enough sizes then Some "enough was found" else None
+                Stopped =
+                    if List.exists enough sizes then
+                        Some "enough was found"
+                    else
+                        None
             }
         | _ ->
             let sizes = List<int>()
@@ -271,7 +284,8 @@ type Explorer(started: Started) =
 
             let graph = build (fun _ -> true) asking (options, limit) placement
 
-            if graph.Stopped.IsNone then
+            if graph.Stopped.IsNone && kept < mostKept then
+                kept <- kept + int64 graph.States.Length
                 complete[placement] <- graph, List.ofSeq sizes
 
             graph

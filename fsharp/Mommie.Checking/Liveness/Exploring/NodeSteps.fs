@@ -65,9 +65,8 @@ type private Ways(all: Way[], written: int[]) =
 
 /// Whether two steps from one state are the same edge.
 let private sameStep: IEqualityComparer<Step> =
-    HashIdentity.FromFunctions
-        (fun step -> step.Change.Delta.GetHashCode() * 31 + step.Does)
-        (fun a b -> a.Does = b.Does && a.Untimely = b.Untimely && a.Change.Same b.Change)
+    HashIdentity.FromFunctions (fun step -> step.Change.Delta.GetHashCode() * 31 + step.Does) (fun a b ->
+        a.Does = b.Does && a.Untimely = b.Untimely && a.Change.Same b.Change)
 
 /// Finds steps and duties, on one thread. Raises `NoValue`, `TooLarge` and `Interrupted`, and is then of no further use.
 [<Sealed>]
@@ -75,7 +74,10 @@ type Stepper(started: Started, store: Store, log: ReadLog) =
     let world: World = started.World
     let layout = store.Layout
     let machine = LiveMachine started
-    let changes = SuccessorGenerator(SharedSuccessors(store, [||], (fun _ -> false), 0, []), started)
+
+    let changes =
+        SuccessorGenerator(SharedSuccessors(store, [||], (fun _ -> false), 0, []), started)
+
     let duties = List<Duty>()
     let dutyIndex = Dictionary<Duty, int>()
     let alike = Alike()

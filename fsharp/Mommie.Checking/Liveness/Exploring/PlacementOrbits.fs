@@ -52,7 +52,13 @@ let find (started: Started) (placements: (Value * Value) list) : Orbits option =
             []
 
     let permuting (machine: Started) : Orbits =
-        let first = dict [ for orbit in orbits do for placement in orbit -> placement, orbit.Head ]
+        let first =
+            dict
+                [
+                    for orbit in orbits do
+                        for placement in orbit -> placement, orbit.Head
+                ]
+
         machine.World.Left <- world.Left
         machine.World.Interrupt <- world.Interrupt
 
@@ -62,7 +68,9 @@ let find (started: Started) (placements: (Value * Value) list) : Orbits option =
         }
 
     if orbits |> List.exists (fun orbit -> orbit.Length > 1) then
-        { plan with Permuted = Symmetry.permutedTypes world }
+        { plan with
+            Permuted = Symmetry.permutedTypes world
+        }
         |> startObserved started.Compiler.Observe
         |> Result.toOption
         |> Option.map permuting

@@ -14,11 +14,17 @@ let private haveSameFairness (a: Property) (b: Property) : bool =
 /// recorded, is in the rest of the plan.
 let private haveSameMachine (a: Plan) (b: Plan) : bool =
     haveSameFairness a.Live.Value.Property b.Live.Value.Property
-    && a = { b with
-               Live = b.Live |> Option.map (fun live -> { live with Property = a.Live.Value.Property })
-               Temporal = a.Temporal
-               LieLog = a.LieLog
-           }
+    && a =
+        { b with
+            Live =
+                b.Live
+                |> Option.map (fun live ->
+                    { live with
+                        Property = a.Live.Value.Property
+                    })
+            Temporal = a.Temporal
+            LieLog = a.LieLog
+        }
 
 /// The explorers that a later search may use.
 [<Sealed>]

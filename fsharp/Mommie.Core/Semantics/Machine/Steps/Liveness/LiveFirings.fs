@@ -216,9 +216,4 @@ type Firings(started: Started, firing: Firing, holdings: Holdings) =
         let move =
             ordinary (plainly Trace.StepKind.Init index) (ValueSome(duty Trace.StepKind.Init index -1 nil))
 
-        firing.Initialise(
-            instance,
-            state,
-            isExplicit instance,
-            fun next failure -> visit.Invoke(move, next, failure)
-        )
+        firing.Initialise(instance, state, isExplicit instance, fun next failure -> visit.Invoke(move, next, failure))
