@@ -118,7 +118,6 @@ let private expectSameAnswer (name: string) (actual: Answers.Answer) (expected: 
 let private limited: Options =
     { defaults with
         MaxStates = Some(2L * mostStates)
-        WalksBeside = false
     }
 
 let private withoutSymmetry: Options =
@@ -128,12 +127,15 @@ let private withoutSymmetry: Options =
 
 /// Each property gets the answer that it has alone and without *symmetry*. The variants have the same machine, or differ in fairness only.
 let private compareAnswers (program: Program) (property: Property) : unit =
+    let never =
+        Build.make Types.TBool (Eventually(Build.make Types.TBool (BoolLiteral false)))
+
     let variants =
         [
             property
             { property with
-                Name = "Opposite"
-                Formula = Build.make Types.TBool (Unary(UnaryOp.Not, property.Formula))
+                Name = "Stronger"
+                Formula = Build.make Types.TBool (Binary(BinaryOp.And, property.Formula, never))
             }
             if not property.Timely.IsEmpty then
                 { property with
@@ -235,12 +237,22 @@ let private agreement (name: string) (count: int) (generate: int -> string) (wan
 
 let private nameOf (feature: Feature) : string = $"%A{feature}"
 
+let private withoutFaulty (text: string) : string =
+    System.Text.RegularExpressions.Regex.Replace(text, @"FAULTY = \{[^}]*\};", "")
+
 /// Generators of fixed shapes name the faulty nodes, which leaves one placement.
 let private anyPlacement (generate: int -> string) (seed: int) : string =
-    if seed % 3 = 0 then
-        generate seed
-    else
-        System.Text.RegularExpressions.Regex.Replace(generate seed, @"FAULTY = \{[^}]*\};", "")
+    generate seed |> (if seed % 3 = 0 then id else withoutFaulty)
+
+/// A program with faults, and two nodes that nothing tells apart.
+let private symmetric (seed: int) : string =
+    let generate =
+        [ RetireLiveness.generate; Liveness.generate; Timeouts.generate ][seed % 3]
+
+    Seq.initInfinite (fun k -> generate (seed % 4_000_000 * 20 + k))
+    |> Seq.find _.Contains("FAULTS")
+    |> withoutFaulty
+    |> _.Replace("R = {u, w};", "R = {u, w, z};")
 
 /// The first program with a PROPERTY in a stretch of seeds that is this one's own.
 let private temporalFrom (first: int) (seed: int) : string =
@@ -278,7 +290,8 @@ let tests: Test =
 
             agreement "promises" 8 (anyPlacement Liveness.generate) [ nameOf Feature.Byzantine ]
             agreement "periodic transitions" 8 (anyPlacement Periodic.generate) [ nameOf Feature.Periodic ]
-            agreement "retirement" 12 (anyPlacement RetireLiveness.generate) [ nameOf Feature.Retirement; "orbits" ]
+            agreement "retirement" 12 (anyPlacement RetireLiveness.generate) [ nameOf Feature.Retirement ]
+            agreement "symmetric placements" 12 symmetric [ "orbits" ]
             agreement "citations" 8 (anyPlacement CiteGenerator.generate) [ nameOf Feature.Crashes ]
             agreement "timeouts" 12 (anyPlacement Timeouts.generate) [ "TIMELY"; "a FAIR duration" ]
 
@@ -290,7 +303,6 @@ let tests: Test =
                     nameOf (Feature.PerRun RunBudget.Restarts)
                     "a FAIR input"
                     "EVENTUALLY TIMELY"
-                    "orbits"
                 ]
 
             agreement
@@ -318,6 +330,7 @@ let tests: Test =
                     { defaults with
                         Reductions = without "lazy"
                         MaxStates = Some 30_000L
+                        WalksBeside = true
                     }
 
                 let answer = decide options text
