@@ -77,8 +77,8 @@ let private housekeeping (s: SearchState) : unit =
     | _ -> ()
 
 /// One thread's share of a level: it claims and expands chunks until none is left.
-let private expand (s: SearchState) (worker: Worker) : unit =
-    let isFirst = obj.ReferenceEquals(worker, s.First)
+let private expand (s: SearchState) (thread: int) : unit =
+    let worker = s.Workers[thread]
 
     let next () =
         if s.Common.Pausing || s.Common.Stopped.IsSome then
@@ -103,11 +103,12 @@ let private expand (s: SearchState) (worker: Worker) : unit =
 
         if chunk.From = chunk.Count then
             s.Level[index] <- null
+            s.Pending[thread].Reuse chunk
 
         if s.Request.Cancel.IsCancellationRequested then
             s.Common.Stop "cancelled"
 
-        if isFirst then
+        if thread = 0 then
             housekeeping s
 
         index <- next ()
@@ -117,7 +118,7 @@ let private expandAll (s: SearchState) : unit =
     let wanted = min s.Request.Workers (max 1 ((s.Level.Length - s.Taken.Value) / 2))
 
     ensureWorkers s wanted
-    onThreads s.Common wanted (fun thread -> expand s s.Workers[thread])
+    onThreads s.Common wanted (expand s)
 
 /// Makes the pending states the current level.
 let private gather (s: SearchState) : unit =
@@ -225,7 +226,8 @@ let private lookBeside (s: SearchState) : unit =
     match s.Request.Beside with
     | Some look when s.IsTurnDue || (total s _.Distinct >= s.Turn.After && not (isOver s)) ->
         s.IsTurnDue <- true
-        let found = look s.Turn.Number
+        let unexplored = s.Level |> Array.sumBy (fun chunk -> int64 chunk.Count)
+        let found = look s.Turn.Number (float unexplored / float (total s _.Distinct))
 
         // A turn that was interrupted comes again.
         if found.ByWalk then

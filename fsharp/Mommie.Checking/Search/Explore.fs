@@ -118,8 +118,14 @@ let private permuting (started: Started) : Started =
         machine.World.SuccessorEffort <- started.World.SuccessorEffort
         machine
 
-/// The walks taken in the first turn, with four times as many in each next one.
+/// The most walks of the first turn, with four times as many in each next one.
 let private walksBeside: int64 = 1024L
+
+/// The walks of a turn. They go where a search cannot, so a search that doubles with each level gets all of them. One with a smaller share of
+/// `unexplored` states gets deep by itself, or will soon end.
+let walksInTurn (turn: int) (unexplored: float) : int64 =
+    let most = walksBeside <<< (2 * turn)
+    System.Math.Clamp(int64 (float most * pown (2.0 * unexplored) 2), int64 RandomWalk.round, most)
 
 /// Random walks beside a search that gets large: some violations are deep, and no walk is long. What they find follows from the number of the turn. `others`:
 /// whether walks through other machines find something in that turn.
@@ -128,12 +134,13 @@ let private beside
     (all: (Value * Value) list)
     (others: int -> bool)
     (turn: int)
+    (unexplored: float)
     : Request.Found =
     // Walks go where they go: nothing is left out for them.
     let found, _, _ =
         RandomWalk.run
             0L
-            (walksOf (walksBeside <<< (2 * turn)) (int64 turn) (RandomWalk.depthInTurn turn))
+            (walksOf (walksInTurn turn unexplored) (int64 turn) (RandomWalk.depthInTurn turn))
             { request with
                 Placements = all
                 Choice = None

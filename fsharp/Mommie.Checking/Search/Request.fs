@@ -109,8 +109,9 @@ type Request =
         /// the checkpoint to go on from
         Resume: string option
         Cancel: CancellationToken
-        /// Looks for a violation otherwise, in turns between levels, so that it does not depend on the threads: what it found in the turn of that number
-        Beside: (int -> Found) option
+        /// Looks for a violation otherwise, in turns between levels, so that it does not depend on the threads: what it found in the turn of that number,
+        /// given the share of the search's states that are unexplored
+        Beside: (int -> float -> Found) option
         /// the distinct states after which its first turn comes
         BesideAfter: int64
         /// distinct, generated, depth, waiting

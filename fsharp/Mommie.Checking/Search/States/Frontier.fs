@@ -9,6 +9,8 @@ open System.Threading
 /// How many states a chunk holds.
 let chunkSize = 1024
 
+let private mostSpare: int = 4
+
 /// A file for chunks that do not fit into memory. It has no name once it is open, and goes with the process.
 [<Sealed>]
 type Spill(directory: string, width: int) =
@@ -88,9 +90,11 @@ type Spill(directory: string, width: int) =
 
 /// Some states; those before `From` are expanded already.
 [<AllowNullLiteral; Sealed>]
-type Chunk(width: int) =
-    let mutable numbers: int[] = Array.zeroCreate (chunkSize * width)
+type Chunk(buffer: int[]) =
+    let mutable numbers = buffer
     let mutable place = -1L
+
+    new(width: int) = Chunk(Array.zeroCreate<int>(chunkSize * width))
 
     /// The numbers; only while they are in memory (`Load`).
     member _.Numbers = numbers
@@ -117,6 +121,15 @@ type Chunk(width: int) =
 type Pending(width: int, spill: Spill) =
     let full = List<Chunk>()
     let mutable current: Chunk = Chunk width
+    let spare = Stack<int[]>()
+
+    let fresh () : Chunk =
+        if spare.Count > 0 then Chunk(spare.Pop()) else Chunk width
+
+    /// Takes over the buffer of a chunk that is finished. A new one would live for a level, and the collector would copy it twice.
+    member _.Reuse(finished: Chunk) : unit =
+        if spare.Count < mostSpare then
+            spare.Push finished.Numbers
 
     /// Adds a copy of the vector.
     member _.Add(vector: int[]) =
@@ -125,7 +138,7 @@ type Pending(width: int, spill: Spill) =
                 current.Store spill
 
             full.Add current
-            current <- Chunk width
+            current <- fresh ()
 
         Array.Copy(vector, 0, current.Numbers, current.Count * width, width)
         current.Count <- current.Count + 1
@@ -147,5 +160,5 @@ type Pending(width: int, spill: Spill) =
     member this.Take() : Chunk[] =
         let chunks = this.Chunks
         full.Clear()
-        current <- Chunk width
+        current <- fresh ()
         chunks

@@ -84,6 +84,11 @@ let tests =
                 Expect.equal (report (checkWith (walking 3) text)) (report r) "three threads"
             }
 
+            test "are fewer if the search is narrow" {
+                let walks = List.map (Search.Explore.walksInTurn 1) [ 0.9; 0.5; 0.25; 0.001 ]
+                Expect.equal walks [ 4096L; 4096L; 1024L; 64L ] "by the share of unexplored states"
+            }
+
             testIn Tier.integration "grow deeper with each turn" {
                 // Four counters take at least 150 steps to get there, and the search would pass 20 million states first.
                 let text =
