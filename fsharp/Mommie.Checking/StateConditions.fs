@@ -1,6 +1,7 @@
 /// Conditions on states, compiled: invariants and BOUND.
 module internal Mommie.Checking.StateConditions
 
+open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
@@ -24,8 +25,7 @@ let truth (evaluate: unit -> bool) : Truth =
     with NoValue(span, message, kind) ->
         Truth.NoValue(noSuccessor kind span message)
 
-/// A condition in properties' scope: `p.x`, PUBLISHED, no local node.
-let condition (started: Started) (ctx: Context) (e: Expr) : View -> Truth =
+let private compiled (started: Started) (ctx: Context) (e: Expr) : View -> Value =
     let scope = Scope None
     let code = started.Compiler.Expr scope e
 
@@ -33,12 +33,29 @@ let condition (started: Started) (ctx: Context) (e: Expr) : View -> Truth =
         ctx.State <- state
         ctx.Me <- absent
         ctx.Frame <- Array.zeroCreate (max 1 scope.Size)
-        truth (fun () -> isTrue (code ctx))
+        code ctx
+
+/// A condition in properties' scope: `p.x`, PUBLISHED, no local node.
+let condition (started: Started) (ctx: Context) (e: Expr) : View -> Truth =
+    let code = compiled started ctx e
+    fun state -> truth (fun () -> isTrue (code state))
+
+/// A conjunct of BOUND that reads no variable. LINK AT MOST is one condition for each queue, so that none reads more than one.
+let private globalBound (started: Started) (ctx: Context) (e: Expr) : (View -> Truth) list =
+    match e.Node with
+    | Binary(_, { Node = Variable Links.Longest }, most) when started.World.LinkQueues.Length > 0 ->
+        let limit = compiled started ctx most
+
+        [
+            for queue in started.World.LinkQueues ->
+                fun state -> truth (fun () -> int64 state[queue.Contents].Items.Length <= (limit state).Number)
+        ]
+    | _ -> [ condition started ctx e ]
 
 /// The conjuncts of BOUND: those that read no variable, then those of each honest node of their role.
 let bounds (started: Started) (ctx: Context) : (View -> Truth)[] =
     let world = started.World
-    let globals = world.Model.GlobalBounds |> List.map (condition started ctx)
+    let globals = world.Model.GlobalBounds |> List.collect (globalBound started ctx)
 
     let locals =
         world.Model.Bounds

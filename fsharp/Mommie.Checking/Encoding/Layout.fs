@@ -81,7 +81,7 @@ type Layout(world: World) =
             // A move reads this counter before it writes it. Since it is a whole group, the move's memo then covers all that it changes.
             if lies.IsPresent then
                 yield [| lies.At |]
-            // Likewise each queue. A node's moves then depend on its own queues alone.
+            // Each queue is a group, which steps change by `Updates`.
             for queue in world.LinkQueues do
                 yield [| queue.Contents |]
         |]

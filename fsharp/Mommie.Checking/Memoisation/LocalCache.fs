@@ -28,8 +28,8 @@ type private Table<'r when 'r: null and 'r: not struct>(size: int, stride: int) 
     let probe (key: int[]) : int =
         let mutable hash = 0UL
 
-        for k in key do
-            hash <- (hash + uint64 (uint32 k)) * 0x9e3779b97f4a7c15UL
+        for i in 0 .. stride - 1 do
+            hash <- (hash + uint64 (uint32 key[i])) * 0x9e3779b97f4a7c15UL
 
         let mutable slot = int ((hash >>> 32) * uint64 size >>> 32)
         let mutable found = 0
@@ -41,16 +41,17 @@ type private Table<'r when 'r: null and 'r: not struct>(size: int, stride: int) 
             let mutable i = 1
 
             if first = key[0] then
-                while i < key.Length && keys[start + i] = key[i] do
+                while i < stride && keys[start + i] = key[i] do
                     i <- i + 1
 
-            searching <- first <> 0 && i < key.Length
+            searching <- first <> 0 && i < stride
             found <- if first = 0 then ~~~slot else slot
             slot <- if slot + 1 = size then 0 else slot + 1
 
         found
 
     member _.Size: int = size
+    member _.Stride: int = stride
     member _.IsFull: bool = 3 * count >= 2 * size
 
     member _.Find(key: int[]) : 'r =
@@ -68,7 +69,7 @@ type private Table<'r when 'r: null and 'r: not struct>(size: int, stride: int) 
             count <- count + 1
 
     member _.CopyTo(other: Table<'r>, isLive: int[] -> bool) : unit =
-        let key: int[] = Array.zeroCreate stride
+        let key: int[] = Array.zeroCreate other.Stride
 
         for slot in 0 .. size - 1 do
             Array.Copy(keys, slot * stride, key, 0, stride)
@@ -80,10 +81,9 @@ type private Table<'r when 'r: null and 'r: not struct>(size: int, stride: int) 
 [<Sealed>]
 type SharedCache<'r when 'r: null and 'r: not struct>(interned: Footprints, own: int, width: int) =
     let gate = obj ()
-    let stride = width + 2
     let empty = interned.Of(own, [||])
     let mutable footprints: Footprint[] = [||]
-    let mutable table = Table<'r>(16, stride)
+    let mutable table = Table<'r>(16, 2)
 
     let localState (vector: int[]) : int = if own < 0 then 0 else vector[own]
 
@@ -94,30 +94,34 @@ type SharedCache<'r when 'r: null and 'r: not struct>(interned: Footprints, own:
         | null -> empty
         | footprint -> footprint
 
-    let writeKey (footprint: Footprint) (vector: int[]) (key: int[]) : unit =
+    // A footprint with more partitions than the stride has room for has no entries yet, so its shortened key is not found.
+    let writeKey (footprint: Footprint) (vector: int[]) (key: int[]) (stride: int) : unit =
         let partitions = footprint.Partitions
         key[0] <- footprint.Id + 1
         key[1] <- localState vector
 
-        for i in 0 .. key.Length - 3 do
+        for i in 0 .. stride - 3 do
             key[i + 2] <-
                 if i < partitions.Length then
                     footprint.Class(partitions[i], vector[partitions[i].Group])
                 else
                     0
 
-    let makeRoom () : unit =
-        if table.IsFull then
-            let grows = 2 * table.Size * stride <= mostKeyInts
-            let next = Table<'r>((if grows then 2 * table.Size else table.Size), stride)
+    // For one more key, of so many integers.
+    let makeRoom (length: int) : unit =
+        if table.IsFull || length > table.Stride then
+            let stride = max length table.Stride
+            let size = if table.IsFull then 2 * table.Size else table.Size
+            let fits = size * stride <= mostKeyInts
+            let next = Table<'r>((if fits then size else mostKeyInts / stride), stride)
 
-            if grows then
+            if fits then
                 table.CopyTo(next, (fun key -> key[0] = (footprintOf key[1]).Id + 1))
 
             Volatile.Write(&table, next)
 
     /// The length of the buffer that `Find` and `Add` need.
-    member _.KeyLength: int = stride
+    member _.KeyLength: int = width + 2
 
     /// Includes the reads of every result stored for the vector's local state. It only grows.
     member _.Footprint(vector: int[]) : Footprint = footprintOf (localState vector)
@@ -136,20 +140,22 @@ type SharedCache<'r when 'r: null and 'r: not struct>(interned: Footprints, own:
 
     /// The stored result, or null.
     member this.Find(vector: int[], key: int[]) : 'r =
-        writeKey (this.Footprint vector) vector key
-        Volatile.Read(&table).Find key
+        let current = Volatile.Read(&table)
+        writeKey (this.Footprint vector) vector key current.Stride
+        current.Find key
 
     /// Stores a result whose reads are in the footprint.
     member this.Add(vector: int[], key: int[], result: 'r) : unit =
-        writeKey (this.Footprint vector) vector key
+        let footprint = this.Footprint vector
+        writeKey footprint vector key key.Length
 
         lock gate (fun () ->
-            makeRoom ()
+            makeRoom (footprint.Partitions.Length + 2)
             table.Add(key, result))
 
     /// Drops the results.
     member _.Forget() : unit =
-        lock gate (fun () -> Volatile.Write(&table, Table<'r>(16, stride)))
+        lock gate (fun () -> Volatile.Write(&table, Table<'r>(16, 2)))
 
 /// One thread's access to a cache. After a miss in `Find`, report what the evaluation reads with `Note`, and then `Add` its result.
 /// `conditionReads` counts the new reads of memoised conditions, each of which may change what a noted read stands for.

@@ -28,18 +28,22 @@ type PartResult(value: Value, outcomes: Outcome[]) =
 type PartMemos = ConcurrentDictionary<Value, Memo<PartResult>>
 
 let private outcome (id: StepId) (next: View) (failure: Failure option) : Outcome =
-    let places, statements, answers =
+    let struct (places, updates), statements =
         match next with
-        | :? Tracked as t -> t.Places.ToArray(), t.Statements.ToArray(), t.Answers.ToArray()
-        | _ -> [||], [||], [||]
+        | :? Tracked as t -> t.Writes, t.Statements.ToArray()
+        | _ -> struct ([||], [||]), [||]
 
     {
         Id = id
         Places = places
         Statements = statements
-        Answers = answers
+        Updates = updates
         Failure = failure
     }
+
+/// Whether the move uses queues only by taking a head and appending. A crash or a restart empties or truncates them.
+let onlyUpdatesQueues (move: StepId) : bool =
+    move.Kind.IsTransition || move.Kind.IsInit || move.Kind.IsLoss
 
 /// The matches and lies that a cheap listing may try.
 let private cheapAllowance: int = 100
@@ -115,7 +119,13 @@ type MoveEvaluator(store: Store, alike: Alike, started: Started, listing: Listin
         machine.Context.Memoiser <- if listing.IsWhole then ValueSome memoiser else ValueNone
         machine.Context.Allowance <- cheapAllowance
 
-        let state = Tracked(store, reads, vector)
+        let actor =
+            if started.World.LinkQueues.Length > 0 && onlyUpdatesQueues move then
+                started.World.Instances[move.Instance].Principal
+            else
+                absent
+
+        let state = Tracked(store, reads, vector, actor)
 
         // A step that breaks a claim has a failing outcome, before the one that `--continue` follows. What the claim reads enters the
         // memo's key, like the move's own reads.

@@ -7,46 +7,52 @@ open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
+open Mommie.Checking.Encoding.Updates
 
-/// What one way of taking a step does: components written, statements published, answers of EXTERNs chosen; or why it fails.
+/// What one way of taking a step does: components written, statements published, groups updated; or why it fails.
 type Outcome =
     {
         Id: StepId
         Places: struct (int * Value)[]
         Statements: struct (int * Value)[]
-        Answers: struct (Value * Value)[]
+        Updates: Update[]
         Failure: Failure option
     }
 
-/// One successor: the groups that change, with their new numbers, and the answers chosen.
+/// One successor: the groups that are replaced, with their new numbers, and the updates of others.
 [<AllowNullLiteral; Sealed>]
-type Change(groups: int[], numbers: int[], delta: uint64, answers: struct (Value * Value)[], answerIds: int[]) =
+type Change(groups: int[], numbers: int[], delta: uint64, updates: Update[]) =
     member _.Groups = groups
     member _.Numbers = numbers
 
     /// What the change of these groups adds to the sum of a state's shares.
     member _.Delta = delta
 
-    /// The groups as bits.
-    member val Bits = groups |> Array.fold (fun bits g -> bits ||| (1UL <<< min g 63)) 0UL
+    member _.Updates = updates
 
-    member _.Answers = answers
+    /// All groups that change, as bits.
+    member val Bits =
+        let bit (g: int) = 1UL <<< min g 63
 
-    /// What tells the answers from others (`Store.AnswerId`).
-    member _.AnswerIds = answerIds
+        (groups |> Array.fold (fun bits g -> bits ||| bit g) 0UL)
+        ||| (updates |> Array.fold (fun bits u -> bits ||| bit u.Group) 0UL)
+
+    /// The same for two changes of one state that are the `Same`.
+    member val Hash: int = updates |> Array.fold (fun hash u -> hash * 31 + u.Id) (int delta)
+
+    /// Whether the successor is the state itself.
+    member this.IsEmpty: bool = this.Bits = 0UL
 
     member _.Same(other: Change) =
         groups.Length = other.Groups.Length
-        && answers.Length = other.Answers.Length
+        && updates.Length = other.Updates.Length
         && (let mutable same = true
 
             for i in 0 .. groups.Length - 1 do
                 same <- same && groups[i] = other.Groups[i] && numbers[i] = other.Numbers[i]
 
-            for i in 0 .. answers.Length - 1 do
-                let struct (c, v) = answers[i]
-                let struct (d, w) = other.Answers[i]
-                same <- same && Value.Same(c, d) && Value.Same(v, w)
+            for i in 0 .. updates.Length - 1 do
+                same <- same && updates[i].Id = other.Updates[i].Id
 
             same)
 
@@ -56,16 +62,8 @@ type Successors(changes: Change[], generated: int, fired: struct (int * int)[], 
     /// the different successors but for the state itself
     member _.Changes = changes
 
-    /// what the changes without answers add to the sum of a state's shares
-    member val Deltas =
-        [|
-            for c in changes do
-                if c.Answers.Length = 0 then
-                    c.Delta
-        |]
-
     /// a hash of `Changes` and `Generated`
-    member val Hash: int = changes |> Array.fold (fun hash c -> hash * 31 + int c.Delta) generated
+    member val Hash: int = changes |> Array.fold (fun hash c -> hash * 31 + c.Hash) generated
 
     /// how many steps lead to a successor, duplicates and those that change nothing included
     member _.Generated = generated
@@ -131,8 +129,7 @@ type private ByWay =
             this.Way.Statements
             |> Array.fold (fun hash (struct (p, v)) -> (hash * 31 + p) * 31 + hashOf v) places
 
-        this.Way.Answers
-        |> Array.fold (fun hash (struct (c, v)) -> (hash * 31 + hashOf c) * 31 + hashOf v) statements
+        this.Way.Updates |> Array.fold (fun hash u -> hash * 31 + u.Id) statements
 
     override this.Equals(other) =
         match other with
@@ -146,7 +143,7 @@ type private ByWay =
             a.Id = b.Id
             && all samePlace a.Places b.Places
             && all samePlace a.Statements b.Statements
-            && all (fun (struct (c, v)) (struct (d, w)) -> same c d && same v w) a.Answers b.Answers
+            && all (fun (u: Update) (v: Update) -> u.Id = v.Id) a.Updates b.Updates
 
 /// Outcomes by the ways, which are there once.
 [<Struct; CustomEquality; NoComparison>]

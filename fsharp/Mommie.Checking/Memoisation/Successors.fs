@@ -9,12 +9,12 @@ open System
 open System.Collections.Generic
 open System.Threading
 open Mommie.Core.Semantics
-open Mommie.Core.Semantics.Mixing
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Start
 open Mommie.Checking.Encoding.Layout
+open Mommie.Checking.Encoding.Updates
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.ReadSequences
 open Mommie.Checking.Memoisation.LatestResult
@@ -33,10 +33,7 @@ exception Crowded
 let private alike =
     { new IEqualityComparer<Change> with
         member _.Equals(a, b) = a.Same b
-        // The same change of one state adds the same.
-        member _.GetHashCode c =
-            c.AnswerIds
-            |> Array.fold (fun hash id -> hash * 31 + id) (c.Delta.GetHashCode())
+        member _.GetHashCode c = c.Hash
     }
 
 /// Whether all changes are among the others, which are changes of the same state.
@@ -89,11 +86,14 @@ type SharedSuccessors
 
     let parts = moves |> Array.map (fun _ -> PartMemos(1, 1))
 
-    // The moves of each node, and of each liar; late ones on their own.
+    // The moves of each node, and of each liar. Late ones are on their own, and so are those that read whole queues.
     let families =
+        let isApart (m: StepId) : bool =
+            isLate m || (layout.World.LinkQueues.Length > 0 && not (onlyUpdatesQueues m))
+
         moves
         |> Array.indexed
-        |> Array.groupBy (fun (i, m) -> struct (m.Kind = Trace.StepKind.Lie, m.Instance, (if isLate m then i else -1)))
+        |> Array.groupBy (fun (i, m) -> struct (m.Kind = Trace.StepKind.Lie, m.Instance, (if isApart m then i else -1)))
         |> Array.map (fun (_, family) -> family |> Array.map fst)
 
     let byFamily =
@@ -265,13 +265,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
 
             delta <- delta + store.Interner(g).Hash numbers[i] - store.Interner(g).Hash vector[g]
 
-        Change(
-            changed |> Array.map (fun i -> groups[i]),
-            changed |> Array.map (fun i -> numbers[i]),
-            delta,
-            o.Answers,
-            o.Answers |> Array.map store.AnswerId
-        )
+        Change(changed |> Array.map (fun i -> groups[i]), changed |> Array.map (fun i -> numbers[i]), delta, o.Updates)
 
     let resolve (move: int) (all: Outcome[]) (vector: int[]) : Successors =
         let changes = Distinct()
@@ -295,7 +289,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
 
                 let c = change vector o
 
-                if c.Groups.Length > 0 || c.Answers.Length > 0 then
+                if not c.IsEmpty then
                     changes.Add c
 
         Successors(
@@ -401,21 +395,7 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
         caches[family].Add(vector, all)
         all
 
-    // The number of the oracle with one more answer, by that before and what is answered: found lately, in a table of fixed size.
-    let size = if layout.Oracle < 0 then 0 else 1 <<< 16
-    let answerKeys: int64[] = Array.create size -1L
-    let answerNumbers: int[] = Array.zeroCreate size
-
-    let answered (before: int) (id: int) (struct (call, answer): struct (Value * Value)) : int =
-        let key = (int64 before <<< 32) ||| int64 id
-        let at = int (scramble (uint64 key)) &&& (size - 1)
-
-        if answerKeys[at] <> key then
-            let interner = store.Interner layout.Oracle
-            answerNumbers[at] <- interner.Number [| put (interner.Value before).[0] call answer |]
-            answerKeys[at] <- key
-
-        answerNumbers[at]
+    let updater = Updater(layout, store.Interners)
 
     let successors (family: int) (vector: int[]) : Successors =
         match caches[family].Find vector with
@@ -527,13 +507,28 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
         for i in 0 .. c.Groups.Length - 1 do
             next[c.Groups[i]] <- c.Numbers[i]
 
-        if c.Answers.Length = 0 then
+        let mutable delta = c.Delta
+
+        for update in c.Updates do
+            let updated = updater.Apply(update, next[update.Group])
+            next[update.Group] <- updated.Number
+            delta <- delta + updated.Delta
+
+        delta
+
+    /// Undoes `Apply`.
+    member _.Revert(c: Change, next: int[], vector: int[]) : unit =
+        for g in c.Groups do
+            next[g] <- vector[g]
+
+        for update in c.Updates do
+            next[update.Group] <- vector[update.Group]
+
+    /// What `Apply` would give. `next` is a copy of the vector, and stays one.
+    member this.Delta(c: Change, next: int[], vector: int[]) : uint64 =
+        if c.Updates.Length = 0 then
             c.Delta
         else
-            let g = layout.Oracle
-            let before = next[g]
-
-            for i in 0 .. c.Answers.Length - 1 do
-                next[g] <- answered next[g] c.AnswerIds[i] c.Answers[i]
-
-            c.Delta + store.Interner(g).Hash next[g] - store.Interner(g).Hash before
+            let delta = this.Apply(c, next)
+            this.Revert(c, next, vector)
+            delta

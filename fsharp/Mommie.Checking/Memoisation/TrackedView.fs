@@ -10,6 +10,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
 open Mommie.Checking.Encoding.Layout
 open Mommie.Checking.Encoding.Tables
+open Mommie.Checking.Encoding.Updates
 open Mommie.Checking.Encoding.ReadKeys
 open Mommie.Checking.Memoisation.ReadSequences
 open Mommie.Checking.Memoisation.Memo
@@ -92,7 +93,6 @@ type Store(layout: Layout) =
     let compiledInquiries = ConcurrentDictionary<Inquiry, Value>(HashIdentity.Reference)
     let knowing = ConcurrentDictionary<Value, MemoisedCondition>()
     let special = ConcurrentDictionary<Value, int ref>()
-    let answers = ConcurrentDictionary<Value, int>()
 
     let ask (key: Value) group (compute: unit -> Value[] -> Value) =
         match others.TryGetValue key with
@@ -138,6 +138,7 @@ type Store(layout: Layout) =
     member _.Sequences: Sequences = sequences
 
     member val Footprints: Footprints = Footprints(wholes, defaultLimits)
+    member val Updates: Updates = Updates layout
 
     /// The number of questions asked so far.
     member _.Questions = made.Count
@@ -194,13 +195,12 @@ type Store(layout: Layout) =
             lock knowing (fun () ->
                 knowing.GetOrAdd(key, (fun _ -> make (fun id -> MemoisedCondition(id, interners, news)))))
 
-    /// A number for a call of an EXTERN with its answer.
-    member _.AnswerId(struct (call: Value, answer: Value)) : int =
-        let key = tuple [| call; answer |]
+    /// The queue that has only the heads of this one.
+    member _.Heads(queue: LinkQueue) : Part =
+        let group = layout.GroupOf queue.Contents
 
-        match answers.TryGetValue key with
-        | true, id -> id
-        | _ -> lock answers (fun () -> answers.GetOrAdd(key, (fun _ -> answers.Count)))
+        ask (tuple [| ofInt 5L; ofInt (int64 group) |]) group (fun () value ->
+            Array.fold (Queues.append queue) (Queues.empty queue) (Queues.heads queue value[0]))
 
     /// The answer of an EXTERN chosen at an earlier call.
     member _.Answered(call: Value) : Part =
@@ -241,6 +241,10 @@ type Store(layout: Layout) =
         sum
 
 /// A vector as a view: reads are noted; writes are kept beside it.
+///
+/// `actor`, unless absent, is a principal whose step only takes one head from its queues, and appends to those of others. Such a step cannot
+/// tell a queue to it from that queue's heads, nor a queue from it from an empty one. It is shown these, and what it writes there becomes an
+/// `Update`. A queue from the actor to itself is shown whole, since two updates of it could cancel.
 [<Sealed>]
 type Tracked
     private
@@ -248,6 +252,7 @@ type Tracked
         store: Store,
         notes: ReadLog,
         vector: int[],
+        actor: Value,
         places: List<struct (int * Value)>,
         statements: List<struct (int * Value)>,
         answered: List<struct (Value * Value)>
@@ -268,6 +273,30 @@ type Tracked
                 found <- v
 
         found
+
+    let abridged (place: int) : LinkQueue option =
+        if isAbsent actor then
+            None
+        else
+            layout.Queue layout.Groups[layout.GroupOf place]
+            |> Option.filter (fun queue -> Value.Same(queue.From, actor) <> Value.Same(queue.To, actor))
+
+    let shown (queue: LinkQueue) : Value =
+        if Value.Same(queue.To, actor) then
+            ask (store.Heads queue)
+        else
+            Queues.empty queue
+
+    let update (queue: LinkQueue) : Update =
+        let contents = written places queue.Contents
+
+        if Value.Same(queue.To, actor) then
+            let taken =
+                Queues.heads queue (shown queue) |> Array.except (Queues.heads queue contents)
+
+            store.Updates.Take(queue, Array.exactlyOne taken)
+        else
+            store.Updates.Send(queue, contents)
 
     // What was published here in this evaluation is not in the vector.
     let withOwn place (wanted: Value -> bool) (s: Value) =
@@ -299,10 +328,30 @@ type Tracked
             sortedSet (s.Items |> Array.filter wanted)
 
     /// The vector as it is.
-    new(store, notes, vector) = Tracked(store, notes, vector, List(), List(), List())
+    new(store, notes, vector) = Tracked(store, notes, vector, absent)
+
+    new(store, notes, vector, actor) = Tracked(store, notes, vector, actor, List(), List(), List())
 
     /// The components written, in order; a later one replaces an earlier one.
     member _.Places = places
+
+    /// What is written: the components that are replaced, as in `Places`, and the updates of the others.
+    member _.Writes: struct (struct (int * Value)[] * Update[]) =
+        let replaced = List<struct (int * Value)>(places.Count)
+        let updates = List<Update>()
+
+        for struct (place, v) in places do
+            match abridged place with
+            | None -> replaced.Add(struct (place, v))
+            | Some queue when updates.Exists(fun u -> u.Group = layout.GroupOf queue.Contents) -> ()
+            | Some queue -> updates.Add(update queue)
+
+        updates.Sort(fun a b -> a.Group - b.Group)
+
+        for struct (call, answer) in answered do
+            updates.Add(store.Updates.Answer(call, answer))
+
+        struct (replaced.ToArray(), updates.ToArray())
 
     /// The statements published.
     member _.Statements = statements
@@ -331,7 +380,10 @@ type Tracked
                 else
                     match layout.GroupOf place with
                     | -1 -> emptySet
-                    | g -> ask (store.Component(g, layout.SlotOf place))
+                    | g ->
+                        match abridged place with
+                        | Some queue -> shown queue
+                        | None -> ask (store.Component(g, layout.SlotOf place))
         and set place v =
             if layout.GroupOf place < 0 || place = Place.oracle then
                 invalidOp "internal error: this state component cannot be assigned as a whole"
@@ -426,7 +478,7 @@ type Tracked
     override _.Answered(call, answer) = answered.Add(struct (call, answer))
 
     override _.Copy() =
-        Tracked(store, notes, vector, List places, List statements, List answered)
+        Tracked(store, notes, vector, actor, List places, List statements, List answered)
 
     override this.Same(other) =
         match other with

@@ -156,7 +156,7 @@ let goesOn (before: Value) (after: Value) =
 
 /// Whether a change is one of a group alone.
 let isOnly (g: Group) (c: Change) =
-    c.Answers.Length = 0 && c.Groups.Length = 1 && c.Groups[0] = g.Index
+    c.Updates.Length = 0 && c.Groups.Length = 1 && c.Groups[0] = g.Index
 
 /// Finds tails. One per thread.
 [<Sealed>]

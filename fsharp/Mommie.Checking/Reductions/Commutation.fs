@@ -166,8 +166,7 @@ type Analyser(shared: SharedClosures, generator: SuccessorGenerator) =
                                 After = u'
                                 Late = move
                                 First = first u u' move
-                                Change =
-                                    Change([| t.Group |], [| h' |], interner.Hash h' - interner.Hash here, [||], [||])
+                                Change = Change([| t.Group |], [| h' |], interner.Hash h' - interner.Hash here, [||])
                             }
 
         early.ToArray()

@@ -2,8 +2,6 @@
 module internal Mommie.Checking.Search.Looking
 
 open Mommie.Checking
-open Mommie.Checking.Encoding.Layout
-open Mommie.Checking.Memoisation.Outcome
 open Mommie.Checking.Search.Invariants
 open Mommie.Checking.Search.Request
 
@@ -28,10 +26,3 @@ let look (evaluator: InvariantEvaluator) (vector: int[]) (changed: uint64) : Loo
     | StateConditions.Truth.False when evaluator.AllHold(vector, changed) -> Looked.Beyond
     | StateConditions.Truth.False -> Looked.Wrong FaultKind.Outside
     | StateConditions.Truth.NoValue failure -> Looked.Wrong(FaultKind.Bound failure)
-
-/// The groups that a change changes, as bits.
-let changed (layout: Layout) (c: Change) =
-    if c.Answers.Length = 0 then
-        c.Bits
-    else
-        c.Bits ||| (1UL <<< min layout.Oracle 63)

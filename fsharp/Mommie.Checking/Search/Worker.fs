@@ -352,15 +352,10 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
     let follow (sum: uint64) (depth: int) (change: Change) =
         if not common.Torn then
             let delta = generator.Apply(change, next)
-            reach next (sum + delta) (fingerprintOf sum) depth (changed store.Layout change)
+            reach next (sum + delta) (fingerprintOf sum) depth change.Bits
+            generator.Revert(change, next, vector)
 
-            for g in change.Groups do
-                next[g] <- vector[g]
-
-            if change.Answers.Length > 0 then
-                next[store.Layout.Oracle] <- vector[store.Layout.Oracle]
-
-    let followAll sum depth (successors: Successors) =
+    let countSteps sum (successors: Successors) =
         generated <- generated + int64 successors.Generated
 
         for struct (move, count) in successors.Fired do
@@ -370,13 +365,38 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         for struct (id, failure) in successors.Failures do
             found (FaultKind.Step(id, failure)) vector (fingerprintOf sum) 0UL
 
-        let changes = successors.Changes
+    // Without symmetry: the fingerprints of the successors in `all`.
+    let fingerprints = List<uint64>()
 
-        for i in 0 .. changes.Length - 1 do
-            if i &&& 1023 = 1023 && common.Interrupt.IsCancellationRequested then
-                raise Interrupted
+    // Looking up a state waits for memory most of the time, so all are asked for at once.
+    let approachAll (sum: uint64) =
+        fingerprints.Clear()
 
-            follow sum depth changes[i]
+        for successors in all do
+            for change in successors.Changes do
+                let fingerprint = fingerprintOf (sum + generator.Delta(change, next, vector))
+                visited.Approach fingerprint
+                fingerprints.Add fingerprint
+
+    let followAll sum depth =
+        let isPlain = not symmetry.Any
+        let mutable i = 0
+
+        if isPlain then
+            approachAll sum
+
+        for successors in all do
+            countSteps sum successors
+
+            for change in successors.Changes do
+                if i &&& 1023 = 1023 && common.Interrupt.IsCancellationRequested then
+                    raise Interrupted
+
+                // A state that was visited is within BOUND, and has been checked.
+                if not (isPlain && visited.Touch(fingerprints[i], fingerprintOf sum, depth)) then
+                    follow sum depth change
+
+                i <- i + 1
 
     // Finds the successors of the state; whether there are few enough to go on with them.
     let list () =
@@ -412,22 +432,10 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         | None -> [| 0 .. common.Moves.Families.Length - 1 |]
         | Some closures -> closures.Owners |> Array.collect _.Main |> Array.sort
 
-    let expandAll sum depth =
-        // Looking up what is new waits for memory most of the time.
-        if not symmetry.Any then
-            for successors in all do
-                for delta in successors.Deltas do
-                    visited.Approach(fingerprintOf (sum + delta))
-
-        for successors in all do
-            followAll sum depth successors
-
     let expandLazily (tailer: Deferral) sum depth =
         generator.Most <- Int32.MaxValue
         let here = tailer.Here vector
-
-        for successors in all do
-            followAll sum depth successors
+        followAll sum depth
 
         let count (struct (move, count)) =
             generated <- generated + int64 count
@@ -478,7 +486,7 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
 
         list ()
         && (match tailer with
-            | None -> expandAll sum depth
+            | None -> followAll sum depth
             | Some tailer -> expandLazily tailer sum depth
 
             true)
@@ -497,10 +505,10 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
 
             let change = generator.Change(vector, way)
 
-            if change.Groups.Length + change.Answers.Length > 0 then
+            if not change.IsEmpty then
                 generator.Apply(change, next) |> ignore
 
-                match look evaluator next (changed store.Layout change) with
+                match look evaluator next change.Bits with
                 | Looked.Wrong _ -> raise (Seen way)
                 | Looked.Fine
                 | Looked.Beyond -> Array.Copy(vector, next, width)

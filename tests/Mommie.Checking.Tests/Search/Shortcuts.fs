@@ -157,6 +157,58 @@ let private joining (seed: int) : string =
                 "R = { r1, r2, r3 }; INT 0 .. 1; LIES B w {{ WHERE 1 / w.y == 1; }}"
             ])
 
+/// Nodes that send one or several messages in a step, to themselves too, under some fault.
+let private messaging (seed: int) : string =
+    let random = Random seed
+
+    let pick (options: string list) : string =
+        Mommie.Testing.Choices.pick random options
+
+    let send () : string =
+        let verifiers = pick [ "R"; "R MINUS { ME }"; "q"; "q"; "ME" ]
+        let message = pick [ "A(n)"; "A(1 - n)"; "A(0)"; "B()" ]
+
+        pick
+            [
+                $"PUBLISH [ME, {verifiers}, NOONE] {message};"
+                $"FOREACH (r IN R) {{ PUBLISH [ME, r, NOONE] {message}; }}"
+            ]
+
+    let faults, budget =
+        Mommie.Testing.Choices.pick
+            random
+            [
+                "", ""
+                "", "LOSSES AT MOST 2;"
+                "", "DUPLICATES AT MOST 2;"
+                "FAULTS { R CRASH AT MOST 1; }", "LOSSES AT MOST 1;"
+                "FAULTS { R RESTART; }", "RESTARTS AT MOST 1;"
+                "FAULTS { R BYZANTINE AT MOST 1; }", "INT 0 .. 1;"
+            ]
+
+    let links =
+        pick [ "LINK A, B;"; "LINK A, B UNORDERED;"; "LINK A; LINK B UNORDERED;" ]
+
+    program
+        faults
+        $"RECORD A {{ Int v; }} RECORD B {{ }} {links}"
+        $"""
+  VAR Int n <- 0;
+  INIT @@{{ PUBLISH [ME, R, NOONE] {pick [ "A(1)"; "B()" ]}; @@}}
+  TRANSITION Say FOR Replica q IN R WHERE n == 0 REPEATS @@{{ n <- 1; {send ()} {send ()} @@}}
+  TRANSITION Hear WHEN [q R == 1, ME, NOONE] A a {pick [ ""; "WHERE a.v <= n" ]} @@{{ n <- a.v; {pick [ ""; send () ]} @@}}
+  TRANSITION Echo WHEN [q R == 1, ME, NOONE] B @@{{ {pick [ "n <- 0;"; "PUBLISH [ME, q, NOONE] B();" ]} @@}}"""
+        "FORALL r IN HONEST(R) : r.n < 2"
+        $"""R = {{ {pick [ "r1, r2"; "r1, r2, r3" ]} }}; LINK AT MOST 9; {budget}"""
+
+/// Two nodes that send to a third without end.
+let private flooding (most: int) : string =
+    $"PROGRAM Flood ROLE Sender S; ROLE Receiver R; RECORD Item {{ }} LINK Item;
+NODE Sender IN S {{ TRANSITION Send REPEATS @@{{ PUBLISH [ME, R, NOONE] Item(); @@}} }}
+NODE Receiver IN R {{ VAR Bool got <- FALSE; TRANSITION Take WHEN [_, ME, NOONE] Item @@{{ got <- TRUE; @@}} }}
+INVARIANT I : FORALL r IN R : r.got || !r.got
+MODEL m {{ S = {{ a, b }}; R = {{ r }}; LINK AT MOST {most}; }}"
+
 [<Tests>]
 let tests: Test =
     testList
@@ -171,6 +223,49 @@ let tests: Test =
                 if Seeds.AreFixed then
                     Expect.isGreaterThan (List.sumBy fst counts) 10_000 "steps are compared"
                     Expect.isGreaterThan (List.sumBy snd counts) 500 "errors are compared"
+            }
+
+            oracleTest Campaigns.Engine Tier.quick "of random messages" {
+                let counts =
+                    Draw.texts 40 1 messaging (fun seed text ->
+                        let program = typed text
+                        Some(compareAlong $"seed {seed}:\n{text}" (3, 12) program program.Models.Head))
+
+                if Seeds.AreFixed then
+                    Expect.isGreaterThan (List.sumBy fst counts) 3_000 "steps are compared"
+            }
+
+            test "of queues, whose lengths cost no evaluations, and are each bounded" {
+                let search (most: int) : int64 * int =
+                    let program = typed (flooding most)
+
+                    let started, placements =
+                        (Reference.starting id Plan.stateReductions program program.Models.Head).Value
+
+                    let store = Store(Layout started.World)
+
+                    let shared =
+                        SharedSuccessors(store, (Step.Machine started).Moves, (fun _ -> false), Int32.MaxValue, [])
+
+                    let generator = SuccessorGenerator(shared, started)
+
+                    Start.initial started placements (fun state ->
+                        let vector = store.Encode state
+
+                        for _ in 1..most do
+                            generator.Apply(generator.Move(0, vector).Changes[0], vector) |> ignore
+
+                            generator.Successors(Array.init shared.Families.Length id, vector) |> ignore)
+
+                    let options =
+                        { Mommie.Checking.Result.defaults with
+                            Reductions = without "symmetry"
+                        }
+
+                    (checkWith options (flooding most)).DistinctStates, shared.ByMove |> Array.sumBy _.Evaluations
+
+                Expect.equal (search 2) (2L * 3L * 3L, 3) "two messages"
+                Expect.equal (search 7) (2L * 8L * 8L, 3) "seven"
             }
 
             test "of a KNOWN that a local state first reads after its steps were cached" {

@@ -8,7 +8,7 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
 open Mommie.Core.Semantics.Start
-open Mommie.Checking.Encoding.Layout
+open Mommie.Checking.Memoisation.TrackedView
 open Mommie.Checking.Memoisation.Outcome
 open Mommie.Checking.Memoisation.Successors
 
@@ -30,7 +30,7 @@ let cheapListings (whole: SharedSuccessors) : Listings =
 
 let wholeListings (whole: SharedSuccessors) : Listings = { Honest = whole; Lying = whole }
 
-let private outcomeOf (layout: Layout) (id: StepId) (before: State) (after: State) : Outcome =
+let private outcomeOf (store: Store) (id: StepId) (before: State) (after: State) : Outcome =
     let differs (place: int) : bool =
         not (
             obj.ReferenceEquals(before[place], after[place])
@@ -40,7 +40,7 @@ let private outcomeOf (layout: Layout) (id: StepId) (before: State) (after: Stat
     let published, others =
         [| 0 .. before.Length - 1 |]
         |> Array.filter differs
-        |> Array.partition (fun place -> layout.PublishedIndex place >= 0)
+        |> Array.partition (fun place -> store.Layout.PublishedIndex place >= 0)
 
     {
         Id = id
@@ -55,11 +55,11 @@ let private outcomeOf (layout: Layout) (id: StepId) (before: State) (after: Stat
                 for place in published do
                     for s in (minus after[place] before[place]).Items -> struct (place, s)
             |]
-        Answers =
+        Updates =
             [|
                 for call, answer in pairs after[Place.oracle] do
                     if isAbsent (lookup before[Place.oracle] call) then
-                        struct (call, answer)
+                        store.Updates.Answer(call, answer)
             |]
         Failure = None
     }
@@ -104,11 +104,11 @@ type Mover(listings: Listings, started: Started) =
             found.Value <-
                 match broken, next with
                 | None, (:? Plain as plain) ->
-                    Some(outcomeOf store.Layout id before plain.Values)
-                    |> Option.filter (fun way -> way.Places.Length + way.Statements.Length + way.Answers.Length > 0)
+                    Some(outcomeOf store id before plain.Values)
+                    |> Option.filter (fun way -> way.Places.Length + way.Statements.Length + way.Updates.Length > 0)
                 | _ ->
                     Some
-                        { outcomeOf store.Layout id before before with
+                        { outcomeOf store id before before with
                             Failure = broken
                         }
 

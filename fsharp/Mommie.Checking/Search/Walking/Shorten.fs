@@ -84,11 +84,7 @@ let private same (a: Outcome) (b: Outcome) =
     obj.ReferenceEquals(a, b)
     || (alike a.Places b.Places
         && alike a.Statements b.Statements
-        && a.Answers.Length = b.Answers.Length
-        && Array.forall2
-            (fun (struct (c, v)) (struct (d, w)) -> Value.Same(c, d) && Value.Same(v, w))
-            a.Answers
-            b.Answers)
+        && a.Updates = b.Updates)
 
 /// The same of what is published alone: what a node remembers differs where it has done less.
 let private saysTheSame (a: Outcome) (b: Outcome) =
@@ -140,11 +136,11 @@ let private follow
         | Some next ->
             let change = generator.Change(vector, next.Way)
 
-            if change.Groups.Length + change.Answers.Length > 0 then
+            if not change.IsEmpty then
                 let before = Array.copy vector
                 let delta = generator.Apply(change, vector)
 
-                match look evaluator vector (changed store.Layout change) with
+                match look evaluator vector change.Bits with
                 | Looked.Beyond -> System.Array.Copy(before, vector, vector.Length)
                 | looked ->
                     sum <- sum + delta

@@ -194,7 +194,7 @@ type Walker(course: Course, started: Started) =
     let attempt (trail: Trail) (stride: Stride) : (Trail * End option) option =
         let next = after trail stride
 
-        match look evaluator next.Vector (changed store.Layout stride.Change) with
+        match look evaluator next.Vector stride.Change.Bits with
         | Looked.Beyond ->
             hasLeftBound <- true
             None
@@ -359,7 +359,7 @@ type Walker(course: Course, started: Started) =
             match next.Last with
             | ValueSome(struct (stride, before)) when next.Length > trail.Length ->
                 fired[stride.Move] <- fired[stride.Move] + 1L
-                bits <- changed store.Layout stride.Change
+                bits <- stride.Change.Bits
 
                 if not stride.Draw.OmitsLies then
                     lies <- lies - 1
