@@ -146,12 +146,22 @@ type Layout(world: World) =
 
     let firstQueue: int = shared.Length - world.LinkQueues.Length
 
-    let groupOfQueue: Map<string * int64 * int64, int> =
-        Map
-            [
-                for index, queue in Array.indexed world.LinkQueues ->
-                    (queue.Link.Carries.Head, queue.From.Number, queue.To.Number), firstQueue + index
-            ]
+    let pairOf (issuer: Value) (verifier: Value) : int =
+        int issuer.Number * world.Principals.Length + int verifier.Number
+
+    // By queue: the groups of its link's queues, by `pairOf` their ends.
+    let siblings: int[][] =
+        let tables = System.Collections.Generic.Dictionary<string, int[]>()
+
+        world.LinkQueues
+        |> Array.mapi (fun index queue ->
+            let link = queue.Link.Carries.Head
+
+            if not (tables.ContainsKey link) then
+                tables[link] <- Array.create (pown world.Principals.Length 2) -1
+
+            tables[link][pairOf queue.From queue.To] <- firstQueue + index
+            tables[link])
 
     // What a component that has no group must be.
     let missing (state: State) =
@@ -189,10 +199,14 @@ type Layout(world: World) =
     member _.Queue(g: Group) : LinkQueue option =
         Array.tryItem (g.Index - firstQueue) world.LinkQueues
 
+    /// The group of the queue between two principals, on the link of the queue in `group`.
+    member _.Between(group: int, issuer: Value, verifier: Value) : int =
+        siblings[group - firstQueue][pairOf issuer verifier]
+
     /// The group that takes the place of `g` when principals are replaced by their images.
     member this.Image(g: Group, image: Value -> Value) : int =
         match this.Queue g with
-        | Some queue -> groupOfQueue[queue.Link.Carries.Head, (image queue.From).Number, (image queue.To).Number]
+        | Some queue -> this.Between(g.Index, image queue.From, image queue.To)
         | None when g.Publishes && this.OwnerOf(image (this.Owner g)) >= 0 -> this.OwnerOf(image (this.Owner g))
         | None -> g.Index
 

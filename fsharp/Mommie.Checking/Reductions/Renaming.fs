@@ -120,8 +120,13 @@ type Renamer(store: Store, members: Value[]) =
         Dictionary<Value, int>(members |> Seq.mapi (fun i m -> KeyValuePair(m, i)))
 
     let indexOf (v: Value) : int =
-        if v.Kind = Kind.Principal || v.Kind = Kind.Atom then
-            indices.GetValueOrDefault(v, -1)
+        let mutable index = -1
+
+        if
+            (v.Kind = Kind.Principal || v.Kind = Kind.Atom)
+            && indices.TryGetValue(v, &index)
+        then
+            index
         else
             -1
 
@@ -138,10 +143,17 @@ type Renamer(store: Store, members: Value[]) =
         queues
         |> Array.map (Option.fold (fun _ queue -> [| queue.From; queue.To |]) [||])
 
+    let endIndices: int[][] = Array.map (Array.map indexOf) ends
+
+    let movedEnd (group: int) (side: int) (permutation: int[]) : Value =
+        match endIndices[group][side] with
+        | -1 -> ends[group][side]
+        | m -> members[permutation[m]]
+
     let target (group: int) (permutation: int[]) : int =
         match owners[group] with
         | -1 when queues[group].IsSome ->
-            layout.Image(layout.Groups[group], fun p -> if indexOf p < 0 then p else members[permutation[indexOf p]])
+            layout.Between(group, movedEnd group 0 permutation, movedEnd group 1 permutation)
         | -1 -> group
         | owner -> layout.OwnerOf members[permutation[owner]]
 
