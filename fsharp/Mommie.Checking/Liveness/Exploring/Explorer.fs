@@ -110,13 +110,13 @@ type private Builder(engine: Engine, among: uint64 -> bool) =
         stepper.Apply(change, next)
 
     let follow (vector: int[]) (sum: uint64) (change: Change) : int =
-        let hasAnswers = change.Answers.Length > 0
-        let target = sum + (if hasAnswers then apply vector change else change.Delta)
+        let hasUpdates = change.Updates.Length > 0
+        let target = sum + (if hasUpdates then apply vector change else change.Delta)
         let mutable number = 0
 
         if numbers.TryGetValue(target, &number) then
             number
-        elif hasAnswers then
+        elif hasUpdates then
             add next target UInt64.MaxValue
         else
             apply vector change |> ignore
