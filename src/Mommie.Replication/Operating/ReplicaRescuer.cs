@@ -64,8 +64,12 @@ internal static class ReplicaRescuer
         foreach (var slot in slots.Count > 0 ? Enumerable.Reverse(slots) : [new(directory, null)])
         {
             if (
-                (slot.Proposal is null || File.Exists(Path.Combine(slot.Location, KeyFiles.Started)))
-                && ServiceDirectory.Read(slot.Location) is var keys
+                ServiceDirectory.Read(slot.Location) is var keys
+                && (
+                    slot.Proposal is null
+                    || keys.Plan.Backup is not null
+                    || File.Exists(Path.Combine(slot.Location, KeyFiles.Started))
+                )
                 && Write(keys with { Protocol = bind(keys.Plan) }, host, path, cancellation) is { } report
             )
             {
@@ -89,20 +93,25 @@ internal static class ReplicaRescuer
             new BatchRecorder(keys.Operator)
         );
         var initial = HostDirectory.InitialRecord(keys, chain);
-        var (term, later) = replica.Recover(
-            recorder,
-            recorder.CaptureReset,
-            $"{path}.scratch-{Guid.NewGuid():N}",
-            core =>
-            {
-                var log = keys.Protocol.LogOf(core);
-                return (
-                    log.Term,
-                    log.Execute(keys.Protocol.SlotsAfter(log.Applied, core, keys.Replicas.Count)).ToList()
+
+        // A migrated replica has its state before its first start.
+        var (term, later) =
+            !replica.HasStarted && initial?.Own.Number > 0
+                ? (0, [])
+                : replica.Recover(
+                    recorder,
+                    recorder.CaptureReset,
+                    $"{path}.scratch-{Guid.NewGuid():N}",
+                    core =>
+                    {
+                        var log = keys.Protocol.LogOf(core);
+                        return (
+                            log.Term,
+                            log.Execute(keys.Protocol.SlotsAfter(log.Applied, core, keys.Replicas.Count)).ToList()
+                        );
+                    },
+                    cancellation
                 );
-            },
-            cancellation
-        );
         later.ForEach(request => recorder.Execute(request.Client, request.Op));
         var counter = new PositionCounter(keys.CodecFormat, initial, recorder.Start, files.Skipped);
         var batches = recorder.Batches.Select(counter.Count).ToList();

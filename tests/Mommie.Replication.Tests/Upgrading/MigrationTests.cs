@@ -49,6 +49,18 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
     }
 
     [Fact]
+    public async Task A_migrated_replica_can_be_rescued_before_its_first_start()
+    {
+        var specimen = Bank();
+        await specimen.MigrateAsync();
+
+        await Tool.MommieAsync("backup", "--from", specimen["r2"], "-o", scratch["backup"]);
+        await Tool.MommieAsync(Specimen.Restore(scratch["backup"], scratch["keys"]));
+
+        await specimen.CompareAsync(scratch["keys"]);
+    }
+
+    [Fact]
     public async Task What_format_1_wrote_and_never_read_is_recovered()
     {
         var application = applications.Edited(
