@@ -28,6 +28,7 @@ internal sealed class Conversion(
     private const string Node = "the service";
 
     private readonly Findings log = new();
+    private readonly List<string> dropped = [];
     private long confirmed;
 
     /// <summary>Loads the binding of a superseded program from the assembly that the tool has compiled.</summary>
@@ -44,7 +45,8 @@ internal sealed class Conversion(
         var types = new TypeGuard(Node, described, options.AcceptChangedTypes, log);
         var state = backup is null ? Recover(types) : Load(backup, types);
         var (machine, oldFormat, record) = (state.Machine, state.Format, state.Epoch?.Record);
-        var replayed = machine.Applied - confirmed;
+        var (replayed, journaled) = (machine.Applied - confirmed, machine.JournalAnswers.Count);
+        machine.Shrunk = null;
         job.Repairs.ToList().ForEach(command => Repair(machine, command));
         var inspection = Convert(machine);
         TypeFile.Beside(files.Backup).Write(options.AcceptChangedTypes ? null : described.Read());
@@ -64,13 +66,13 @@ internal sealed class Conversion(
             Position = state.Position,
 
             // A journal holds commands, and so confirms none of their effects.
-            Unchecked = replayed + (machine.Rules.IsAtomic ? 0 : machine.JournalAnswers.Count),
+            Unchecked = replayed + Math.Max(journaled, machine.JournalAnswers.Count),
             OldFormat = oldFormat,
             NewFormat = machine.Format,
             Record = record is null ? null : ServiceJson.Write(record),
             Callers = [.. state.Sessions.Callers.All],
             Revoked = [.. state.Sessions.Callers.Revoked],
-            Obstacles = inspection.Obstacles,
+            Obstacles = [.. dropped.Take(1), .. inspection.Obstacles],
             Notes = [.. log.Losses, .. inspection.Notes],
         };
     }
@@ -102,7 +104,7 @@ internal sealed class Conversion(
             return executor;
         }
 
-        var machine = new MachineRunner(Claimed, format, Node, log);
+        var machine = new MachineRunner(Claimed, format, Node, log) { Shrunk = dropped.Add };
         types.Admit(machine, hasData: true);
         return new(machine, Node, operatorName, log);
     }

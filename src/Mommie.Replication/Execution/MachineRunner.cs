@@ -98,6 +98,9 @@ internal sealed class MachineRunner
     /// <inheritdoc cref="CodecObserver.DivergenceAdvice"/>
     public string? DivergenceAdvice => observer.DivergenceAdvice;
 
+    /// <summary>If it is set, it is told of a restore that has dropped data, in the cases in which that is not refused.</summary>
+    public Action<string>? Shrunk { private get; set; }
+
     /// <summary>How many commands this process has applied.</summary>
     public long Applied { get; private set; }
 
@@ -376,18 +379,13 @@ internal sealed class MachineRunner
         static long SizeOf(IReadOnlyList<Page> all) => all.Sum(page => (long)page.Bytes.Length);
 
         // A rescue's stand-in for the application has no types, and keeps no state.
-        if (
-            Rules.IsPortable
-            && Roots.Count > 0
-            && IsPlain
-            && SizeOf(machine.Snapshot()) is var kept
-            && kept < SizeOf(pages)
-        )
+        var isRequired = Rules.IsPortable && Roots.Count > 0 && IsPlain;
+        if ((isRequired || Shrunk is not null) && SizeOf(machine.Snapshot()) is var kept && kept < SizeOf(pages))
         {
-            throw new NotSupportedException(
+            var loss =
                 $"Restore has kept {kept} of the snapshot's {SizeOf(pages)} bytes in application version {Version}: "
-                    + "let it restore every part that Snapshot has in that version"
-            );
+                + "let it restore every part that Snapshot has in that version";
+            (isRequired ? throw new NotSupportedException(loss) : Shrunk!)(loss);
         }
     }
 

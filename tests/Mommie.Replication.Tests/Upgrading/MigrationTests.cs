@@ -61,6 +61,19 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
     }
 
     [Fact]
+    public async Task A_restore_that_drops_a_dictionary_is_refused()
+    {
+        var specimen = new Specimen(
+            "0.3.0/backup",
+            applications.Edited("Shelf", "notes.Restore(parts[1]);", ""),
+            "Shelf",
+            scratch
+        );
+
+        Assert.Contains("Restore has kept", await Tool.RefusalAsync(specimen.Migration(specimen["backup"])));
+    }
+
+    [Fact]
     public async Task What_format_1_wrote_and_never_read_is_recovered()
     {
         var application = applications.Edited(
