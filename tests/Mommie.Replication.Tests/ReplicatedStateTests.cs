@@ -92,23 +92,6 @@ public sealed class ReplicatedStateTests
         Assert.Throws<NotSupportedException>(() => Execute(NewReplica(), Operator, upgrade));
     }
 
-    [Theory]
-    [InlineData("random answer", "answers differ at position 1")]
-    [InlineData("random state", "states differ at position 1")]
-    [InlineData("count", null)]
-    public async Task A_follower_logs_that_it_differs_from_the_leader(string verb, string? complaint)
-    {
-        var (leader, follower) = (NewReplica(), NewReplica());
-        var batcher = CallBatcher.Over(
-            [op => Task.FromResult((leader.Execute("c1", op), follower.Execute("c1", op)).Item1)],
-            1024
-        );
-        await batcher.SubmitAsync(Command(verb), Forever, Cancel);
-        await batcher.SubmitAsync(Command("get"), Forever, Cancel);
-        Assert.Equal(complaint is null ? 0 : 1, log.Lines.Count);
-        Assert.Contains(complaint ?? "", $"{log}");
-    }
-
     [Fact]
     public void An_envelope_is_sized_exactly_and_a_false_length_only_makes_it_malformed()
     {

@@ -60,14 +60,20 @@ internal static class StateConversion
             return new([], [], StaticTable.Empty.Entries);
         }
 
+        List<string> copied = [];
         if (machine.IsLegacy)
         {
             machine.RaiseFormat(ServiceFormat.Exact);
+            copied = machine
+                .ConstantsInKeys()
+                .ConvertAll(name =>
+                    $"service format 1 stored copies of {name} as keys, and a lookup by that constant would miss them: mark it [StoredByName(false)]"
+                );
         }
 
         var inspection = machine.Inspect(ServiceFormat.Portable, machine.Version);
         machine.RaiseFormat(ServiceFormat.Portable, StaticTable.AgreedBy([inspection.Statics]));
-        return inspection;
+        return inspection with { Obstacles = [.. copied, .. inspection.Obstacles] };
     }
 
     // The journal's snapshot is converted, and its commands stay. There is no state to compare, so their answers must not change.

@@ -259,6 +259,13 @@ internal sealed class MachineRunner
         return Inspector.ConstantsOf(context);
     }
 
+    /// <inheritdoc cref="Inspector.ConstantsInKeys"/>
+    public List<string> ConstantsInKeys()
+    {
+        using var scope = Enter();
+        return [.. Inspector.ConstantsInKeys(context).Distinct().Order(StringComparer.Ordinal)];
+    }
+
     /// <inheritdoc cref="ICommandExecutor.TakeOutOfMemory"/>
     public OutOfMemoryException? TakeOutOfMemory() => machine.TakeOutOfMemory();
 

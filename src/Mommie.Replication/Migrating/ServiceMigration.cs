@@ -236,7 +236,14 @@ internal sealed class ServiceMigration(Converter converter, CancellationToken ca
         ) ?? throw Unsigned();
         return $"migrated {root} from service format {state.Outcome.OldFormat} to {state.Outcome.NewFormat}: "
             + $"epoch {chain.Head.Number} runs {plan.Program} on {string.Join(", ", members.Select(member => member.Name))}"
-            + (newCallers.Count > 0 ? $"\n{string.Join(", ", newCallers)} have new credentials" : "");
+            + (newCallers.Count > 0 ? $"\n{string.Join(", ", newCallers)} have new credentials" : "")
+            + string.Concat(
+                members
+                    .Where(member => member.IsAbsent)
+                    .Select(member =>
+                        $"\nthe seat of {member.Name} stays vacant: fill it with `mommie reconfigure --replace {member.Name}`"
+                    )
+            );
     }
 
     // The agreed state names its epoch, even if the step to format 3 is only in the logs.

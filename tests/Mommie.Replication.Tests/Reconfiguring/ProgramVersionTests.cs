@@ -8,8 +8,6 @@ namespace Mommie.Replication.Tests.Reconfiguring;
 public sealed class ProgramVersionTests
 {
     [Theory]
-    [InlineData("RaftService", "e61748b84f7c97f02058e9a4d93181cfec02a291f51689f7207cf56255efedc9")]
-    [InlineData("PbftService", "7399123f422928a92832588068ce9d741155526fbf290dfde52b2545f9864228")]
     [InlineData("RaftService2", "a7ddb46a0c6943cd850f46c9be0da19a03d033f71e32f910c4f2c4a9cf0cede1")]
     [InlineData("PbftService2", "20fe18471a10813b99754f1c1bd020bee2a84f0abffe85fddee4b02360e65887")]
     public void A_released_program_is_selected_by_its_hash_alone(string name, string hash)

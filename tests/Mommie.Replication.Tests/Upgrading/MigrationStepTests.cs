@@ -96,6 +96,20 @@ public sealed class MigrationStepTests : IDisposable
         );
     }
 
+    [Fact]
+    public void A_constant_that_format_1_has_copied_into_a_key_is_an_obstacle()
+    {
+        var machine = new MachineRunner(
+            () => new CommandExecutor<int, int>(new Stock(), null, null, "", NullLogger.Instance),
+            ServiceFormat.Legacy,
+            "",
+            NullLogger.Instance
+        );
+        machine.Apply(new(CallKind.Command, "100"u8.ToArray()));
+
+        Assert.Contains("Warehouse.Main as keys", Assert.Single(StateConversion.Run(machine).Obstacles));
+    }
+
     // Each row is what a kill leaves between two renames.
     [Theory]
     [InlineData(false, "r1 r2", "r1 r2", "", "")]
@@ -160,6 +174,24 @@ public sealed class MigrationStepTests : IDisposable
 
     private static string Text(History history) =>
         string.Concat(history.After(ReplicaLog.Empty)!.Select(batch => (char)batch.Op.Pages[0].Bytes.Span[0]));
+
+    public sealed class Warehouse(string name)
+    {
+        public static readonly Warehouse Main = new("main");
+
+        public string Name { get; } = name;
+    }
+
+    private sealed class Stock : IStateMachine<int, int>
+    {
+        private readonly PagedDictionary<(int, Warehouse), int> items = new();
+
+        public int Apply(int command) => items[(1, Warehouse.Main)] = command;
+
+        public IReadOnlyList<Page> Snapshot() => items.Snapshot();
+
+        public void Restore(IReadOnlyList<Page> pages) => items.Restore(pages);
+    }
 
     private sealed class Appending : ICommandExecutor
     {

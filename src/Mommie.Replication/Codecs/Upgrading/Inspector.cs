@@ -32,6 +32,15 @@ internal sealed class Inspector(CodecContext present, ServiceFormat target, int 
             .DistinctBy(entry => entry.Key)
             .ToDictionary();
 
+    /// <summary>The constants that a dictionary's key can hold, and to which no copy is equal.</summary>
+    public static IEnumerable<string> ConstantsInKeys(CodecContext context) =>
+        from root in context.Observer!.Roots
+        where root.Usage == Usage.Key
+        from shape in ShapeSet.For(root.Type, ServiceFormat.Portable, context.Version).OfVariable(root.Type).Reachable()
+        where shape is IMemberwiseShape && !TypeTraits.HasValueEquality(shape.Type)
+        from constant in ((IMemberwiseShape)shape).Constants.Digests()
+        select constant.Key;
+
     public Inspection Run()
     {
         foreach (var (type, usage) in present.IsLegacy ? [] : present.Observer!.Roots)
