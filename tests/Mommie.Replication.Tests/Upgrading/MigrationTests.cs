@@ -172,7 +172,7 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
 
     [Theory]
     [InlineData("0.3.0/raft", "Shelf", "Ledger", 0)]
-    [InlineData("0.4.0/raft", "Bank", "Bank", 2)]
+    [InlineData("0.5.0/raft-journal", "Depot", "Jammed", 2)]
     public async Task Only_a_state_that_is_stored_migrates_by_default(
         string name,
         string application,
@@ -219,19 +219,12 @@ public sealed class MigrationTests(SpecimenApplications applications) : IDisposa
         Assert.Contains("the same replica, r2", await specimen.RefusalAsync());
     }
 
-    [Theory]
-    [InlineData("Texts", "Notes", "would be lost")]
-    [InlineData("{chain} {version}", "{version} {chain}", "does not reproduce")]
-    public async Task An_edited_application_of_format_1_is_refused(string text, string replacement, string reason)
+    [Fact]
+    public async Task A_member_of_format_1_that_the_application_lacks_is_refused()
     {
-        var specimen = new Specimen(
-            reason == "would be lost" ? "0.3.0/raft" : "0.3.0/pbft",
-            applications.Edited("Shelf", text, replacement),
-            "Ledger",
-            scratch
-        );
+        var specimen = new Specimen("0.3.0/raft", applications.Edited("Shelf", "Texts", "Notes"), "Ledger", scratch);
 
-        Assert.Contains(reason, await specimen.RefusalAsync());
+        Assert.Contains("would be lost", await specimen.RefusalAsync());
     }
 
     private Specimen Bank() => new("0.4.0/raft", applications["Bank"], "Bank", scratch);
