@@ -54,6 +54,15 @@ build_native() {
     # The compiler to native code is a package of its own, which a feed without a network may lack: slower starts, then.
     publish "$fresh" "${options[@]}" ||
         { grep -q NU110 "$fresh.log" && publish "$fresh" "${options[@]}" -p:PublishReadyToRun=false; } || show_errors "$fresh"
+    # Without that package, or without a linker, every command runs on the JIT.
+    if can_link && publish "$fresh-aot" -p:Native=true -p:BuildProjectReferences=false; then
+        mv "$fresh-aot/mommie" "$fresh/mommie"
+        # The SDK's launcher would not find a .NET that is only on the PATH.
+        printf '%s\n' '#!/bin/sh' 'exec dotnet "${0%/*}/mommie.dll" "$@"' >"$fresh/mommie-jit"
+        chmod +x "$fresh/mommie-jit"
+    elif can_link && ! grep -q NU110 "$fresh-aot.log"; then
+        show_errors "$fresh-aot"
+    fi
     mv -T "$fresh" "$builds/$1" 2>/dev/null || [ -f "$builds/$1/mommie.dll" ]
     rm -f "$builds/$1-plain/projects.tar"
 }

@@ -14,3 +14,8 @@ install_debian() {
     DEBIAN_FRONTEND=noninteractive flock /var/lib/apt timeout 300 sh -c \
         'apt-get update -q && apt-get install -y -q --no-install-recommends "$@"' sh "$@" </dev/null >/dev/null 2>&1
 }
+
+# Whether the native executable can be made here: its compiler links with the system's tools.
+can_link() {
+    [ "$(uname -s)" = Linux ] && command -v objcopy >/dev/null && { command -v clang || command -v gcc; } >/dev/null
+}

@@ -301,7 +301,7 @@ type private Replayer(started: Started, recording: Recording) =
         let statement, node = telling.Statement u, telling.Principal s.Node
         let message = Pool.record statement
 
-        let incoming: LinkQueue[] = (Queues.by _.To world u.Record)[int node.Number]
+        let incoming: LinkQueue[] = (Queues.incoming world u.Record)[int node.Number]
 
         match incoming |> Array.tryFind (fun q -> Value.Same(q.From, Pool.issuer statement)) with
         | _ when isByzantine next (Pool.issuer statement) ->

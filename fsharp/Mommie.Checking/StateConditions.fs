@@ -3,6 +3,7 @@ module internal Mommie.Checking.StateConditions
 
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
+open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
@@ -40,15 +41,15 @@ let condition (started: Started) (ctx: Context) (e: Expr) : View -> Truth =
     let code = compiled started ctx e
     fun state -> truth (fun () -> isTrue (code state))
 
-/// A conjunct of BOUND that reads no variable. LINK AT MOST is one condition for each queue, so that none reads more than one.
+/// A conjunct of BOUND that reads no variable. LINK AT MOST is one condition for each set of queues that it counts, so that none reads more.
 let private globalBound (started: Started) (ctx: Context) (e: Expr) : (View -> Truth) list =
     match e.Node with
-    | Binary(_, { Node = Variable Links.Longest }, most) when started.World.LinkQueues.Length > 0 ->
+    | Binary(_, { Node = Variable(Links.Longest scope) }, most) when started.World.LinkQueues.Length > 0 ->
         let limit = compiled started ctx most
 
         [
-            for queue in started.World.LinkQueues ->
-                fun state -> truth (fun () -> int64 state[queue.Contents].Items.Length <= (limit state).Number)
+            for queues in Queues.counted started.World scope ->
+                fun state -> truth (fun () -> int64 (Queues.length state queues) <= (limit state).Number)
         ]
     | _ -> [ condition started ctx e ]
 

@@ -3,8 +3,8 @@
 
 A case is a program in examples/, with the MODELs `small` and `large`. Its `// tlc` lines name the specification that
 it ports, and hold a module and a configuration with the same claim and bounds. The checker was not tuned on the cases
-in examples/untuned/, which are summarised separately. The checkers take turns, with default settings but for a case's
-`// mommie options`. Figures are for whole processes, as medians. A ratio is the peer's CPU time over ours, and counts
+in examples/untuned/, which are summarised separately. The checkers take turns, with default settings.
+Figures are for whole processes, as medians. A ratio is the peer's CPU time over ours, and counts
 as at most 10 in everystate's mean. Exits with 1 if some run does not hold.
 
 $MOMMIE is the tool (default ./mommie), $MOMMIE_TLA2TOOLS is TLC's jar (default ~/.mommie/tla2tools.jar), and
@@ -89,8 +89,7 @@ def executable(name: str) -> str:
 
 def checker(name: str, program: Path, size: str, workers: str) -> Checker:
     if name == "mommie":
-        options = " ".join(re.findall(r"(?m)^// mommie options: (.*)$", program.read_text())).split()
-        command = [executable(MOMMIE), "verify", str(program), "--model", size, "--workers", workers, *options]
+        command = [executable(MOMMIE), "verify", str(program), "--model", size, "--workers", workers]
         return Checker(command, "holds in", rf"(?m)^{size} .*?  +([\d,]+)  +[\d,]+  +\d+  +[\d.]+$")
     if name == "tlc":
         jar = os.path.abspath(os.environ.get("MOMMIE_TLA2TOOLS", Path.home() / ".mommie/tla2tools.jar"))

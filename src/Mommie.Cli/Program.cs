@@ -13,9 +13,9 @@ internal static class Program
     {
         // Returning would wait for an application's foreground threads.
         if (args is [NodeProcess.Word])
-            Environment.Exit(NodeProcess.Run());
+            Environment.Exit(Jit.IsPresent ? NodeProcess.Run() : throw Jit.TakeOver());
 
-        var profile = args is ["verify", ..] ? StartProfile.Begin() : null;
+        var profile = Jit.IsPresent && args is ["verify", ..] ? StartProfile.Begin() : null;
 
         // It is never disposed of: a signal may come until the very end.
         var interrupt = new Interrupt();

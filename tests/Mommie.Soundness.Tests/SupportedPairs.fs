@@ -37,6 +37,7 @@ let private hasEffect (program: Program) (reduction: Reduction) : bool =
                |> Result.exists (Placements.choose started >> Option.isSome))
        | Reduction.Symmetry -> inMachine (fun started -> not (Symmetry.classes started.World).IsEmpty)
        | Reduction.Lazy -> inMachine (fun started -> not (Deferrable.choose started.World Set.empty).IsEmpty)
+       | Reduction.Bags -> inMachine (fun started -> not (Bags.links started.World).IsEmpty)
        | Reduction.Dead -> not (DeadInstances.rules plan).IsEmpty
 
 let private featuresOf (subject: Subject) (tested: Tested) : Set<Feature> =

@@ -43,7 +43,7 @@ async function main() {
     },
   });
   const reserved = keywords();
-  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'TAIL', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE', 'UNKNOWN', 'REFUSED', 'LINK', 'UNORDERED', 'REPEATS', 'UNFIRED', 'VACUOUS', 'UNCHECKED', 'UNSEARCHED', 'BLOCKED', 'CAPTURED', 'VIOLATED']);
+  const contextual = new Set(['DEPTH', 'FREE', 'EXCEPT', 'EVERY', 'REACHABLE', 'STABLE', 'RESTART', 'AMNESIA', 'RESTARTS', 'DUPLICATES', 'SCENARIO', 'START', 'EXPECT', 'CONCAT', 'SLICE', 'TAIL', 'GET', 'SUM', 'DIGEST', 'WEIGHT', 'CLOSURE', 'SORT', 'EXTENDS', 'FROM', 'BY', 'TO', 'RELAY', 'GOSSIP', 'IMPORT', 'MODULE', 'MODELS', 'OVERRIDE', 'DEADLINE', 'PASSED', 'LOSSES', 'OLD', 'RESTARTING', 'LINEARIZABLE', 'UNKNOWN', 'REFUSED', 'LINK', 'UNORDERED', 'PER', 'VERIFIER', 'REPEATS', 'UNFIRED', 'VACUOUS', 'UNCHECKED', 'UNSEARCHED', 'BLOCKED', 'CAPTURED', 'VIOLATED']);
   let words = 0;
 
   async function colour(scope, ending) {
@@ -91,6 +91,8 @@ async function main() {
     ['LOSSES AT MOST 1;', 'LOSSES'],
     ['LINK Item;', 'LINK'],
     ['LINK Item UNORDERED;', 'UNORDERED'],
+    ['LINK AT MOST 3 PER VERIFIER;', 'PER'],
+    ['LINK AT MOST 3 PER VERIFIER;', 'VERIFIER'],
     ['WHERE ready REPEATS @@{', 'REPEATS'],
   ])
     for (const word of keywords.split(' ')) {

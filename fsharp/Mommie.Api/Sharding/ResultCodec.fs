@@ -198,7 +198,7 @@ let encode<'a> (value: 'a) : byte[] =
         use out =
             new BinaryWriter(new BufferedStream(new BrotliStream(bytes, CompressionLevel.Fastest)))
 
-        (codecOf typeof<'a>).Value.Write out (box value)
+        (Mommie.Core.Text.Jit.only (fun () -> codecOf typeof<'a>)).Value.Write out (box value)
 
     bytes.ToArray()
 
@@ -206,4 +206,4 @@ let decode<'a> (bytes: byte[]) : 'a =
     use from =
         new BinaryReader(new BufferedStream(new BrotliStream(new MemoryStream(bytes), CompressionMode.Decompress)))
 
-    unbox ((codecOf typeof<'a>).Value.Read from)
+    unbox ((Mommie.Core.Text.Jit.only (fun () -> codecOf typeof<'a>)).Value.Read from)

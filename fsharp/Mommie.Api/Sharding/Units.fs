@@ -44,7 +44,7 @@ let usual: float = 10_000.0
 [<Sealed>]
 type Units(shards: Shards | null, source: SourceText, options: obj) =
     let common: Lazy<string> =
-        lazy (ShardFile.digest (describe source @ describe options))
+        lazy (Mommie.Core.Text.Jit.only (fun () -> ShardFile.digest (describe source @ describe options)))
 
     /// Whether this is one shard, which declares units and builds no report.
     member _.OnlyDeclares: bool = Option.ofObj shards |> Option.exists (_.IsMerge >> not)

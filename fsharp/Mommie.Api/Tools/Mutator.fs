@@ -78,7 +78,7 @@ type Mutator =
             Model = sliced.Result.In
             Reason =
                 match sliced.StoppedAfter with
-                | Some time -> $"it was not decided in %.1f{time.TotalSeconds} s"
+                | Some time -> $"it was not decided in {time.TotalSeconds:F1} s"
                 | None -> sliced.Result.Why
             Limit = sliced.Result.RanOutOf
             Proof = null

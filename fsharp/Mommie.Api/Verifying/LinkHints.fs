@@ -10,10 +10,11 @@ open Mommie.Checking
 /// A search of a MODEL, with its result.
 type Search = Result.Options * Result.ModelResult
 
-/// The most states that a proposal is tried on.
+/// The most states that a proposal is tried on, with the usual budget `warnings`.
 let private mostStates: int64 = 100_000L
 
-/// The declaration, and the result of the search once the program has it. None if the program then has errors, as with a quorum.
+/// The declaration, and the result of the search once the program has it. None if the program then has errors, as with a quorum, or
+/// if there is no budget.
 let private tryLink
     (source: SourceText)
     (types: string list, isOrdered: bool)
@@ -22,16 +23,20 @@ let private tryLink
     let declaration =
         $"""LINK {String.concat ", " types}{(if isOrdered then "" else " UNORDERED")};"""
 
+    let states =
+        Budgets.Allowance(options.Amounts).Of(System.Math.Clamp(20L * result.DistinctStates, 10_000L, mostStates))
+
     let limited =
         { options with
             Manner = Result.Manner.BreadthFirst
-            MaxStates = Some(System.Math.Clamp(20L * result.DistinctStates, 10_000L, mostStates))
+            MaxStates = Some states
             Checkpoint = None
             Resume = None
             Progress = None
         }
 
     (Load.program (source.WithFile(source.Path, $"{source.Text}\n{declaration}\n"))).Program
+    |> Option.filter (fun _ -> states > 0L)
     |> Option.bind (fun linked ->
         linked.Models
         |> List.tryFind (fun m -> m.Name = result.Name && m.Opening.IsNone)
@@ -129,7 +134,10 @@ let private overtakings (program: Program) (model: Model) (run: Trace.Trace) : O
 
 /// A remark if the counterexample has statements that overtake each other, and the MODEL holds once they cannot. A link that blocks
 /// proves nothing, since it removes other runs too.
-let forViolation (source: SourceText) (program: Program) ((_, result) as search: Search) : Diagnostic list =
+let forViolation (source: SourceText) (program: Program) ((options, result): Search) : Diagnostic list =
+    // Only a search that ends can show that the MODEL holds, and walks would not help it.
+    let search: Search = { options with WalksBeside = false }, result
+
     [
         for violation in Option.toList result.Violation do
             for model in

@@ -29,10 +29,16 @@ type Group =
 /// The fingerprint of a state, never 0, by the sum of its groups' shares: a step changes the sum by what it changes.
 let fingerprintOf (sum: uint64) : uint64 = if sum = 0UL then 1UL else sum
 
-/// The groups of a MODEL's state.
+/// The groups of a MODEL's state. The `idle` queues are always empty, and have none.
 [<Sealed>]
-type Layout(world: World) =
+type Layout(world: World, ?idle: LinkQueue[]) =
     let plan = world.Plan
+    let idle: LinkQueue[] = defaultArg idle [||]
+
+    let queues: LinkQueue[] =
+        let places = Set.ofArray (Array.map _.Contents idle)
+        world.LinkQueues |> Array.filter (fun queue -> not (places.Contains queue.Contents))
+
     let published = world.PublishedAt.Values |> Seq.sort |> Array.ofSeq
 
     let placesOf (p: Value) =
@@ -90,7 +96,7 @@ type Layout(world: World) =
             if lies.IsPresent then
                 yield [| lies.At |]
             // Each queue is a group, which steps change by `Updates`.
-            for queue in world.LinkQueues do
+            for queue in queues do
                 yield [| queue.Contents |]
         |]
 
@@ -152,7 +158,7 @@ type Layout(world: World) =
 
         table
 
-    let firstQueue: int = shared.Length - world.LinkQueues.Length
+    let firstQueue: int = shared.Length - queues.Length
 
     let pairOf (issuer: Value) (verifier: Value) : int =
         int issuer.Number * world.Principals.Length + int verifier.Number
@@ -161,7 +167,7 @@ type Layout(world: World) =
     let siblings: int[][] =
         let tables = System.Collections.Generic.Dictionary<string, int[]>()
 
-        world.LinkQueues
+        queues
         |> Array.mapi (fun index queue ->
             let link = queue.Link.Carries.Head
 
@@ -173,7 +179,7 @@ type Layout(world: World) =
 
     // What a component that has no group must be.
     let missing (state: State) =
-        [| Place.crashed; Place.oracle |]
+        Array.append [| Place.crashed; Place.oracle |] (Array.map _.Contents idle)
         |> Array.exists (fun place -> groupOf[place] < 0 && state[place].Items.Length > 0)
 
     member _.World = world
@@ -205,7 +211,7 @@ type Layout(world: World) =
 
     /// The queue that the group consists of, if it is one.
     member _.Queue(g: Group) : LinkQueue option =
-        Array.tryItem (g.Index - firstQueue) world.LinkQueues
+        Array.tryItem (g.Index - firstQueue) queues
 
     /// The group of the queue between two principals, on the link of the queue in `group`.
     member _.Between(group: int, issuer: Value, verifier: Value) : int =
@@ -249,6 +255,9 @@ type Layout(world: World) =
     member this.Join(values: Value[][]) : State =
         let state: State = Array.create world.Size emptySet
         state[Place.oracle] <- emptyMap
+
+        for queue in idle do
+            state[queue.Contents] <- Queues.empty queue
 
         groups
         |> Array.iteri (fun i g -> g.Places |> Array.iteri (fun slot place -> state[place] <- values[i].[slot]))

@@ -55,29 +55,53 @@ type WholeGroup(id: int, group: int) =
     override _.Class(vector) = vector[group]
     override _.Forget() = ()
 
-/// A function of a group's value. The answers that have occurred are numbered.
+/// A function of one slot of a group's value. The answers that have occurred are numbered.
 [<Sealed>]
-type Part(id: int, group: int, interner: Interner, compute: Value[] -> Value) =
+type Part(id: int, group: int, slot: int, interner: Interner, compute: Value -> Value) =
     inherit ReadKey(id)
     let gate = obj ()
     let numbers = Dictionary<Value, int>()
-    let answers = List<Value>()
+    let mutable answers: Value[] = [||]
+    let mutable count = 0
+    let mutable classOfAbsent = -1
     // Where the interner keeps the class of the answer for a number, plus 1.
     let column = interner.NewColumn()
 
-    let find number =
-        let answer = compute (interner.Value number)
-        // What is absent is a key, too.
-        let key = if isAbsent answer then tuple [||] else some answer
+    // Consecutive numbers mostly share the component. The pair is replaced as a whole, since threads read it without the lock.
+    let mutable latest: Value * int = absent, -1
 
-        let c =
-            lock gate (fun () ->
-                match numbers.TryGetValue key with
+    let append (answer: Value) : int =
+        if count = answers.Length then
+            Volatile.Write(&answers, Array.append answers (Array.zeroCreate (count + 2)))
+
+        answers[count] <- answer
+        count <- count + 1
+        count - 1
+
+    let classify (answer: Value) : int =
+        lock gate (fun () ->
+            if isAbsent answer then
+                if classOfAbsent < 0 then
+                    classOfAbsent <- append answer
+
+                classOfAbsent
+            else
+                match numbers.TryGetValue answer with
                 | true, c -> c
                 | _ ->
-                    answers.Add answer
-                    numbers[key] <- answers.Count - 1
-                    answers.Count - 1)
+                    numbers[answer] <- append answer
+                    count - 1)
+
+    let find (number: int) : int =
+        let value = (interner.Value number)[slot]
+
+        let c =
+            match Volatile.Read(&latest) with
+            | known, c when c >= 0 && obj.ReferenceEquals(known, value) -> c
+            | _ ->
+                let c = classify (compute value)
+                latest <- value, c
+                c
 
         // Later ones are found each time.
         if c < 65535 then
@@ -99,7 +123,7 @@ type Part(id: int, group: int, interner: Interner, compute: Value[] -> Value) =
     /// The answer for the vector.
     member this.Answer(vector: int[]) : Value =
         let c = this.Class vector
-        lock gate (fun () -> answers[c])
+        (Volatile.Read(&answers))[c]
 
 /// What an evaluation has asked so far, in order. One per thread, cleared before each evaluation.
 [<Sealed>]

@@ -57,12 +57,11 @@ let violated (live: Liveness) (v: Violation) (states: int64) (how: string list) 
     match live.Unheeded with
     | [] -> answer Verdict.Violated (Some v) states how
     | missing ->
+        let guarantees = String.concat "; " missing
+
         answer
             (Verdict.Undecided(
-                sprintf
-                    "a run violates %s, but may be unfair, because the checker ignores these guarantees of delivery: %s"
-                    live.Property.Name
-                    (String.concat "; " missing)
+                $"a run violates {live.Property.Name}, but may be unfair, because the checker ignores these guarantees of delivery: {guarantees}"
             ))
             None
             states

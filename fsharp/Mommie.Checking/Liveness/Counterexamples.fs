@@ -23,8 +23,8 @@ open Mommie.Checking.Liveness.Formula
 open Mommie.Checking.Liveness.Graph
 open Mommie.Checking.Liveness.LassoReports
 
-/// More states than this are not kept in memory, where --max-states says nothing.
-let defaultLimit: int64 = 1_000_000L
+/// The most states of a graph, if --max-states says nothing. Memory usually runs out first; this keeps the edges within 32-bit indices.
+let defaultLimit: int64 = 50_000_000L
 
 /// The first of the ways to violate the property that the graph has a fair run for. The formula is evaluated by `judge`, which may be
 /// `started` with permuted types.

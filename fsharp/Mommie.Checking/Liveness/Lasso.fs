@@ -117,16 +117,16 @@ let private follow (started: Started) placements (recording: Recording) : Result
             match closest with
             | Some(told, wrong) when found.Count = 0 -> refused (at + 1) told.Span (String.concat "; " wrong)
             | None when found.Count = 0 ->
+                let named =
+                    if s.Transition = "" then
+                        (string s.Kind).ToLowerInvariant()
+                    else
+                        s.Transition
+
                 refused
                     (at + 1)
                     world.Model.Span
-                    (sprintf
-                        "%s has no such step here: no enabled transition is named %s and binds these values"
-                        s.Node
-                        (if s.Transition = "" then
-                             (string s.Kind).ToLowerInvariant()
-                         else
-                             s.Transition))
+                    $"{s.Node} has no such step here: no enabled transition is named {named} and binds these values"
             | _ when outside next -> refused (at + 1) world.Model.Span "the step leads out of BOUND"
             | _ ->
                 places.Add(next.ToArray())
@@ -250,12 +250,10 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
                 match live.Unheeded with
                 | [] -> None
                 | missing ->
-                    refused (
-                        sprintf
-                            "%s is false of the run, which may be unfair, since the checker does not model: %s"
-                            live.Property.Name
-                            (String.concat "; " missing)
-                    )
+                    let guarantees = String.concat "; " missing
+
+                    refused
+                        $"{live.Property.Name} is false of the run, which may be unfair, since the checker does not model: {guarantees}"
             elif violates (graph onlyRound true) then
                 let inside =
                     [
@@ -289,14 +287,8 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
                     ]
                     |> List.distinct
 
-                refused (
-                    sprintf
-                        "the run is not fair: a step stays enabled throughout the cycle, and is never taken%s"
-                        (if names.IsEmpty then
-                             ""
-                         else
-                             " (" + String.concat ", " names + ")")
-                )
+                let steps = if names.IsEmpty then "" else " (" + String.concat ", " names + ")"
+                refused $"the run is not fair: a step stays enabled throughout the cycle, and is never taken{steps}"
             elif violates (graph onlyRound false) then
                 refused
                     "the cycle has a step that EVENTUALLY TIMELY rules out: a timeout expires early in every repetition"

@@ -199,9 +199,9 @@ let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Nam
                             let why =
                                 match t.On, t.Delay with
                                 | Some(input, _), _ when not (List.contains input live.Property.Fair) ->
-                                    sprintf "the input %s is not FAIR, so it need not be called" input
+                                    $"the input {input} is not FAIR, so it need not be called"
                                 | _, Some delay when not (List.contains delay.Duration live.Property.Fair) ->
-                                    sprintf "the duration %s is not FAIR" delay.Duration
+                                    $"the duration {delay.Duration} is not FAIR"
                                 | _ when fingerprint successor = fingerprint state -> "firing it changes nothing"
                                 | _ ->
                                     ended d

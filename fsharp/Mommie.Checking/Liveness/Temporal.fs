@@ -40,14 +40,12 @@ let private describe (plan: Plan) (states: int64) : string =
     let arriving =
         plan.Nodes |> List.collect (fun n -> Set.toList n.Explicit) |> List.distinct
 
-    sprintf
-        "PROPERTY %s: %s search: %s states%s"
-        live.Property.Name
-        (if live.Coarse then "coarse liveness" else "liveness")
-        (states.ToString("N0", System.Globalization.CultureInfo.InvariantCulture))
-        (match arriving with
-         | [] -> ""
-         | names -> ", with a separate step for the delivery of each " + String.concat ", " names)
+    let kind = if live.Coarse then "coarse liveness" else "liveness"
+
+    $"PROPERTY {live.Property.Name}: {kind} search: {states:N0} states"
+    + (match arriving with
+       | [] -> ""
+       | names -> ", with a separate step for the delivery of each " + String.concat ", " names)
 
 /// The answer of a walk, as that of the search beside which it was taken.
 let private walked (plan: Plan) (answer: Answer) : Answer =

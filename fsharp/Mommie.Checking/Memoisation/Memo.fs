@@ -52,7 +52,7 @@ type private Fork<'n when 'n: null and 'n: not struct>(question: ReadKey) =
             null
         else
             // The match only converts `'n | null` to `'n`, which admits null already.
-            match Volatile.Read(&b.Nodes[at]) with
+            match b.Nodes[at] with
             | null -> null
             | node -> node
 
@@ -80,15 +80,13 @@ type private Fork<'n when 'n: null and 'n: not struct>(question: ReadKey) =
 [<Struct>]
 type private Answers(small: uint16[], wide: int[]) =
     static member Of(classes: int[], from: int) =
-        let classes = Array.sub classes from (classes.Length - from)
+        let classes = ReadOnlySpan(classes).Slice from
+        let small: uint16[] = Array.zeroCreate classes.Length
 
-        Answers(
-            classes |> Array.map (fun c -> uint16 (min c 65535)),
-            if Array.exists (fun c -> c >= 65535) classes then
-                classes
-            else
-                [||]
-        )
+        for i in 0 .. small.Length - 1 do
+            small[i] <- uint16 (min classes[i] 65535)
+
+        Answers(small, (if classes.ContainsAnyInRange(65535, Int32.MaxValue) then classes.ToArray() else [||]))
 
     member _.Length = small.Length
 

@@ -77,13 +77,20 @@ let nothing = Successors([||], 0, [||], [||])
 /// The outcomes of a move, and what they come to by the number of the only group that they change.
 [<AllowNullLiteral; Sealed>]
 type Outcomes(all: Outcome[], group: int) =
-    let resolved = ConcurrentDictionary<int, Successors>(1, 1)
+    let mutable resolved: ConcurrentDictionary<int, Successors> | null = null
     member _.All = all
 
     /// The only group that they change; -1 where there are several.
     member _.Group = group
 
-    member _.Resolved = resolved
+    /// Made on first use. If two threads both make it, one loses an entry, which is found again.
+    member _.Resolved: ConcurrentDictionary<int, Successors> =
+        match resolved with
+        | null ->
+            let made = ConcurrentDictionary<int, Successors>(1, 1)
+            resolved <- made
+            made
+        | known -> known
 
 /// Most moves are not possible.
 let impossible = Outcomes([||], -1)

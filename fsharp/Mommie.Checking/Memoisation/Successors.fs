@@ -165,14 +165,21 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
     let evaluator = lazy (MoveEvaluator(store, shared.Alike, started, shared.Listing))
     let sweeper = Sweeper(started, layout, shared.Dead)
 
-    let groupsOf (o: Outcome) =
-        seq {
+    let groupsOf (outcomes: Outcome[]) : List<int> =
+        let groups = List<int>()
+
+        let note (group: int) : unit =
+            if not (groups.Contains group) then
+                groups.Add group
+
+        for o in outcomes do
             for struct (place, _) in o.Places do
-                layout.GroupOf place
+                note (layout.GroupOf place)
 
             for struct (_, statement) in o.Statements do
-                layout.OwnerOf(Pool.issuer statement)
-        }
+                note (layout.OwnerOf(Pool.issuer statement))
+
+        groups
 
     let mutable most = Int32.MaxValue
 
@@ -193,15 +200,11 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
                 evaluator.Value.Evaluate(shared.Moves[index], shared.Parts[index], vector, check)
 
             let found = ValueOption.defaultValue [||] listed
-            let groups = found |> Seq.collect groupsOf |> Seq.distinct |> List.ofSeq
-
-            let group =
-                match groups with
-                | [ g ] -> g
-                | _ -> -1
+            let groups = groupsOf found
+            let group = if groups.Count = 1 then groups[0] else -1
 
             // Noted before anyone finds the outcomes.
-            shared.Writes(index, groups |> List.fold (fun bits g -> bits ||| (1UL <<< min g 63)) 0UL)
+            shared.Writes(index, groups |> Seq.fold (fun bits g -> bits ||| (1UL <<< min g 63)) 0UL)
 
             let found =
                 if listed.IsSome then
@@ -251,22 +254,21 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
         let numbers =
             Array.init groups.Count (fun i -> store.Interner(groups[i]).Number values[i])
 
-        // Nothing is left of a group that stays as it is.
-        let changed =
-            [|
-                for i in 0 .. numbers.Length - 1 do
-                    if numbers[i] <> vector[groups[i]] then
-                        i
-            |]
-
+        let mutable changed = 0
         let mutable delta = 0UL
 
-        for i in changed do
+        // Nothing is left of a group that stays as it is.
+        for i in 0 .. numbers.Length - 1 do
             let g = groups[i]
 
-            delta <- delta + store.Interner(g).Hash numbers[i] - store.Interner(g).Hash vector[g]
+            if numbers[i] <> vector[g] then
+                delta <- delta + store.Interner(g).Hash numbers[i] - store.Interner(g).Hash vector[g]
+                groups[changed] <- g
+                numbers[changed] <- numbers[i]
+                changed <- changed + 1
 
-        Change(changed |> Array.map (fun i -> groups[i]), changed |> Array.map (fun i -> numbers[i]), delta, o.Updates)
+        groups.RemoveRange(changed, groups.Count - changed)
+        Change(groups.ToArray(), Array.take changed numbers, delta, o.Updates)
 
     let resolve (move: int) (all: Outcome[]) (vector: int[]) : Successors =
         let changes = Distinct()
@@ -305,7 +307,8 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
             unlisted
         elif found.All.Length = 0 then
             nothing
-        elif found.Group < 0 then
+        // Walks seldom meet a local state again, so keeping its successors would only feed the collector.
+        elif found.Group < 0 || not shared.Listing.IsWhole then
             resolve move found.All vector
         else
             let number = vector[found.Group]
@@ -529,6 +532,9 @@ type SuccessorGenerator(shared: SharedSuccessors, started: Started) =
     member this.Delta(c: Change, next: int[], vector: int[]) : uint64 =
         if c.Updates.Length = 0 then
             c.Delta
+        // No step both replaces and updates a group.
+        elif c.Updates.Length = 1 then
+            c.Delta + updater.Apply(c.Updates[0], vector[c.Updates[0].Group]).Delta
         else
             let delta = this.Apply(c, next)
             this.Revert(c, next, vector)

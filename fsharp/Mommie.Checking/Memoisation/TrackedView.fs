@@ -76,12 +76,12 @@ type Store(layout: Layout) =
             made.Add(q :> ReadKey)
             q)
 
-    let part group compute =
-        make (fun id -> Part(id, group, interners[group], compute))
+    let part group slot compute =
+        make (fun id -> Part(id, group, slot, interners[group], compute))
 
     let components =
         groups
-        |> Array.map (fun g -> Array.init g.Slots (fun slot -> part g.Index (fun (value: Value[]) -> value[slot])))
+        |> Array.map (fun g -> Array.init g.Slots (fun slot -> part g.Index slot id))
 
     let wholes =
         groups
@@ -94,10 +94,10 @@ type Store(layout: Layout) =
     let knowing = ConcurrentDictionary<Value, MemoisedCondition>()
     let special = ConcurrentDictionary<Value, int ref>()
 
-    let ask (key: Value) group (compute: unit -> Value[] -> Value) =
+    let ask (key: Value) group slot (compute: unit -> Value -> Value) =
         match others.TryGetValue key with
         | true, q -> q
-        | _ -> lock others (fun () -> others.GetOrAdd(key, (fun _ -> part group (compute ()))))
+        | _ -> lock others (fun () -> others.GetOrAdd(key, (fun _ -> part group slot (compute ()))))
 
     // Each thread compiles its own copy of an inquiry, and comparing copies is slow.
     let inquiryId (inquiry: Inquiry) : Value =
@@ -157,9 +157,9 @@ type Store(layout: Layout) =
         let fields = narrowed (key fields) (fun () -> key [||]) fields
         let sought = withFields fields
 
-        ask (key fields) g.Index (fun () value ->
+        ask (key fields) g.Index slot (fun () value ->
             sortedSet (
-                value[slot].Items
+                value.Items
                 |> Array.filter (fun s -> sought.Wants s && Pool.reaches principal s)
             ))
 
@@ -170,20 +170,20 @@ type Store(layout: Layout) =
         let fields = narrowed (key fields) (fun () -> key [||]) fields
         let sought = withFields fields
 
-        ask (key fields) g.Index (fun () value ->
-            value[slot].Items |> Seq.filter sought.Wants |> Seq.map Pool.record |> set)
+        ask (key fields) g.Index slot (fun () value ->
+            value.Items |> Seq.filter sought.Wants |> Seq.map Pool.record |> set)
 
     /// Whether the group's principal has published the statement.
     member _.Has(g: Group, place: int, statement: Value) : Part =
         let slot = layout.PublishedSlot(g, place)
 
-        ask (tuple [| ofInt 2L; ofInt (int64 g.Index); ofInt (int64 slot); statement |]) g.Index (fun () value ->
-            ofBool (contains value[slot] statement))
+        ask (tuple [| ofInt 2L; ofInt (int64 g.Index); ofInt (int64 slot); statement |]) g.Index slot (fun () value ->
+            ofBool (contains value statement))
 
     /// Whether a component is not absent.
     member _.IsPresent(group: int, slot: int) : Part =
-        ask (tuple [| ofInt 4L; ofInt (int64 group); ofInt (int64 slot) |]) group (fun () value ->
-            ofBool (not (isAbsent value[slot])))
+        ask (tuple [| ofInt 4L; ofInt (int64 group); ofInt (int64 slot) |]) group slot (fun () value ->
+            ofBool (not (isAbsent value)))
 
     /// Whether a node knows something.
     member _.Known(inquiry: Inquiry, node: Value, values: Value[]) : MemoisedCondition =
@@ -199,12 +199,12 @@ type Store(layout: Layout) =
     member _.Heads(queue: LinkQueue) : Part =
         let group = layout.GroupOf queue.Contents
 
-        ask (tuple [| ofInt 5L; ofInt (int64 group) |]) group (fun () value ->
-            Array.fold (Queues.append queue) (Queues.empty queue) (Queues.heads queue value[0]))
+        ask (tuple [| ofInt 5L; ofInt (int64 group) |]) group 0 (fun () value ->
+            Array.fold (Queues.append queue) (Queues.empty queue) (Queues.heads queue value))
 
     /// The answer of an EXTERN chosen at an earlier call.
     member _.Answered(call: Value) : Part =
-        ask (tuple [| ofInt 3L; call |]) layout.Oracle (fun () value -> lookup value[0] call)
+        ask (tuple [| ofInt 3L; call |]) layout.Oracle 0 (fun () value -> lookup value call)
 
     /// Drops what can be computed again.
     member _.Forget() =
@@ -244,7 +244,7 @@ type Store(layout: Layout) =
 ///
 /// `actor`, unless absent, is a principal whose step only takes one head from its queues, and appends to those of others. Such a step cannot
 /// tell a queue to it from that queue's heads, nor a queue from it from an empty one. It is shown these, and what it writes there becomes an
-/// `Update`. A queue from the actor to itself is shown whole, since two updates of it could cancel.
+/// `Update`. A queue from the actor to itself, such as its bag, is shown whole, since two updates of it could cancel.
 [<Sealed>]
 type Tracked
     private
@@ -279,7 +279,8 @@ type Tracked
             None
         else
             layout.Queue layout.Groups[layout.GroupOf place]
-            |> Option.filter (fun queue -> Value.Same(queue.From, actor) <> Value.Same(queue.To, actor))
+            |> Option.filter (fun queue ->
+                (queue.IsBag || Value.Same(queue.From, actor)) <> Value.Same(queue.To, actor))
 
     let shown (queue: LinkQueue) : Value =
         if Value.Same(queue.To, actor) then

@@ -66,7 +66,7 @@ let notDecided (model: Model) (p: Property) why mend =
     Diagnostic.warning
         "MOM4005"
         p.Span
-        (sprintf "the temporal property %s of MODEL %s is not decided: %s" p.Name model.Name why)
+        $"the temporal property {p.Name} of MODEL {model.Name} is not decided: {why}"
     |> Diagnostic.withMend mend
 
 let coverage (plan: Plan) (fired: Map<string * int, int64>) =
@@ -105,16 +105,12 @@ let complaint (model: Model) (v: Violation) : Diagnostic =
 let walksOnly (e: Search.Established.Established) =
     let made = e.Walked |> Option.map _.Made |> Option.defaultValue 0L
 
-    sprintf
-        "it was simulated, not exhausted: no violation in %d random walk%s, the longest of %d step%s, through %s%d distinct states"
-        made
-        (if made = 1L then "" else "s")
-        e.Depth
-        (if e.Depth = 1 then "" else "s")
-        (match e.Walked with
-         | Some { Uncounted = true } -> "at least "
-         | _ -> "")
-        e.Distinct
+    let walks = if made = 1L then "walk" else "walks"
+    let steps = if e.Depth = 1 then "step" else "steps"
+    let atLeast = if Option.exists (fun (w: Walked) -> w.Uncounted) e.Walked then "at least " else ""
+
+    $"it was simulated, not exhausted: no violation in {made} random {walks}, the longest of {e.Depth} {steps}, "
+    + $"through {atLeast}{e.Distinct} distinct states"
 
 /// What to know of a run in which a timeout has expired: nothing orders it with other delays.
 let unordered (program: Program) (model: Model) (v: Violation) : Diagnostic list =
@@ -204,7 +200,7 @@ let unchecked (resolved: ResolvedModel.ResolvedModel) : Diagnostic list =
         && resolved.Program.Scenarios |> List.forall (fun s -> s.RunsIn <> model.Name)
     then
         [
-            Diagnostic.warning "MOM4006" model.Span (sprintf "MODEL %s checks no property" model.Name)
+            Diagnostic.warning "MOM4006" model.Span $"MODEL {model.Name} checks no property"
             |> Diagnostic.withMend "Declare an INVARIANT, or name one after CHECK."
         ]
     else
@@ -218,7 +214,7 @@ let silent (model: Model) (covered: Coverage list) : Diagnostic list =
         Diagnostic.info
             "MOM4007"
             c.Span
-            (sprintf "transition %s of %s never fired in MODEL %s" c.Transition c.Role model.Name))
+            $"transition {c.Transition} of {c.Role} never fired in MODEL {model.Name}")
 
 /// The warning for a property in a simulation, which evaluated it of so many fair runs.
 let onlyWalked (model: Model) (p: Property) (judged: int64) : Diagnostic =

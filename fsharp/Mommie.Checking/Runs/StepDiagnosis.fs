@@ -74,7 +74,7 @@ let missing (world: World) (state: State) (node: Value) (s: Statement) : string 
                 && Queues.heads queue state[queue.Contents]
                    |> Array.exists (datum world >> (=) wanted)
 
-            if Array.exists isNext ((Queues.by _.To world s.Record)[int node.Number]) then
+            if Array.exists isNext ((Queues.incoming world s.Record)[int node.Number]) then
                 None
             else
                 Some $"{said} is not the next message from {s.Issuer} to {node.Text}"

@@ -92,13 +92,15 @@ let private expand (s: SearchState) (thread: int) : unit =
         let chunk = s.Level[index]
         chunk.Load s.Spill
 
+        let putAside (at: int) : unit =
+            lock s.Aside (fun () -> s.Aside.Add(Array.sub chunk.Numbers at s.Width))
+
         while chunk.From < chunk.Count && s.Common.Stopped.IsNone do
-            if not (worker.Expand(chunk.Numbers, chunk.From * s.Width, s.Depth + 1)) then
-                lock s.Aside (fun () -> s.Aside.Add(Array.sub chunk.Numbers (chunk.From * s.Width) s.Width))
+            let count = min 32 (chunk.Count - chunk.From)
+            worker.Expand(chunk.Numbers, chunk.From * s.Width, count, s.Depth + 1, putAside)
+            chunk.From <- chunk.From + count
 
-            chunk.From <- chunk.From + 1
-
-            if chunk.From &&& 15 = 0 && s.Request.Cancel.IsCancellationRequested then
+            if s.Request.Cancel.IsCancellationRequested then
                 s.Common.Stop "cancelled"
 
         if chunk.From = chunk.Count then
@@ -336,7 +338,7 @@ let run (request: Request) : Found =
 
     while s.Level.Length > 0 && not (isOver s) && s.Beside.IsNone do
         if s.Depth = min deepest request.MaxDepth then
-            s.Common.Stop(sprintf "runs are longer than %d steps" s.Depth)
+            s.Common.Stop $"runs are longer than {s.Depth} steps"
         else
             finishLevel s
             gatherFaults s

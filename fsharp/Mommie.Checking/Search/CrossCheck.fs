@@ -169,7 +169,8 @@ let private isApplied (claim: Claim) (reduced: Plan) (reduction: Reduction) : bo
        | Reduction.Deliver
        | Reduction.Symmetry
        | Reduction.Lazy
-       | Reduction.Dead -> true
+       | Reduction.Dead
+       | Reduction.Bags -> true
        | Reduction.Lies
        | Reduction.Placements -> reduced.Byzantine
        | Reduction.Crash -> (unreduced ()).Crashes <> reduced.Crashes

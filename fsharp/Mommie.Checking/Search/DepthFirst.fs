@@ -122,7 +122,7 @@ let run (most: int option) (request: Request) : Found =
         look ()
 
     if cut && common.Stopped.IsNone then
-        common.Stop(sprintf "runs are longer than %d steps" limit)
+        common.Stop $"runs are longer than {limit} steps"
 
     report 0L
     let sample = Sample.Of [ worker.Sample ]

@@ -37,11 +37,11 @@ type Explored =
         Fault: (uint64 list seq * Fault) option
         /// as `Found.Leads`
         Leads: Map<int, Request.Lead>
-        /// the fingerprint of a state, the same for all that are one by symmetry
+        /// the fingerprint of a state, the same for all that are one by symmetry or by bags
         Fingerprint: State -> uint64
         /// takes a successor, in place, to the state that the search kept of it (reduction *dead*)
         Sweep: State -> unit
-        /// whether states are one by symmetry at all
+        /// whether states are one by symmetry or by bags at all
         Symmetric: bool
         /// whether the placements of faults that were skipped are not covered by those that were searched after all
         Uncovered: bool
@@ -101,17 +101,22 @@ let firstAttempt (options: Options) (started: Started) : Request.Attempt =
                 && Plan.permits started.World.Plan Plan.Symmetry
             SkipsPlacements = options.Reductions.Contains Plan.Placements
             DropsDead = options.Reductions.Contains Plan.Dead
+            UsesBags = options.Reductions.Contains Plan.Bags && not (Bags.links started.World).IsEmpty
         }
 
-/// The machine for a search under *symmetry*, which raises `OrderMatters` if that would hide an evaluation error.
-let private permuting (started: Started) : Started =
-    match Symmetry.permutedTypes started.World with
-    | [] -> started
-    | types ->
+/// The machine that an attempt searches. Under *symmetry* it raises `OrderMatters` if that would hide an evaluation error.
+let private machineFor (attempt: Request.Attempt) (started: Started) : Started =
+    let world = started.World
+    let permuted = if attempt.UsesSymmetry then Symmetry.permutedTypes world else []
+
+    if permuted.IsEmpty && not attempt.UsesBags then
+        started
+    else
         let machine =
             again
-                { started.World.Plan with
-                    Permuted = types
+                { world.Plan with
+                    Permuted = permuted
+                    Bagged = if attempt.UsesBags then Bags.links world else Set.empty
                 }
 
         machine.World.Left <- started.World.Left
@@ -173,7 +178,7 @@ let run
 
     let request: Request.Request =
         {
-            Started = if attempt.UsesSymmetry then permuting started else started
+            Started = machineFor attempt started
             Placements = placements
             Choice = choice
             Symmetric = attempt.UsesSymmetry
@@ -249,6 +254,8 @@ let run
             | Request.FaultKind.Bound failure -> Fault.Bound(state, failure)
             | Request.FaultKind.Step(id, failure) -> Fault.Step(id, failure))
 
+    let searched = found.Store.Layout.World
+
     let sweeper =
         Sweeping.Sweeper(started, found.Store.Layout, (if found.ByWalk then [] else dead))
 
@@ -260,9 +267,9 @@ let run
         Fired = fired
         Fault = fault
         Leads = found.Leads
-        Fingerprint = found.Symmetry.Fingerprint
+        Fingerprint = Bags.gather world searched >> found.Symmetry.Fingerprint
         Sweep = sweeper.Sweep
-        Symmetric = found.Symmetry.Any
+        Symmetric = found.Symmetry.Any || not searched.Plan.Bagged.IsEmpty
         Uncovered = found.Uncovered
         Blamed = found.Blamed
         ByWalk = found.ByWalk

@@ -79,6 +79,7 @@ type Attempt =
         UsesSymmetry: bool
         SkipsPlacements: bool
         DropsDead: bool
+        UsesBags: bool
     }
 
 /// What a search is asked for.
@@ -162,6 +163,7 @@ let attemptOf (request: Request) : Attempt =
         UsesSymmetry = request.Symmetric
         SkipsPlacements = request.Choice.IsSome
         DropsDead = not request.Dead.IsEmpty
+        UsesBags = not request.Started.World.Plan.Bagged.IsEmpty
     }
 
 /// The runs that may lead to the state of a fault: one nearly always.

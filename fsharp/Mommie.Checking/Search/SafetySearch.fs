@@ -228,6 +228,7 @@ let private isListed (task: Task) (last: Request.Attempt) (reduction: Reduction)
     | Reduction.Lazy -> not last.Deferred.IsEmpty
     | Reduction.Symmetry -> last.UsesSymmetry
     | Reduction.Dead -> last.DropsDead && not task.Dead.IsEmpty
+    | Reduction.Bags -> last.UsesBags
     | Reduction.Deliver
     | Reduction.Lies
     | Reduction.Refraction

@@ -46,6 +46,7 @@ let private writeAttempt (out: IO.BinaryWriter) (attempt: Attempt) : unit =
     out.Write attempt.UsesSymmetry
     out.Write attempt.SkipsPlacements
     out.Write attempt.DropsDead
+    out.Write attempt.UsesBags
 
 /// Reads the attempt, which comes first in a checkpoint.
 let readAttempt (from: IO.BinaryReader) : Attempt =
@@ -58,12 +59,14 @@ let readAttempt (from: IO.BinaryReader) : Attempt =
 
     let usesSymmetry = from.ReadBoolean()
     let skipsPlacements = from.ReadBoolean()
+    let dropsDead = from.ReadBoolean()
 
     {
         Deferred = set deferred
         UsesSymmetry = usesSymmetry
         SkipsPlacements = skipsPlacements
-        DropsDead = from.ReadBoolean()
+        DropsDead = dropsDead
+        UsesBags = from.ReadBoolean()
     }
 
 /// What the report's warnings come from: the vacuity checks, the notes on lies, and the sample of states.
@@ -166,7 +169,7 @@ let save (s: SearchState) : unit =
     | Some(path, _) when keepable && not s.Common.Torn && s.Common.Blamed.IsEmpty ->
         match Checkpoint.save path s.Request.Identity.Value (write s) with
         | Ok() -> s.SinceSaved.Restart()
-        | Error reason -> s.Common.Stop(sprintf "the checkpoint %s could not be written: %s" path reason)
+        | Error reason -> s.Common.Stop $"the checkpoint {path} could not be written: {reason}"
     | _ -> s.SinceSaved.Restart()
 
 /// Reads what follows the attempt into a search that has not started.

@@ -27,6 +27,20 @@ open Mommie.Checking.Search.Looking
 /// Ends a look at successors: one of them is wrong.
 exception private Seen of Outcome
 
+/// A successor whose place in the visited set is on its way from memory.
+[<Struct; NoEquality; NoComparison>]
+type private Approached =
+    {
+        Fingerprint: uint64
+        ParentSum: uint64
+        /// the offset of the parent's vector
+        ParentAt: int
+        Change: Change
+    }
+
+/// About this many are fetched at once.
+let private mostApproached: int = 48
+
 let sampleSize: int = 100
 
 /// Some of the states seen: those with the least fingerprints, whoever finds them.
@@ -62,7 +76,7 @@ type Sample() =
 [<Sealed>]
 type Common(request: Request) =
     let world = request.Started.World
-    let store = Store(Layout world)
+    let store = Store(Layout(world, Encoding.IdleQueues.find request.Started))
     let invariants, bounds, repeated = sizes request.Started request.Choice
     let mutable uncovered = false
     let mutable blamed: Set<Deferrable.Name> = Set.empty
@@ -277,7 +291,7 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
             match common.Request.MaxStates with
             | Some most when common.Count 1L >= most ->
                 common.Torn <- true
-                common.Stop(sprintf "the limit of %d states was reached" most)
+                common.Stop $"the limit of {most} states was reached"
             | _ -> ()
 
     // By group: the states of its closure, or null if there is only one.
@@ -365,38 +379,65 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         for struct (id, failure) in successors.Failures do
             found (FaultKind.Step(id, failure)) vector (fingerprintOf sum) 0UL
 
-    // Without symmetry: the fingerprints of the successors in `all`.
-    let fingerprints = List<uint64>()
+    let enter (numbers: int[]) (at: int) : unit =
+        for g in 0 .. width - 1 do
+            vector[g] <- numbers[at + g]
+            next[g] <- numbers[at + g]
 
-    // Looking up a state waits for memory most of the time, so all are asked for at once.
-    let approachAll (sum: uint64) =
-        fingerprints.Clear()
+    let goOn (successor: int) : unit =
+        if successor &&& 1023 = 1023 && common.Interrupt.IsCancellationRequested then
+            raise Interrupted
 
-        for successors in all do
-            for change in successors.Changes do
-                let fingerprint = fingerprintOf (sum + generator.Delta(change, next, vector))
+    // Without symmetry: the successors that have yet to be looked up.
+    let approached = List<Approached>()
+
+    // Looking up a state waits for memory most of the time, so many are asked for before the first is needed.
+    let approachAll (at: int) (sum: uint64) : unit =
+        for family in 0 .. all.Length - 1 do
+            let changes = all[family].Changes
+
+            for i in 0 .. changes.Length - 1 do
+                let fingerprint = fingerprintOf (sum + generator.Delta(changes[i], next, vector))
                 visited.Approach fingerprint
-                fingerprints.Add fingerprint
 
-    let followAll sum depth =
-        let isPlain = not symmetry.Any
-        let mutable i = 0
+                approached.Add
+                    {
+                        Fingerprint = fingerprint
+                        ParentSum = sum
+                        ParentAt = at
+                        Change = changes[i]
+                    }
 
-        if isPlain then
-            approachAll sum
+    // Leaves the last parent of a new state in `vector`.
+    let followApproached (numbers: int[]) (depth: int) : unit =
+        let mutable entered = -1
 
+        for i in 0 .. approached.Count - 1 do
+            let successor = approached[i]
+            goOn i
+
+            // A state that was visited is within BOUND, and has been checked.
+            if not (visited.Touch(successor.Fingerprint, fingerprintOf successor.ParentSum, depth)) then
+                if entered <> successor.ParentAt then
+                    entered <- successor.ParentAt
+                    enter numbers entered
+
+                follow successor.ParentSum depth successor.Change
+
+        approached.Clear()
+
+    // Follows the successors in `all`, or leaves that to `followApproached`.
+    let offerAll (at: int) (sum: uint64) (depth: int) : unit =
         for successors in all do
             countSteps sum successors
 
-            for change in successors.Changes do
-                if i &&& 1023 = 1023 && common.Interrupt.IsCancellationRequested then
-                    raise Interrupted
-
-                // A state that was visited is within BOUND, and has been checked.
-                if not (isPlain && visited.Touch(fingerprints[i], fingerprintOf sum, depth)) then
-                    follow sum depth change
-
-                i <- i + 1
+        if symmetry.Any then
+            for successors in all do
+                for i in 0 .. successors.Changes.Length - 1 do
+                    goOn i
+                    follow sum depth successors.Changes[i]
+        else
+            approachAll at sum
 
     // Finds the successors of the state; whether there are few enough to go on with them.
     let list () =
@@ -422,20 +463,17 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
         with Crowded ->
             false
 
-    let enter (numbers: int[]) at =
-        Array.Copy(numbers, at, vector, 0, width)
-        Array.Copy(vector, next, width)
-
     // The families of the moves that are not put off.
     let main =
         match common.Closures with
         | None -> [| 0 .. common.Moves.Families.Length - 1 |]
         | Some closures -> closures.Owners |> Array.collect _.Main |> Array.sort
 
-    let expandLazily (tailer: Deferral) sum depth =
+    let expandLazily (tailer: Deferral) (numbers: int[], at: int) sum depth =
         generator.Most <- Int32.MaxValue
         let here = tailer.Here vector
-        followAll sum depth
+        offerAll at sum depth
+        followApproached numbers depth
 
         let count (struct (move, count)) =
             generated <- generated + int64 count
@@ -478,18 +516,31 @@ type Worker(common: Common, started: Started, later: int[] -> unit) =
             if common.Request.Choice.IsSome && not (evaluator.Repeatable(v, UInt64.MaxValue)) then
                 common.Uncovered <- true
 
-    /// The successors of the state whose vector stands there; `depth` is theirs. Whether that was done: not where there are too many to be made before they are
-    /// looked at, unless the search is patient.
-    member _.Expand(numbers: int[], at: int, depth: int) : bool =
-        enter numbers at
-        let sum = store.Sum vector
+    /// Reaches the successors of the `count` states whose vectors begin at `first`; `depth` is theirs. A state that has too many to make
+    /// before they are looked at is put `aside`, by its offset, unless the search is patient.
+    member _.Expand(numbers: int[], first: int, count: int, depth: int, aside: int -> unit) : unit =
+        approached.Clear()
 
-        list ()
-        && (match tailer with
-            | None -> followAll sum depth
-            | Some tailer -> expandLazily tailer sum depth
+        for at in first..width .. first + (count - 1) * width do
+            enter numbers at
+            let sum = store.Sum vector
 
-            true)
+            match tailer with
+            | _ when common.Torn -> ()
+            | _ when not (list ()) -> aside at
+            | None -> offerAll at sum depth
+            | Some tailer -> expandLazily tailer (numbers, at) sum depth
+
+            if approached.Count >= mostApproached then
+                followApproached numbers depth
+
+        followApproached numbers depth
+
+    /// The same for one state. Whether that was done.
+    member this.Expand(numbers: int[], at: int, depth: int) : bool =
+        let isDone = ref true
+        this.Expand(numbers, at, 1, depth, fun _ -> isDone.Value <- false)
+        isDone.Value
 
     /// Looks at the successors of the state whose vector stands there, one by one as they are made, until `enough` or one is wrong: the way of taking that step.
     member _.FirstWrong(numbers: int[], at: int, enough: unit -> bool) : Outcome option =

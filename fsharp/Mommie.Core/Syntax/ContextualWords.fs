@@ -43,7 +43,7 @@ let private table: (Place * string) list =
         for budget in RunBudgets.all |> List.filter (fun budget -> not budget.IsUsedLies) do
             Place.ModelItem, (RunBudgets.row budget).Keyword
         Place.ModelItem, "START LINK"
-        Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS UNORDERED"
+        Place.Inner, "FREE EXCEPT RESTART AMNESIA EXPECT MODELS UNORDERED PER VERIFIER"
         Place.Inner, String.concat " " Expectations.words
         Place.Proof, "PROOF DEFINE LEMMA COROLLARY USING BEFORE LOOP OUTLASTS RUNNING WAITING RANK REST"
         Place.Deployment, "DEPLOYMENT TRUSTED MECHANISM CLASS KEY HELD BY TOKEN MADE CHECKED COVERS TO CHANNEL"

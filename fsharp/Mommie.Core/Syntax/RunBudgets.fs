@@ -2,7 +2,6 @@
 /// the TLA+, and `bound` lines all read it. Only the step that spends a budget is written for each.
 module Mommie.Core.Syntax.RunBudgets
 
-open Microsoft.FSharp.Reflection
 open Mommie.Core.Syntax.Tree
 
 /// What distinguishes one budget from the others.
@@ -63,11 +62,9 @@ let row (budget: RunBudget) : Row =
             Comment = "how many lies honest nodes have used"
         }
 
-/// Every budget, in the order of the counters in a state. It is derived from the type, so a new case cannot be left out.
+/// Every budget, in the order of the counters in a state. A test compares it with the type.
 let all: RunBudget list =
-    [
-        for case in FSharpType.GetUnionCases typeof<RunBudget> -> FSharpValue.MakeUnion(case, [||]) |> unbox<RunBudget>
-    ]
+    [ RunBudget.Restarts; RunBudget.Duplicates; RunBudget.Losses; RunBudget.UsedLies ]
 
 /// The budget that a keyword introduces.
 let tryOfKeyword (word: string) : RunBudget option =

@@ -493,6 +493,13 @@ type ExternKind =
     /// `EXTERN RESTORES f(args);`
     | Restores
 
+/// The messages that LINK AT MOST counts together.
+[<RequireQualifiedAccess>]
+type LinkScope =
+    | PerQueue
+    /// all that are on their way to one verifier on one link
+    | PerVerifier
+
 /// Something that may happen only so often in one run. `RunBudgets` has a row for each.
 [<RequireQualifiedAccess>]
 type RunBudget =
@@ -517,8 +524,8 @@ type ModelItem =
     | InputAtMost of Name * Expr * only: Expr option
     /// `SEQ AT MOST n;`
     | SeqAtMost of Expr * Span
-    /// `LINK AT MOST n;`
-    | LinkAtMost of Expr * Span
+    /// `LINK AT MOST n [PER VERIFIER];`
+    | LinkAtMost of LinkScope * Expr * Span
     /// `RESTARTS AT MOST n;`, and likewise for the other budgets
     | BudgetAtMost of RunBudget * Expr * Span
     /// `START s;`

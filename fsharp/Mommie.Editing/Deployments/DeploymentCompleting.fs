@@ -98,7 +98,7 @@ let complete
 
     let hashes (form: string) =
         Map.keys Mommie.Proof.Mechanisms.hashes
-        |> Seq.map (sprintf "%s(%s)" form >> item NameKind.Mechanism "")
+        |> Seq.map (fun argument -> item NameKind.Mechanism "" $"{form}({argument})")
         |> List.ofSeq
 
     let behindColon = before.Contains ':'

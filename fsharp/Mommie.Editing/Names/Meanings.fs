@@ -10,7 +10,7 @@ let private signature (s: Signature) =
     s
     |> List.map (fun (name, t) -> $"{show t} {name}")
     |> String.concat ", "
-    |> sprintf "(%s)"
+    |> fun text -> $"({text})"
 
 let private ofProgram (name: string) (g: Global) =
     match g with

@@ -26,7 +26,7 @@ let rec typeText (t: TypeExpr) : string =
     | TOption(t, _) -> $"OPTION<{typeText t}>"
     | TDigest(t, _) -> $"DIGEST<{typeText t}>"
     | TMap(k, v, _) -> $"MAP<{typeText k}, {typeText v}>"
-    | TTuple(ts, _) -> ts |> List.map typeText |> String.concat ", " |> sprintf "(%s)"
+    | TTuple(ts, _) -> ts |> List.map typeText |> String.concat ", " |> fun text -> $"({text})"
 
 let private fields (ps: Parameter list) =
     ps
@@ -48,7 +48,7 @@ let private parameters (ps: Parameter list) =
     ps
     |> List.map (fun p -> $"{typeText p.Type} {p.Name.Text}")
     |> String.concat ", "
-    |> sprintf "(%s)"
+    |> fun text -> $"({text})"
 
 let private transition (unnamed: int) (t: Transition) =
     let name =

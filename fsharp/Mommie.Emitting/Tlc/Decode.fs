@@ -14,7 +14,7 @@ open Mommie.Checking.Tlc.Values
 exception Strange of string
 
 let private strange (v: TlcValue) (t: string) =
-    raise (Strange $"expected {t}, found %A{v}")
+    raise (Strange $"expected {t}, found {v}")
 
 /// Reads values of one MODEL.
 type Decoder(world: World, emitted: Emit.ModelEmission) =

@@ -170,23 +170,23 @@ let private lastWrites (system: TransitionSystem) : (string * Templates.Template
 let private originsIn (system: TransitionSystem) (writes: Templates.Template list) (tuple: Term) (step: Step) : Term =
     let added = additions step tuple
 
-    let isReported (symbol: Symbol) : bool =
-        subterms added
-        |> List.exists (fun term ->
-            term.Op.IsEqual
-            && mentions tuple.Free term
-            && term.Arguments |> Array.exists (fun side -> side.Op = Op.Apply symbol))
+    let equated: Term list =
+        [
+            for term in subterms added do
+                if term.Op.IsEqual && mentions tuple.Free term then
+                    yield! term.Arguments
+        ]
 
+    let isReported (symbol: Symbol) : bool =
+        equated |> List.exists (fun side -> side.Op = Op.Apply symbol)
+
+    // Most steps add nothing to a given relation.
     let reported =
         [
-            for write in writes do
-                if
-                    step.Name.IsSome
-                    && symbolsOf write.Body
-                       |> List.filter _.Meaning.IsVariable
-                       |> List.forall isReported
-                then
-                    write.At [ variable step.Parameters.Head ]
+            if step.Name.IsSome && added <> no then
+                for write in writes do
+                    if symbolsOf write.Body |> List.filter _.Meaning.IsVariable |> List.forall isReported then
+                        write.At [ variable step.Parameters.Head ]
         ]
 
     pastOf system step (added :: reported)

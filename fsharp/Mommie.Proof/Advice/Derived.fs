@@ -111,8 +111,8 @@ let private program: Lazy<Program> =
          | Some tree, _ ->
              match Mommie.Core.Typing.Typing.check tree with
              | Some p, ds when not (List.exists Diagnostic.isError ds) -> p
-             | _, ds -> failwithf "the generic site has type errors: %A" (ds |> List.map _.Message)
-         | None, ds -> failwithf "the generic site does not parse: %A" (ds |> List.map _.Message))
+             | _, ds -> failwith $"the generic site has type errors: {ds |> List.map _.Message}"
+         | None, ds -> failwith $"the generic site does not parse: {ds |> List.map _.Message}")
 
 /// Where a mechanism stands in the generic deployment, and what is around it.
 type private Setting =

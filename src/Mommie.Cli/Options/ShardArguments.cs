@@ -57,9 +57,10 @@ internal sealed class ShardArguments
     internal Sharding Open(ParseResult parse, Session session) =>
         (Parse(parse.GetValue(shard) ?? ""), parse.GetValue(merge)) switch
         {
+            (null, null) => Sharding.None,
+            _ when !Jit.IsPresent => throw Jit.TakeOver(),
             ({ } share, _) => Sharding.OneShard(share.Index, share.Count, parse.GetValue(results) ?? DefaultResults),
             (_, { } directory) => Sharding.Merge(session.Files, directory),
-            _ => Sharding.None,
         };
 
     private static (int Index, int Count)? Parse(string text) =>

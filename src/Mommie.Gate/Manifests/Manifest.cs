@@ -18,7 +18,7 @@ internal sealed record Manifest(
     /// What counts and generated texts are compared under. Raise it with every change that gives an unchanged program or
     /// deployment another count, depth or generated text.
     /// </summary>
-    internal const int Present = 12;
+    internal const int Present = 13;
 
     /// <summary>The format that an update writes.</summary>
     internal const int Version = 4;

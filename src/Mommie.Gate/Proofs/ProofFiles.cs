@@ -64,7 +64,7 @@ internal static class ProofFiles
                 yield return new(name + ".smt2", Joined(found, all, report.Certificate));
                 foreach (var field in new[] { "program", "solver", "solverVersion" })
                     own[field] ??= (string?)found[field];
-                listed.Add(Entry(name, found, all));
+                listed.Add((JsonNode)Entry(name, found, all));
             }
         }
 

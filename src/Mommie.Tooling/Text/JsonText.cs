@@ -14,13 +14,15 @@ internal static class JsonText
         Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping,
     };
 
-    private static readonly JsonSerializerOptions Serializing = new(JsonSerializerOptions.Default)
-    {
-        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
-        WriteIndented = Options.Indented,
-        NewLine = Options.NewLine,
-        Encoder = Options.Encoder,
-    };
+    // Made on first use: the native executable calls only `Object`, and has no reflection.
+    private static JsonSerializerOptions Serializing =>
+        field ??= new(JsonSerializerOptions.Default)
+        {
+            PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+            WriteIndented = Options.Indented,
+            NewLine = Options.NewLine,
+            Encoder = Options.Encoder,
+        };
 
     /// <summary>The text of a record, ended by a line end. Its properties are the keys, in camel case.</summary>
     internal static string Of(object record) => JsonSerializer.Serialize(record, Serializing) + "\n";

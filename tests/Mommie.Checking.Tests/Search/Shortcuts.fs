@@ -106,7 +106,8 @@ let private joining (seed: int) : string =
         | 3 -> $"[q R >= 1, ME, NOONE] A a {{{{ x == *; {condition} }}}}", "(COUNT(q) - 1)"
         | _ -> $"[q R == 2, ME, NOONE] A a {{{{ x == *xs; {condition} }}}}", "MIN({ xs[i] | i IN q })"
 
-    let issuers = pick [ "R >= 2"; "R >= 1"; "_"; "_"; $"R >= 1 + {value} - n %% 2" ]
+    let issuers =
+        pick [ "R >= 2"; "R >= 1"; "_"; "_"; $"R >= 1 + {value} - n %% 2"; "w R >= 1"; "w R == 2" ]
 
     let fields =
         pick
@@ -130,6 +131,8 @@ let private joining (seed: int) : string =
                 "b.y == a.v"
                 "1 / b.y == 1"
                 "n > 0"
+                if issuers.StartsWith 'w' then
+                    yield! [ "ME IN w"; "1 / (COUNT(w) - 1) == 1"; "b.v < n" ]
             ]
 
     let body =

@@ -142,6 +142,17 @@ let tests: Test =
         [
             yield! deciding
 
+            test "are all listed, and so are the budgets of a run" {
+                let cases (values: 'a list) : unit =
+                    Expect.equal
+                        (values |> List.map (Reflection.FSharpValue.PreComputeUnionTagReader typeof<'a> << box) |> List.distinct)
+                        [ 0 .. (Reflection.FSharpType.GetUnionCases typeof<'a>).Length - 1 ]
+                        typeof<'a>.Name
+
+                cases all
+                cases RunBudgets.all
+            }
+
             test "leave three reductions to ghost code" {
                 let plan = planOf (withGhost "FALSE")
                 Expect.equal plan.Reductions (set [ Plan.Deliver; Plan.Lies; Plan.Crash ]) "the reductions"

@@ -128,5 +128,6 @@ let items (choices: Choices) (schema: Schema) (isPeriodic: bool) : string list =
                 "LOSSES AT MOST 1;"
 
             if isPeriodic || choices.Chance 12 then
-                $"LINK AT MOST {1 + choices.Below 3};"
+                let drawn = choices.Below 6
+                $"""LINK AT MOST {1 + drawn % 3}{(if drawn < 3 then "" else " PER VERIFIER")};"""
     ]

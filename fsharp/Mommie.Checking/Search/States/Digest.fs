@@ -55,7 +55,7 @@ let ofValue (root: obj) : string =
             let t = whole.GetType()
 
             if not (readers.ContainsKey t) then
-                readers[t] <- partsOf t
+                readers[t] <- Jit.only (fun () -> partsOf t)
 
             let parts = readers[t] whole
             out.Write parts.Length

@@ -161,7 +161,10 @@ type Visited(threads: int) =
         let table = Volatile.Read(&tables[indexOf fingerprint])
 
         if Sse.IsSupported && table.Length > 0 then
-            Sse.Prefetch0(Unsafe.AsPointer(&table[2 * start table bits fingerprint]))
+            // A probe often runs on into the next cache line.
+            let place = &table[2 * start table bits fingerprint]
+            Sse.Prefetch0(Unsafe.AsPointer &place)
+            Sse.Prefetch0(Unsafe.AsPointer(&Unsafe.Add(&place, 6)))
 
     /// Whether the state was seen before; then as `Add`. Most are, and nothing is to be written: nobody waits for anybody then.
     member _.Touch(fingerprint: uint64, parent: uint64, depth: int) : bool =

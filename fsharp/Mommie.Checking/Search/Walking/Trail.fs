@@ -119,7 +119,9 @@ let private aspectsOf (layout: Layout) : Aspect[] =
 [<Sealed>]
 type Features(store: Store) =
     let aspects = aspectsOf store.Layout
-    let met = HashSet<uint64>()
+    // The different values of an aspect are few, so they are searched in turn.
+    let met = List<uint64>()
+    let values = List<struct (int * Value)>()
     let integers = List<int64>()
 
     let rec collect (v: Value) : unit =
@@ -127,7 +129,8 @@ type Features(store: Store) =
             if not (integers.Contains v.Number) then
                 integers.Add v.Number
         else
-            Array.iter collect v.Items
+            for item in v.Items do
+                collect item
 
     let rec hashOf (detail: Detail) (v: Value) : uint64 =
         match detail, v.Kind with
@@ -146,39 +149,53 @@ type Features(store: Store) =
         (store.Interner(group).Value trail.Vector[group])[slot]
 
     let hasChanged (before: Trail) (after: Trail) (aspect: Aspect) : bool =
-        aspect.Nodes
-        |> Array.exists (fun (struct (group, slots)) ->
-            before.Vector[group] <> after.Vector[group]
-            && slots
-               |> Array.exists (fun slot -> not (Object.Equals(valueAt before group slot, valueAt after group slot))))
+        let mutable differs = false
+
+        for struct (group, slots) in aspect.Nodes do
+            if before.Vector[group] <> after.Vector[group] then
+                for slot in slots do
+                    differs <- differs || not (Object.Equals(valueAt before group slot, valueAt after group slot))
+
+        differs
+
+    let meet (k: int) (v: Value) : unit =
+        if not (met.Contains(v.Hash + uint64 k)) then
+            met.Add(v.Hash + uint64 k)
+            values.Add(struct (k, v))
 
     // Each different value of a variable counts once, and so does each different member of a set.
     let featureOf (trail: Trail) (aspect: Aspect) : uint64 =
         met.Clear()
+        values.Clear()
         integers.Clear()
-        let mutable sum = 0UL
 
-        let each (visit: int -> Value -> unit) : unit =
-            for struct (group, slots) in aspect.Nodes do
-                for k in 0 .. slots.Length - 1 do
-                    match valueAt trail group slots[k] with
-                    | v when isAbsent v -> ()
-                    | v when v.Kind = Kind.Set -> Array.iter (visit k) v.Items
-                    | v -> visit k v
+        for struct (group, slots) in aspect.Nodes do
+            let own = store.Interner(group).Value trail.Vector[group]
+
+            for k in 0 .. slots.Length - 1 do
+                match own[slots[k]] with
+                | v when isAbsent v -> ()
+                | v when v.Kind = Kind.Set ->
+                    for item in v.Items do
+                        meet k item
+                | v -> meet k v
 
         if aspect.Detail.IsOrder then
-            each (fun _ v -> collect v)
+            for struct (_, v) in values do
+                collect v
+
             integers.Sort()
 
-        each (fun k v ->
-            if met.Add(v.Hash + uint64 k) then
-                let own =
-                    if aspect.Detail.IsShape && v.Kind = Kind.Int then
-                        v.Hash
-                    else
-                        hashOf aspect.Detail v
+        let mutable sum = 0UL
 
-                sum <- sum + scramble (own + scramble (uint64 k + 1UL)))
+        for struct (k, v) in values do
+            let own =
+                if aspect.Detail.IsShape && v.Kind = Kind.Int then
+                    v.Hash
+                else
+                    hashOf aspect.Detail v
+
+            sum <- sum + scramble (own + scramble (uint64 k + 1UL))
 
         sum
 

@@ -58,20 +58,26 @@ let rivals (program: Program) (node: Node) (t: Transition) : Transition list =
 let mayIdle (program: Program) (t: Transition) : bool =
     recurs t && (not t.Recurrence.IsPerMessage || sendsIn program t.Body)
 
-/// The variable that stands for the length of the longest queue, in the BOUND of `cut`. No program can spell it.
-[<Literal>]
-let Longest = "longest queue"
+/// The variable that stands for the most messages that LINK AT MOST counts together, in the BOUND of `cut`. No program can spell it.
+let longest (scope: LinkScope) : string =
+    match scope with
+    | LinkScope.PerQueue -> "longest queue"
+    | LinkScope.PerVerifier -> "most for a verifier"
+
+/// Recognises such a variable.
+let (|Longest|_|) (variable: string) : LinkScope option =
+    [ LinkScope.PerQueue; LinkScope.PerVerifier ] |> List.tryFind (longest >> (=) variable)
 
 /// The BOUND for `LINK AT MOST most;`.
-let cut (most: Expr) : Expr =
-    Build.at most.Span TBool (Binary(BinaryOp.LessEqual, Build.at most.Span TInt (Variable Longest), most))
+let cut (scope: LinkScope, most: Expr) : Expr =
+    Build.at most.Span TBool (Binary(BinaryOp.LessEqual, Build.at most.Span TInt (Variable(longest scope)), most))
 
-/// The length at which the MODEL cuts the search, if it does.
-let limitIn (model: Model) : Expr option =
+/// The number of messages at which the MODEL cuts the search, if it does.
+let limitIn (model: Model) : (LinkScope * Expr) option =
     model.GlobalBounds
     |> List.tryPick (fun bound ->
         match bound.Node with
-        | Binary(_, { Node = Variable Longest }, most) -> Some most
+        | Binary(_, { Node = Variable(Longest scope) }, most) -> Some(scope, most)
         | _ -> None)
 
 /// The items that can cut off the MODEL's runs, for a report.

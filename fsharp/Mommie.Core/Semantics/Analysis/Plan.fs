@@ -30,6 +30,8 @@ type Reduction =
     | Lazy
     /// fired instances that can never be enabled again are forgotten
     | Dead
+    /// a message whose issuer no pattern asks for is kept without it
+    | Bags
 
 /// The reductions with the names the command line uses, in the order in which summaries list them.
 let reductionNames =
@@ -43,6 +45,7 @@ let reductionNames =
         Symmetry, "symmetry"
         Lazy, "lazy"
         Dead, "dead"
+        Bags, "bags"
     ]
 
 /// All reductions: the default.
@@ -60,6 +63,7 @@ let respondent (reduction: Reduction) : Stances.Respondent =
     | Symmetry -> SearchReductions.symmetry
     | Lazy -> SearchReductions.deferral
     | Dead -> SearchReductions.dead
+    | Bags -> SearchReductions.bags
 
 /// The reductions on which this one's argument rests.
 let private prerequisites (reduction: Reduction) : Reduction list =
@@ -73,7 +77,8 @@ let private prerequisites (reduction: Reduction) : Reduction list =
     | Crash
     | Sinks
     | Symmetry
-    | Dead -> []
+    | Dead
+    | Bags -> []
 
 /// How the answer of an EXTERN comes about in this MODEL.
 type Answer =
@@ -195,6 +200,8 @@ type Plan =
         /// The types whose values the search permutes (reduction *symmetry*). An evaluation then raises `OrderMatters` if the order of
         /// these values hides an error from it.
         Permuted: Type list
+        /// the links, by name, of which the search keeps one queue for each verifier (reduction *bags*)
+        Bagged: Set<string>
         /// the component `byz` is present: some BYZANTINE clause
         Byzantine: bool
         /// the components `mayCrash` and `crashed` are present: some CRASH clause, and a checked invariant, BOUND or ghost code reads

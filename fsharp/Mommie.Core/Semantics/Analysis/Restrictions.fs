@@ -83,7 +83,7 @@ let private showInts (e: Expr) =
     match e.Node with
     | Binary(BinaryOp.Range, a, b) ->
         match number a, number b with
-        | Some a, Some b -> sprintf "%d .. %d" a b
+        | Some a, Some b -> $"{a} .. {b}"
         | _ -> "of INT"
     | SetLiteral es ->
         let values = es |> List.choose number
@@ -200,10 +200,14 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
         for budget in Mommie.Core.Syntax.RunBudgets.all do
             if Budgets.applies program model budget then
                 perRun program model budget
-        for most in Option.toList (Links.limitIn model) do
+        for scope, most in Option.toList (Links.limitIn model) do
             {
-                Text = $"a run ends when a queue is longer than {Show.expr program most}"
-                Widen = "LINK AT MOST n;"
+                Text =
+                    if scope.IsPerVerifier then
+                        $"a run ends when a link has more than {Show.expr program most} messages for one verifier"
+                    else
+                        $"a run ends when a queue is longer than {Show.expr program most}"
+                Widen = if scope.IsPerVerifier then "LINK AT MOST n PER VERIFIER;" else "LINK AT MOST n;"
                 Chosen = Chosen.ByUser
             }
     ]

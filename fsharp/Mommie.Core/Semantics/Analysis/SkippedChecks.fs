@@ -18,9 +18,9 @@ let private ofRetire (program: Program) : string list =
 
     line
         (RetireCheck.recitable program.Nodes)
-        (sprintf "a trigger may use a retired %s that was cited to its node, even before the RETIRE")
-    @ line (Set.intersect dropped cited) (sprintf "a KNOWN may find a retired %s")
-    @ line (dropped - cited) (sprintf "only a sample of states is checked for a KNOWN that needs a retired %s")
+        (fun text -> $"a trigger may use a retired {text} that was cited to its node, even before the RETIRE")
+    @ line (Set.intersect dropped cited) (fun text -> $"a KNOWN may find a retired {text}")
+    @ line (dropped - cited) (fun text -> $"only a sample of states is checked for a KNOWN that needs a retired {text}")
 
 /// Whether the MODEL has so few values of a type that every order of a set of them is tried.
 let private isSmall (program: Program) (model: Model) (t: Types.Type) : bool =

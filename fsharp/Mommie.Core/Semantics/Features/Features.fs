@@ -2,7 +2,6 @@
 /// (docs/adr/0076-lowering-and-features.md).
 module Mommie.Core.Semantics.Features
 
-open Microsoft.FSharp.Reflection
 open Mommie.Core.Syntax
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
@@ -35,14 +34,32 @@ type Feature =
     | GhostCode
     | Temporal
 
-/// Every feature, in the order of the manual. It is derived from the type, so a new case cannot be left out.
+/// Every feature, in the order of the manual. A test compares it with the type.
 let all: Feature list =
     [
-        for case in FSharpType.GetUnionCases typeof<Feature> do
-            if Array.isEmpty (case.GetFields()) then
-                yield unbox<Feature>(FSharpValue.MakeUnion(case, [||]))
-            else
-                for budget in RunBudgets.all -> unbox<Feature>(FSharpValue.MakeUnion(case, [| box budget |]))
+        Feature.Byzantine
+        Feature.RecordedLies
+        Feature.Crashes
+        yield! List.map Feature.PerRun RunBudgets.all
+        Feature.NegativeReads
+        Feature.SeveralTypes
+        Feature.Relays
+        Feature.Weights
+        Feature.Retirement
+        Feature.Periodic
+        Feature.Links
+        Feature.LinkFaults
+        Feature.RestartingLinks
+        Feature.Deadlines
+        Feature.DeadlineOrder
+        Feature.ChosenResults
+        Feature.Start
+        Feature.GlobalBound
+        Feature.BoundOnStatements
+        Feature.StepClaims
+        Feature.Monitors
+        Feature.GhostCode
+        Feature.Temporal
     ]
 
 /// A feature's name in messages and in the manual, and what a program or a MODEL does to use it.

@@ -162,6 +162,39 @@ let dead: Respondent =
 
     { Name = "the reduction dead"; On = on }
 
+/// The queues of an UNORDERED link to one verifier are one, if no pattern asks for a message's issuer.
+let bags: Respondent =
+    let on (feature: Feature) : Stance =
+        match feature with
+        | Feature.Links -> Supported "a link is left alone if a pattern or LINK AT MOST tells its issuers apart"
+        | Feature.Byzantine
+        | Feature.PerRun RunBudget.UsedLies -> Supported "a lie is in no queue"
+        | Feature.RecordedLies -> Off "the code that records a lie reads its issuer"
+        | Feature.Crashes
+        | Feature.PerRun RunBudget.Restarts
+        | Feature.RestartingLinks -> Off "what becomes of a message may depend on its issuer's fate"
+        | Feature.LinkFaults
+        | Feature.PerRun RunBudget.Duplicates
+        | Feature.PerRun RunBudget.Losses -> Off "it has not been argued for lost or duplicated messages"
+        | Feature.NegativeReads
+        | Feature.SeveralTypes
+        | Feature.Relays
+        | Feature.Weights
+        | Feature.Retirement -> Supported "it does not apply to messages"
+        | Feature.Periodic
+        | Feature.Deadlines
+        | Feature.DeadlineOrder
+        | Feature.ChosenResults -> Supported "it reads no queue"
+        | Feature.GlobalBound
+        | Feature.BoundOnStatements
+        | Feature.StepClaims
+        | Feature.Monitors -> Supported "a condition sees issuers only through PUBLISHED, which keeps them"
+        | Feature.Start -> Off "a scenario may name the issuer of a message"
+        | Feature.GhostCode -> Off "ghost code may read the issuer of a message"
+        | Feature.Temporal -> Off "each issuer's messages are due by themselves"
+
+    { Name = "the reduction bags"; On = on }
+
 /// A temporal property is first checked on a machine that forgets what nodes hold.
 let coarse: Respondent =
     let on (feature: Feature) : Stance =

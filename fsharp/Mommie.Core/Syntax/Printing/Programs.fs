@@ -300,7 +300,8 @@ let modelItem (item: ModelItem) : Doc =
                 Text ";"
             ]
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
-    | LinkAtMost(e, _) -> Concat [ Text "LINK AT MOST "; expr e; Text ";" ]
+    | LinkAtMost(scope, e, _) ->
+        Concat [ Text "LINK AT MOST "; expr e; Text(if scope.IsPerVerifier then " PER VERIFIER;" else ";") ]
     | BudgetAtMost(budget, e, _) ->
         Concat
             [

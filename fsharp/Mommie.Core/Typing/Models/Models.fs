@@ -325,9 +325,11 @@ let model
             | _ -> [])
 
     let queueLimit =
-        number "LINK" (function
-            | S.LinkAtMost(e, at) -> Some(e, at)
+        items
+        |> List.choose (function
+            | S.LinkAtMost(scope, e, at) -> Some((scope, expectIn "LINK" TInt " for LINK" e), at)
             | _ -> None)
+        |> once ctx "LINK"
         |> Option.filter (fun _ -> not d.Links.IsEmpty)
 
     if queueLimit.IsNone then

@@ -323,7 +323,7 @@ let quote (text: string) =
             | '"' -> "\\\""
             | '\\' -> "\\\\"
             | '\n' -> "\\n"
-            | c when OneLine.oneLine (string c) <> string c || c = '\t' -> sprintf "\\u%04x" (int c)
+            | c when OneLine.oneLine (string c) <> string c || c = '\t' -> $"\\u{int c:x4}"
             | c -> string c)
 
     "\"" + escaped + "\""

@@ -308,7 +308,7 @@ let private operator (e: Emission) (p: Pattern) (body: Expr) : Expr =
         | known -> known
 
     let name =
-        e.Demand($"candidates %04d{number}", $"Candidates{number + 1}_{legal p.Record}")
+        e.Demand($"candidates {number:D4}", $"Candidates{number + 1}_{legal p.Record}")
 
     if number = e.Candidates.Count then
         e.Candidates.Add

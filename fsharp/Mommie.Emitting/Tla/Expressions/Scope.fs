@@ -178,7 +178,10 @@ let isShared (e: Emission) (name: string) : bool =
 let variable (s: Scope) (name: string) =
     match Map.tryFind name s.Assigned, s.Role with
     | Some e, _ -> e
-    | None, _ when name = Mommie.Core.Model.Links.Longest -> Name(s.Emission.Demand("queue longest", "LongestQueue"))
+    | None, _ when name = Mommie.Core.Model.Links.longest Mommie.Core.Syntax.Tree.LinkScope.PerQueue ->
+        Name(s.Emission.Demand("queue longest", "LongestQueue"))
+    | None, _ when name = Mommie.Core.Model.Links.longest Mommie.Core.Syntax.Tree.LinkScope.PerVerifier ->
+        Name(s.Emission.Demand("queue fullest", "MostForVerifier"))
     | None, _ when isShared s.Emission name -> Name(stateName s.Emission name)
     | None, Some role -> at (s.Emission.Names.Global(Key.variable role name, name)) s.Self
     | None, None -> invalidArg (nameof name) $"{name} is a variable of no node"

@@ -77,13 +77,14 @@ and private bracketed column (opening: string) (closing: string) (items: (int ->
 /// Short items, as many on a line as fit.
 and private filled column (opening: string) (closing: string) (items: string list) =
     let inner = column + opening.Length
+    let count = items.Length
 
     let lines, last =
         items
         |> List.indexed
         |> List.fold
             (fun (lines, line: string) (i, item) ->
-                let item = if i < items.Length - 1 then item + "," else item + closing
+                let item = if i < count - 1 then item + "," else item + closing
 
                 if line = "" then
                     lines, item

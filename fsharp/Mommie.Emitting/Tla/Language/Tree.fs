@@ -250,16 +250,23 @@ let rec private parts (e: Expr) : (string list * Expr) list =
         @ [ names, body ]
     | Lambda(names, body) -> [ names, body ]
 
-/// The identifiers that an expression uses and does not bind itself, operators applied included.
-let rec free (e: Expr) : Set<string> =
-    let here =
-        match e with
-        | Name n
-        | Apply(n, _) -> Set.singleton n
-        | _ -> Set.empty
+let private freeIn (e: Expr) : System.Collections.Generic.HashSet<string> =
+    let found = System.Collections.Generic.HashSet<string>()
 
-    parts e
-    |> List.fold (fun names (bounds, part) -> Set.union names (free part - Set.ofList bounds)) here
+    let rec visit (bound: string list) (inner: Expr) : unit =
+        match inner with
+        | Name n
+        | Apply(n, _) when not (List.contains n bound) -> found.Add n |> ignore
+        | _ -> ()
+
+        for names, part in parts inner do
+            visit (names @ bound) part
+
+    visit [] e
+    found
+
+/// The identifiers that an expression uses and does not bind itself, operators applied included.
+let free (e: Expr) : Set<string> = Set.ofSeq (freeIn e)
 
 /// The identifiers that are bound somewhere inside the expression.
 let rec boundNames (e: Expr) : Set<string> =
@@ -268,7 +275,7 @@ let rec boundNames (e: Expr) : Set<string> =
     |> Set.unionMany
 
 /// Whether the expression uses the name freely.
-let uses name e = Set.contains name (free e)
+let uses name e = (freeIn e).Contains name
 
 /// The expression with each subexpression changed first, then itself.
 let rec rewrite (change: Expr -> Expr) (e: Expr) : Expr =

@@ -185,14 +185,24 @@ let private operator (e: Emission) (isOrdered: bool) (which: string) : string li
         Image(replaced (isEnd 1) (At(Name v, Name p)), [ bound v choices ]),
         "What may be left of the messages that n has sent."
 
-let private longest (e: Emission) : Expr =
+let private longest (e: Emission) (scope: Mommie.Core.Syntax.Tree.LinkScope) : Expr =
     let lengths (link: Link) : Expr =
         let p, queues = e.Names.Fresh "p", Name(variable e link)
 
-        Image(
-            Apply((if link.IsOrdered then "Len" else "Cardinality"), [ At(queues, Name p) ]),
-            [ bound p (Prefix("DOMAIN", queues)) ]
-        )
+        let pairs = Prefix("DOMAIN", queues)
+
+        let length =
+            match scope with
+            | Mommie.Core.Syntax.Tree.LinkScope.PerQueue -> Apply((if link.IsOrdered then "Len" else "Cardinality"), [ At(queues, Name p) ])
+            | Mommie.Core.Syntax.Tree.LinkScope.PerVerifier ->
+                let q, m = e.Names.Fresh "q", e.Names.Fresh "m"
+                let queue = At(queues, Name q)
+                let items = if link.IsOrdered then Prefix("DOMAIN", queue) else queue
+                let siblings = Filter(bound q pairs, Infix("=", At(Name q, Int 2L), At(Name p, Int 2L)))
+                let tagged = Image(Tuple [ Name q; Name m ], [ bound m items ])
+                Apply("Cardinality", [ Prefix("UNION", Image(tagged, [ bound q siblings ])) ])
+
+        Image(length, [ bound p pairs ])
 
     let all, n, k = e.Names.Fresh "lengths", e.Names.Fresh "n", e.Names.Fresh "k"
 
@@ -212,7 +222,9 @@ let definition (e: Emission) (name: string) (words: string array) : Definition o
             }
 
     match words with
-    | [| "queue"; "longest" |] -> commented ([], longest e, "The length of the longest queue.")
+    | [| "queue"; "longest" |] -> commented ([], longest e Mommie.Core.Syntax.Tree.LinkScope.PerQueue, "The length of the longest queue.")
+    | [| "queue"; "fullest" |] ->
+        commented ([], longest e Mommie.Core.Syntax.Tree.LinkScope.PerVerifier, "The most messages that a link has for one verifier.")
     | [| "queue"; which; kind |] ->
         e.Names.StartDefinition()
         commented (operator e (kind = "Queue") which)

@@ -111,14 +111,14 @@ let private withoutSecondCall (line: UntilLine) : Diagnostic list =
         let call =
             match
                 causes
-                |> List.map (List.map (sprintf "`%s`") >> String.concat " or ")
+                |> List.map (List.map (fun text -> $"`{text}`") >> String.concat " or ")
                 |> List.filter ((<>) "")
             with
             | [] -> ""
             | names -> " with a second call of " + String.concat ", or of " names
 
         let bounds =
-            inputs |> List.map (sprintf " `INPUT %s AT MOST 2;`") |> String.concat " and"
+            inputs |> List.map (fun text -> $" `INPUT {text} AT MOST 2;`") |> String.concat " and"
 
         let where = if List.isEmpty inputs then "" else " with" + bounds
 

@@ -73,6 +73,7 @@ internal static class MutateCommand
         shards.AddTo(command, write);
         command.SetAction(parse => session.Run(parse, renderer =>
             {
+                var sharding = shards.Open(parse, session);
                 session.ExpectReport();
                 var source = session.Files.ReadProgram(parse.GetRequiredValue(program));
                 if (parse.GetValue(write) is { } name)
@@ -91,7 +92,7 @@ internal static class MutateCommand
                         ? ProveCommand.Limit(total)
                         : Timeout.InfiniteTimeSpan,
                 };
-                return Mutate(session, renderer, source, options, shards.Open(parse, session), parse.GetValue(all));
+                return Mutate(session, renderer, source, options, sharding, parse.GetValue(all));
             }));
         return command;
     }

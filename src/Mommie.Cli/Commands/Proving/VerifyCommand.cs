@@ -233,7 +233,10 @@ internal static class VerifyCommand
         Sharding sharding
     )
     {
-        if ((options.Checkpoint.Length > 0 || options.Resume.Length > 0) && options.Models.Count != 1)
+        var usesCheckpoint = options.Checkpoint.Length > 0 || options.Resume.Length > 0;
+        if (!Jit.IsPresent && (usesCheckpoint || plan is not null))
+            throw Jit.TakeOver();
+        if (usesCheckpoint && options.Models.Count != 1)
             throw new InputException(
                 "MOM8001",
                 "",
@@ -291,7 +294,7 @@ internal static class VerifyCommand
         if (pages is not null)
             TraceOutput.WritePages(session, renderer, report, source, pages, whole);
         var code = ExitCodes.Of(report.Verdict);
-        return plan is null || report.Verdict == Verdict.Error || report.Interrupted
+        return !Jit.IsPresent || plan is null || report.Verdict == Verdict.Error || report.Interrupted
             ? code
             : ExitCodes.Worst(code, plan.Write(session, renderer, source, deployments[0]));
     }

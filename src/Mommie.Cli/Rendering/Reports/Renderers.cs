@@ -9,8 +9,8 @@ internal static class Renderers
     internal static IRenderer Of(string format, Terminal terminal, Files files) =>
         format switch
         {
-            "json" => new JsonRenderer(terminal.Output),
-            "sarif" => new SarifRenderer(terminal.Output),
+            "json" => Jit.IsPresent ? new JsonRenderer(terminal.Output) : throw Jit.TakeOver(),
+            "sarif" => Jit.IsPresent ? new SarifRenderer(terminal.Output) : throw Jit.TakeOver(),
             "msbuild" => new MSBuildRenderer(terminal.Output),
             _ => new TextRenderer(terminal, files),
         };

@@ -168,6 +168,7 @@ let plan (given: Given) (requested: Set<Reduction>) (check: Lowering.LoweredChec
         Sizes = Settings.small
         Goal = None
         Permuted = []
+        Bagged = Set.empty
         Byzantine = byzantine
         Crashes = state.HasCrashSteps
         Externs = externs.IsAdversarial

@@ -83,43 +83,31 @@ let added v (e: Expr) =
     | Binary(BinaryOp.Union, a, b) when isVariable v b -> Some a
     | _ -> None
 
+/// What `pick` makes of the statements at top level, and then of the nested ones.
+let private chooseByDepth (pick: Statement -> bool -> 'a option) (body: Statement list) : 'a list =
+    let nested (s: Statement) : 'a list =
+        match s.Node with
+        | If _
+        | ForEach _ -> Walk.statements [ s ] |> Seq.tail |> Seq.choose (fun inner -> pick inner false) |> List.ofSeq
+        | _ -> []
+
+    List.choose (fun s -> pick s true) body @ List.collect nested body
+
 /// The right sides assigned to the variable in the body, with whether the assignment stands at top level (unconditional).
 /// `m[k] <- e` is none of them: see `assignedAt`.
 let assigned v (body: Statement list) =
-    let inner s =
+    body
+    |> chooseByDepth (fun s isTop ->
         match s.Node with
-        | Assign(x, e) when x = v -> Some e
-        | _ -> None
-
-    let top = body |> List.choose inner |> List.map (fun e -> e, true)
-
-    let deep =
-        body
-        |> List.collect (fun s ->
-            Walk.statements [ s ]
-            |> Seq.filter (fun i -> not (obj.ReferenceEquals(i, s)))
-            |> List.ofSeq)
-        |> List.choose inner
-        |> List.map (fun e -> e, false)
-
-    top @ deep
+        | Assign(x, e) when x = v -> Some(e, isTop)
+        | _ -> None)
 
 /// The `m[k] <- e` of the body: key, value, and whether at top level.
 let assignedAt v (body: Statement list) =
-    let tops = body |> List.map (fun s -> s, true)
-
-    let deep =
-        body
-        |> List.collect (fun s ->
-            Walk.statements [ s ]
-            |> Seq.filter (fun i -> not (obj.ReferenceEquals(i, s)))
-            |> Seq.map (fun i -> i, false)
-            |> List.ofSeq)
-
-    (tops @ deep)
-    |> List.choose (fun (s, top) ->
+    body
+    |> chooseByDepth (fun s isTop ->
         match s.Node with
-        | AssignAt(x, k, e) when x = v -> Some(k, e, top)
+        | AssignAt(x, k, e) when x = v -> Some(k, e, isTop)
         | _ -> None)
 
 /// Every transition only ever adds to the set: `x <- x UNION ..`.

@@ -100,7 +100,7 @@ type Compiler(world: World) =
     member private _.ConstantValue(name: string, span) =
         match world.Constants.TryGetValue name with
         | true, v -> v
-        | _ -> noValue ErrorKind.InvalidModel span (sprintf "the MODEL binds no value to %s" name)
+        | _ -> noValue ErrorKind.InvalidModel span $"the MODEL binds no value to {name}"
 
     member private this.Function(key: string, parameters: Binder list, body: Expr, node: NodePlan option) =
         match functions.TryGetValue key with
@@ -359,7 +359,7 @@ type Compiler(world: World) =
                             noValue
                                 ErrorKind.EmptyUniverse
                                 span
-                                (sprintf "the result type of %s has no values in this MODEL" e.Name)
+                                $"the result type of {e.Name} has no values in this MODEL"
 
                         let v = universe[ctx.Choose universe.Length]
                         ctx.State.Answered(key, v)
@@ -471,7 +471,7 @@ type Compiler(world: World) =
         | PrincipalAtom name ->
             match world.ByName.TryGetValue name with
             | true, v -> constant v
-            | _ -> fun _ -> noValue ErrorKind.InvalidModel span (sprintf "no principal %s in this MODEL" name)
+            | _ -> fun _ -> noValue ErrorKind.InvalidModel span $"no principal {name} in this MODEL"
         | OpaqueAtom(Proofs.History, Proofs.NoHistory) when program.Proof.IsSome -> constant emptySeq
         | OpaqueAtom(t, name) ->
             match
@@ -499,7 +499,9 @@ type Compiler(world: World) =
                     else
                         v
             | _ -> fun ctx -> ctx.Frame[slot]
-        | Variable Links.Longest -> fun ctx -> ofInt (int64 (Queues.longest world ctx.State))
+        | Variable(Links.Longest scope) ->
+            let counted = Queues.counted world scope
+            fun ctx -> ofInt (int64 (counted |> Array.fold (fun most queues -> max most (Queues.length ctx.State queues)) 0))
         | Variable name when world.SharedAt.ContainsKey name ->
             let place = world.SharedAt[name]
             fun ctx -> ctx.State[place]
@@ -508,7 +510,7 @@ type Compiler(world: World) =
             | Some n ->
                 let i = n.Node.Variables |> List.findIndex (fun v -> v.Name = name)
                 fun ctx -> ctx.State[ctx.Base + i]
-            | None -> fun _ -> noValue ErrorKind.Misplaced span (sprintf "%s is undefined here" name)
+            | None -> fun _ -> noValue ErrorKind.Misplaced span $"{name} is undefined here"
         | NodeVariable(p, role, variable) ->
             let p = compile p
             let table = byNumber[role]
@@ -521,14 +523,14 @@ type Compiler(world: World) =
                 let instance = table[int p.Number]
 
                 if obj.ReferenceEquals(instance, null) then
-                    noValue ErrorKind.NoSuchVariable span (sprintf "%s runs no NODE with a variable %s" p.Text variable)
+                    noValue ErrorKind.NoSuchVariable span $"{p.Text} runs no NODE with a variable {variable}"
                 else
                     match ctx.State[instance.Base + i] with
                     | v when isAbsent v ->
                         noValue
                             ErrorKind.NoSuchVariable
                             span
-                            (sprintf "%s is Byzantine: it has no variable %s" p.Text variable)
+                            $"{p.Text} is Byzantine: it has no variable {variable}"
                     | v -> v
         | CallFunction(name, args) ->
             let f = program.FindFunction name
@@ -641,7 +643,7 @@ type Compiler(world: World) =
                     noValue
                         ErrorKind.ChooseNotUnique
                         span
-                        (sprintf "CHOOSE: %d members satisfy the condition; there must be one" count)
+                        $"CHOOSE: {count} members satisfy the condition; there must be one"
         | Let(b, v, body) ->
             let v = compile v
             let slot = scope.Slot b.Name
@@ -671,7 +673,7 @@ type Compiler(world: World) =
 
                 match lookup m k with
                 | v when isAbsent v ->
-                    noValue ErrorKind.MissingKey span (sprintf "the map has no key %s" (Show.value program k))
+                    noValue ErrorKind.MissingKey span $"the map has no key {Show.value program k}"
                 | v -> v)
         | SeqAt(s, i) ->
             let s = compile s
@@ -687,7 +689,7 @@ type Compiler(world: World) =
                     noValue
                         ErrorKind.IndexOutOfRange
                         span
-                        (sprintf "the sequence of length %d has no index %d" s.Items.Length i)
+                        $"the sequence of length {s.Items.Length} has no index {i}"
         | With(r, changes) ->
             let r = compile r
             let changes = changes |> List.map (fun (_, i, v) -> i, compile v)

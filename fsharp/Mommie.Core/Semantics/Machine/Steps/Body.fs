@@ -122,7 +122,7 @@ let private send (compiler: Compiler) (scope: Scope) (p: Publish) : Action =
     let world = compiler.World
     let verifiers = compiler.Expr scope p.Verifiers
     let record = compiler.Watcher.Published(p, compiler.Expr scope p.Record)
-    let outgoing = Queues.by _.From world p.RecordType
+    let outgoing = Queues.outgoing world p.RecordType
     let observers = compiler.ObservePublish scope p
 
     let pool =
@@ -371,13 +371,13 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                         run other
 
                         if not (ctx.State.Same result) then
+                            let shown (order: Value[]) : string =
+                                order |> Array.map (Show.value world.Program) |> String.concat ", "
+
                             noValue
                                 ErrorKind.OrderDependence
                                 s.Span
-                                (sprintf
-                                    "the order of FOREACH matters: %s and %s lead to different states"
-                                    (items |> Array.map (Show.value world.Program) |> String.concat ", ")
-                                    (other |> Array.map (Show.value world.Program) |> String.concat ", "))
+                                $"the order of FOREACH matters: {shown items} and {shown other} lead to different states"
 
                     ctx.State <- result
                     ctx.Sent.RemoveRange(sent, ctx.Sent.Count - sent)

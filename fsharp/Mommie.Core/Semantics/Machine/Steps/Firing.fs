@@ -193,12 +193,7 @@ type Firing(started: Started) =
                 noValue
                     ErrorKind.RetiredStatement
                     t.Plan.Transition.Span
-                    (sprintf
-                        "the trigger of %s uses a statement that %s has retired: %s of %s"
-                        t.Plan.Transition.Name
-                        instance.Principal.Text
-                        (Show.value world.Program u.Value)
-                        u.Issuer.Text))
+                    $"the trigger of {t.Plan.Transition.Name} uses a statement that {instance.Principal.Text} has retired: {Show.value world.Program u.Value} of {u.Issuer.Text}")
 
     let duplicates: Counter =
         world.Counters.Of Mommie.Core.Syntax.Tree.RunBudget.Duplicates

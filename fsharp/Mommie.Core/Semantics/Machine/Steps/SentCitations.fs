@@ -95,7 +95,11 @@ let private wording (site: Site) : Citation =
 
 /// Compiles what a PUBLISH adds to `sent`, given its verifiers.
 let compile (compiler: Compiler) (scope: Scope) (publish: Publish) : (Context -> Value -> unit) list =
-    let sites = sitesOf compiler.World scope.Node.Value.Node
+    let sites =
+        if (RetireCheck.citing compiler.World.Recitable publish).IsEmpty then
+            [||]
+        else
+            sitesOf compiler.World scope.Node.Value.Node
 
     [
         for site in sites do

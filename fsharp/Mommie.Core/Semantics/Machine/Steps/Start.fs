@@ -218,7 +218,7 @@ let assumptions (started: Started) : Diagnostic list =
                     Diagnostic.error
                         "MOM4002"
                         e.Span
-                        (sprintf "ASSUME %s is false in MODEL %s" (Show.expr world.Program e) world.Model.Name)
+                        $"ASSUME {Show.expr world.Program e} is false in MODEL {world.Model.Name}"
                     |> Diagnostic.withRelated world.Model.Span "the MODEL"
                     |> Diagnostic.withMend "Change the MODEL's constants or members."
                 )
@@ -227,7 +227,7 @@ let assumptions (started: Started) : Diagnostic list =
                 Diagnostic.error
                     "MOM4003"
                     span
-                    (sprintf "ASSUME is undefined in MODEL %s: %s" world.Model.Name message)
+                    $"ASSUME is undefined in MODEL {world.Model.Name}: {message}"
             ))
 
 /// `visit` of `initial` raises it to be shown no more.

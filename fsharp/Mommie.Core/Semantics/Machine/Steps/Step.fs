@@ -96,11 +96,7 @@ type Machine(started: Started) =
                     | _ when more.Length > 16 ->
                         raise (
                             TooLarge(
-                                sprintf
-                                    "%s could receive any of 2^%d sets of %s statements in one firing, which is too many to enumerate"
-                                    instance.Principal.Text
-                                    more.Length
-                                    instance.Plan.Tracked[k],
+                                $"{instance.Principal.Text} could receive any of 2^{more.Length} sets of {instance.Plan.Tracked[k]} statements in one firing, which is too many to enumerate",
                                 Some instance.Plan.Tracked[k]
                             )
                         )

@@ -67,8 +67,29 @@ let private failsOnlyEarly (model: Model) (p: Pattern) : bool =
 let private isComplete (t: TransitionPlan) : bool =
     t.Steps.Length = t.Transition.When.Length + t.Transition.Picks.Length
 
-/// The shortcut for the pattern of a trigger with index `i`. There is none if the node holds statements, since matching changes what it holds.
-/// Nor is there one if lies are counted, since a memo does not know `Context.Hearing`.
+/// There is no shortcut if the node holds statements, since matching changes what it holds. Nor is there one if lies are counted, since a memo does
+/// not know `Context.Hearing`.
+let private hasShortcuts (plan: Plan) (scope: Scope) : bool =
+    not (countsLies plan)
+    && scope.Node.Value.Tracked.IsEmpty
+    && plan.Reductions.Contains Reduction.Lies
+
+/// The first conjuncts of WHERE that read neither statements nor these names.
+let private leadingWithout (names: Set<string>) (t: TransitionPlan) : Expr list =
+    t.Transition.Where
+    |> Option.toList
+    |> List.collect Walk.conjuncts
+    |> List.takeWhile (fun c ->
+        Set.isEmpty (Set.intersect names (Walk.localNames c))
+        && not (Order.mayReadStatements c))
+
+/// Whether nothing can fail between the last match and WHERE.
+let private endsInWhere (t: TransitionPlan) : bool =
+    isComplete t
+    && (List.last t.Steps).After
+       |> List.forall (fun filter -> Totality.total filter.Value)
+
+/// The shortcut for the pattern of a trigger with index `i`.
 let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: int) : Shortcut =
     let plan = compiler.World.Plan
     let p = t.Transition.When[i]
@@ -79,20 +100,9 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
         | Order.MatchPattern(index, _) -> index = i
         | Order.PickMember _ -> false
 
-    let conjuncts =
-        t.Transition.Where
-        |> Option.toList
-        |> List.collect Walk.conjuncts
-        |> List.takeWhile (fun c ->
-            Set.isEmpty (Set.intersect own (Walk.localNames c))
-            && not (Order.mayReadStatements c))
+    let conjuncts = leadingWithout own t
 
-    let last = List.last t.Steps
-
-    if
-        countsLies plan
-        || not (scope.Node.Value.Tracked.IsEmpty && plan.Reductions.Contains Reduction.Lies)
-    then
+    if not (hasShortcuts plan scope) then
         Shortcut.None
     elif isThis t.Steps.Head then
         if t.Transition.On.IsNone && (p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany) then
@@ -100,11 +110,10 @@ let private shortcut (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i:
         else
             Shortcut.None
     elif
-        isThis last
-        && isComplete t
+        isThis (List.last t.Steps)
+        && endsInWhere t
         && List.exists (Order.readsTrigger t.Transition) conjuncts
         && failsOnlyEarly plan.Model p
-        && last.After |> List.forall (fun filter -> Totality.total filter.Value)
     then
         Shortcut.OnlyIf(conjuncts |> List.map (compiler.Expr scope) |> Array.ofList)
     else
@@ -159,6 +168,15 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
         Guard = guard
         Conjuncts = if isLast then conjuncts else []
         Shortcut = shortcut compiler scope t i
+        Agreed =
+            match p.Issuer with
+            | AtLeast _
+            | ExactlyMany _ when isLast && endsInWhere t && hasShortcuts compiler.World.Plan scope ->
+                let chosen =
+                    patternBinders p |> List.except (Option.toList p.Binder) |> List.map _.Name
+
+                leadingWithout (Set.ofList chosen) t |> List.map (compiler.Expr scope) |> Array.ofList
+            | _ -> [||]
         Unread =
             // The value of a name can decide what a match costs.
             if not compiler.OneLieForAll || countsLies compiler.World.Plan then
@@ -313,6 +331,6 @@ let compile (compiler: Compiler) (reading: Reading) (node: NodePlan) index (t: T
             |> List.map (fun b -> b.Name, scope.Slot b.Name)
         Takes =
             Links.takenBy world.Program transition
-            |> Option.map (fun (p, _) -> p.Record, Queues.by _.To world p.Record)
+            |> Option.map (fun (p, _) -> p.Record, Queues.incoming world p.Record)
         Body = Body.compile compiler scope transition.Body
     }

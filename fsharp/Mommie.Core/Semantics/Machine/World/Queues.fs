@@ -4,6 +4,7 @@
 /// equal multisets are equal values, and a queue's length is its number of items either way.
 module Mommie.Core.Semantics.Queues
 
+open Mommie.Core.Syntax.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.View
@@ -56,13 +57,19 @@ let private remnants (queue: LinkQueue) (contents: Value) : Value list =
          ||> Array.fold (fun parts message ->
              List.distinct ([ for part in parts -> append queue part message ] @ parts)))
 
-/// The queues that carry a record type, by the number of the principal at one of their ends.
-let by (endOf: LinkQueue -> Value) (world: World) (record: string) : LinkQueue[][] =
+let private byPrincipal (isAt: Value -> LinkQueue -> bool) (world: World) (record: string) : LinkQueue[][] =
     let carrying =
         world.LinkQueues |> Array.filter (_.Link.Carries >> List.contains record)
 
-    world.Principals
-    |> Array.map (fun p -> carrying |> Array.filter (fun queue -> Value.Same(endOf queue, p)))
+    world.Principals |> Array.map (fun p -> Array.filter (isAt p) carrying)
+
+/// The queues that carry a record type, by the number of their verifier.
+let incoming (world: World) (record: string) : LinkQueue[][] =
+    byPrincipal (fun p queue -> Value.Same(queue.To, p)) world record
+
+/// The same by the number of their issuer.
+let outgoing (world: World) (record: string) : LinkQueue[][] =
+    byPrincipal (fun p queue -> queue.IsBag || Value.Same(queue.From, p)) world record
 
 /// Appends a message to those of the issuer's queues whose verifier is among `verifiers`, is honest and has not crashed.
 let send (state: View) (outgoing: LinkQueue[]) (verifiers: Value) (message: Value) : unit =
@@ -94,10 +101,18 @@ let afterRestart (world: World) (state: View) (principal: Value) : View list =
     disconnect world state principal
 
     world.LinkQueues
-    |> Array.filter (fun queue -> Value.Same(queue.From, principal))
+    |> Array.filter (fun queue -> Value.Same(queue.From, principal) && state[queue.Contents].Items.Length > 0)
     |> Array.fold (fun states queue -> List.collect (truncated queue) states) [ state ]
 
-/// The length of the longest queue.
-let longest (world: World) (state: View) : int =
-    world.LinkQueues
-    |> Array.fold (fun most queue -> max most state[queue.Contents].Items.Length) 0
+/// The sets of queues whose messages LINK AT MOST counts together.
+let counted (world: World) (scope: LinkScope) : LinkQueue[][] =
+    match scope with
+    | LinkScope.PerQueue -> Array.map Array.singleton world.LinkQueues
+    | LinkScope.PerVerifier ->
+        world.LinkQueues
+        |> Array.groupBy (fun queue -> queue.Link.Carries.Head, queue.To.Number)
+        |> Array.map snd
+
+/// The number of messages in the queues.
+let length (state: View) (queues: LinkQueue[]) : int =
+    queues |> Array.sumBy (fun queue -> state[queue.Contents].Items.Length)

@@ -16,8 +16,8 @@ let limit = 4_000_000.0
 /// Raises `TooLarge` where `what` has too many values to go through them.
 let check what size =
     if size > limit then
-        let count = if size < 1e300 then sprintf "%.3g" size else "over 1e+300"
-        raise (TooLarge(sprintf "%s has %s values, but the checker enumerates at most %.0f" what count limit, None))
+        let count = if size < 1e300 then size.ToString "g3" else "over 1e+300"
+        raise (TooLarge($"{what} has {count} values, but the checker enumerates at most {limit:F0}", None))
 
 /// Every way to choose one value of each, in order.
 let private products (world: World) (what: string) (choices: Value[][]) : Value[][] =

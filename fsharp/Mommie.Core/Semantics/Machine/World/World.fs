@@ -136,6 +136,8 @@ type LinkQueue =
         Link: Link
         From: Value
         To: Value
+        /// whether it holds the messages of every issuer (reduction *bags*); `From` is then `To`
+        IsBag: bool
         /// its place
         Contents: int
     }
@@ -281,9 +283,20 @@ let private placeQueues (take: unit -> int) (program: Program) (roles: Map<strin
                         Link = link
                         From = issuer
                         To = verifier
+                        IsBag = false
                         Contents = take ()
                     }
     |]
+
+/// Each bag takes the place of the first queue that it replaces, so its world's states are states of the world without bags too.
+let private mergeQueues (bagged: Set<string>) (queues: LinkQueue[]) : LinkQueue[] =
+    queues
+    |> Array.map (fun queue ->
+        if bagged.Contains(Links.name queue.Link) then
+            { queue with From = queue.To; IsBag = true }
+        else
+            queue)
+    |> Array.distinctBy (fun queue -> Links.name queue.Link, queue.From.Number, queue.To.Number)
 
 let private returnedPlaces (instances: Instance seq) : Map<string, int list> =
     [
@@ -354,7 +367,7 @@ let make (plan: Plan) : World =
     let stageAt = if (Openings.resolution model).IsSome then take () else -1
 
     let sharedAt = Map [ for ghost in Proofs.shared program -> ghost.Name, take () ]
-    let linkQueues = placeQueues take program roles
+    let linkQueues = placeQueues take program roles |> mergeQueues plan.Bagged
 
     let queued input =
         match plan.Live with

@@ -396,6 +396,12 @@ let private modelItem: P<ModelItem> =
 
     let start = spannedItem' (word "START") name StartAt
 
+    let linkLimit: P<ModelItem> =
+        let scope =
+            (word "PER" >>. word "VERIFIER" >>% LinkScope.PerVerifier) <|>% LinkScope.PerQueue
+
+        spannedItem' (word "LINK") (atMost .>>. scope) (fun ((most, scope), span) -> LinkAtMost(scope, most, span))
+
     let budget (which: RunBudget) : P<ModelItem> =
         spannedItem' (word (RunBudgets.row which).Keyword) atMost (fun (most, span) -> BudgetAtMost(which, most, span))
 
@@ -420,7 +426,7 @@ let private modelItem: P<ModelItem> =
             | '=' -> bind s
             | _ when peekText s = "DEPTH" -> depth s
             | kind when kind = Tokens.Identifier && peekText s = "START" -> start s
-            | _ when peekText s = "LINK" -> spannedItem' (word "LINK") atMost LinkAtMost s
+            | _ when peekText s = "LINK" -> linkLimit s
             | _ ->
                 match RunBudgets.tryOfKeyword (peekText s) with
                 | Some which -> budget which s

@@ -49,6 +49,8 @@ type Demand =
         /// names of the pattern that nothing reads: of the values that a lie can give them one is as good as another
         Unread: Set<string>
         Shortcut: Shortcut
+        /// for a quorum that is matched last: the first conjuncts of WHERE, which read of its names only what its members agree on
+        Agreed: Code[]
     }
 
 /// Every lie is wanted.
@@ -58,6 +60,7 @@ let everyLie =
         Conjuncts = []
         Unread = Set.empty
         Shortcut = Shortcut.None
+        Agreed = [||]
     }
 
 /// The hidden name under which a trigger pattern's univalent record is kept for deferred filters.

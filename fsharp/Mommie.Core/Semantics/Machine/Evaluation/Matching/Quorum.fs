@@ -265,7 +265,7 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
         let n = (count ctx).Number
 
         if n <= 0L then
-            noValue ErrorKind.EmptyQuorum countSpan (sprintf "a quorum of %d issuers" n)
+            noValue ErrorKind.EmptyQuorum countSpan $"a quorum of {n} issuers"
 
         n
 
@@ -442,7 +442,8 @@ let compile (request: Request) (issuers: Expr) (count: Expr) (isExact: bool) : M
 
         let fire () : bool =
             if slots.Issuers >= 0 || slots.Maps.Length > 0 || request.Use = Use.Keep then
-                choose request slots isExact (ctx, asked) key members distinct needed next
+                not (Shortcuts.isFutileQuorum request ctx)
+                && choose request slots isExact (ctx, asked) key members distinct needed next
             else
                 not (awaitsOthers ctx asked key members needed)
                 && goOn request ctx (sufficient request ctx asked members needed) next

@@ -9,16 +9,22 @@ open Mommie.Core.Semantics.Candidate
 let private liesTag: Value = ofInt 0L
 let private firingsTag: Value = ofInt 1L
 
+let private isFalse (conjuncts: Code[]) (ctx: Context) : bool =
+    try
+        conjuncts |> Array.exists (fun conjunct -> not (isTrue (conjunct ctx)))
+    with World.NoValue _ ->
+        // An error only if the pattern matches.
+        false
+
 /// Whether the trigger's WHERE is false for every match of the pattern, so that no statement need be read.
 let isFutile (request: Request) (ctx: Context) : bool =
     match request.Demand.Shortcut with
-    | Shortcut.OnlyIf conjuncts when ctx.Memoiser.IsSome || not ctx.Extent.IsWhole ->
-        try
-            conjuncts |> Array.exists (fun conjunct -> not (isTrue (conjunct ctx)))
-        with World.NoValue _ ->
-            // An error only if the pattern matches.
-            false
+    | Shortcut.OnlyIf conjuncts when ctx.Memoiser.IsSome || not ctx.Extent.IsWhole -> isFalse conjuncts ctx
     | _ -> false
+
+/// Whether it is false for every choice of issuers among those who agree on the bound record. Choosing them cannot fail.
+let isFutileQuorum (request: Request) (ctx: Context) : bool =
+    ctx.Memoiser.IsSome && isFalse request.Demand.Agreed ctx
 
 /// Calls `next` for each lie that `search` finds. For a leading quorum, which takes them all, the list is memoised.
 let lies

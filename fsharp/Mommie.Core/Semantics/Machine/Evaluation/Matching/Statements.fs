@@ -68,7 +68,7 @@ type Statements(request: Request, conditions: Conditions) =
 
     let incoming: LinkQueue[][] =
         if request.IsLinked then
-            Queues.by _.To request.Compiler.World record
+            Queues.incoming request.Compiler.World record
         else
             [||]
 
