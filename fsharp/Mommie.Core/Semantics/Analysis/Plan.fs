@@ -106,8 +106,7 @@ type LieForm =
 
 /// The reductions that decide what the states of a placement are: those that the reference semantics and the emitted TLA+ share. The others leave
 /// out states that are there; counts agree where they are off.
-let stateReductions =
-    Set.difference allReductions (Set.ofList [ Placements; Symmetry; Lazy; Dead ])
+let stateReductions = Set.ofList [ Deliver; Lies; Refraction; Crash; Sinks ]
 
 /// What is decided about one transition.
 type TransitionPlan =
