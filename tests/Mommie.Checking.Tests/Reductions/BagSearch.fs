@@ -34,7 +34,15 @@ let private generate (seed: int) : string * Set<string> =
             $"WHEN [_, ME, NOONE] {record} m"
 
     let verifiers () : string =
-        pick [ "R"; "R MINUS { ME }"; "ME"; "ORDER(R)[0]"; "ORDER(R)[n]"; "{ r | r IN R, r > ME }" ]
+        pick
+            [
+                "R"
+                "R MINUS { ME }"
+                "ME"
+                "ORDER(R)[0]"
+                "ORDER(R)[n]"
+                "{ r | r IN R, r > ME }"
+            ]
 
     let others () : string = pick [ "q"; "q"; "q"; verifiers () ]
     let message () : string = pick [ "A(n)"; "A(0)"; "B()" ]
@@ -82,11 +90,16 @@ let private generate (seed: int) : string * Set<string> =
 /// A state as text, with the messages of the anonymous types sorted by verifier alone.
 let private withoutIssuers (world: World.World) (anonymous: Set<string>) (state: World.State) : string =
     let merged =
-        world.LinkQueues |> Array.filter (fun queue -> anonymous.Contains queue.Link.Carries.Head)
+        world.LinkQueues
+        |> Array.filter (fun queue -> anonymous.Contains queue.Link.Carries.Head)
 
     let rest =
         state
-        |> Array.mapi (fun place v -> if merged |> Array.exists (fun q -> q.Contents = place) then Value.nil else v)
+        |> Array.mapi (fun place v ->
+            if merged |> Array.exists (fun q -> q.Contents = place) then
+                Value.nil
+            else
+                v)
 
     let messages =
         [
@@ -100,7 +113,10 @@ let private withoutIssuers (world: World.World) (anonymous: Set<string>) (state:
 let private compare (seed: int) : int64 option =
     let text, anonymous = generate seed
     let program = typed text
-    let starting = (Reference.starting id Plan.stateReductions program program.Models.Head).Value
+
+    let starting =
+        (Reference.starting id Plan.stateReductions program program.Models.Head).Value
+
     let classes = HashSet<string>()
 
     let note (isWithin: bool) (_: int) (state: World.State) : unit =
@@ -147,7 +163,10 @@ let tests: Test =
     testList
         "bags and idle queues"
         [
-            oracleTest Campaigns.Engine Tier.integration "keep the states but for issuers, the verdict and the shortest run" {
+            oracleTest
+                Campaigns.Engine
+                Tier.integration
+                "keep the states but for issuers, the verdict and the shortest run" {
                 let saved = Draw.texts 150 1 (generate >> fst) (fun seed _ -> compare seed)
 
                 if Seeds.AreFixed then
@@ -158,7 +177,10 @@ let tests: Test =
             test "a queue is left out only if no state could send on it" {
                 let idle (verifier: string) : int =
                     let program = typed (ring verifier)
-                    let started, _ = (Reference.starting id Plan.stateReductions program program.Models.Head).Value
+
+                    let started, _ =
+                        (Reference.starting id Plan.stateReductions program program.Models.Head).Value
+
                     (Encoding.IdleQueues.find started).Length
 
                 Expect.equal
@@ -176,7 +198,12 @@ NODE Receiver IN R {{ VAR Bool got <- FALSE; TRANSITION Take WHEN [_, ME, NOONE]
 INVARIANT I : FORALL r IN R : r.got || !r.got
 MODEL m {{ S = {{ a, b }}; R = {{ r }}; LINK AT MOST 3{item}; }}"
 
-                    (checkWith { defaults with Reductions = reductions } text).DistinctStates
+                    (checkWith
+                        { defaults with
+                            Reductions = reductions
+                        }
+                        text)
+                        .DistinctStates
 
                 Expect.equal (states "" (without "symmetry")) (2L * 16L) "two queues of 0 to 3"
                 Expect.equal (states " PER VERIFIER" Plan.stateReductions) (2L * 10L) "two queues of 3 in all"

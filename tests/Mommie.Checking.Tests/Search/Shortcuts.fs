@@ -107,7 +107,16 @@ let private joining (seed: int) : string =
         | _ -> $"[q R == 2, ME, NOONE] A a {{{{ x == *xs; {condition} }}}}", "MIN({ xs[i] | i IN q })"
 
     let issuers =
-        pick [ "R >= 2"; "R >= 1"; "_"; "_"; $"R >= 1 + {value} - n %% 2"; "w R >= 1"; "w R == 2" ]
+        pick
+            [
+                "R >= 2"
+                "R >= 1"
+                "_"
+                "_"
+                $"R >= 1 + {value} - n %% 2"
+                "w R >= 1"
+                "w R == 2"
+            ]
 
     let fields =
         pick
@@ -236,6 +245,23 @@ let tests: Test =
 
                 if Seeds.AreFixed then
                     Expect.isGreaterThan (List.sumBy fst counts) 3_000 "steps are compared"
+            }
+
+            test "of a quorum whose issuers make WHERE fail before a conjunct that is false" {
+                let program =
+                    program
+                        ""
+                        "RECORD B { Int v; }"
+                        """
+  VAR Int n <- 0;
+  INIT @@{ PUBLISH [ME, R, NOONE] B(1); @@}
+  TRANSITION Join WHEN [w R >= 1, ME, NOONE] B b WHERE 1 / (COUNT(w) - 1) == 1 && b.v < n @@{ n <- 1; @@}"""
+                        "FORALL r IN R : r.n < 2"
+                        "R = { r1, r2 };"
+                    |> typed
+
+                let _, errors = compareAlong "Join" (4, 3) program program.Models.Head
+                Expect.isGreaterThan errors 0 "errors are compared"
             }
 
             test "of queues, whose lengths cost no evaluations, and are each bounded" {

@@ -145,7 +145,9 @@ let tests: Test =
             test "are all listed, and so are the budgets of a run" {
                 let cases (values: 'a list) : unit =
                     Expect.equal
-                        (values |> List.map (Reflection.FSharpValue.PreComputeUnionTagReader typeof<'a> << box) |> List.distinct)
+                        (values
+                         |> List.map (Reflection.FSharpValue.PreComputeUnionTagReader typeof<'a> << box)
+                         |> List.distinct)
                         [ 0 .. (Reflection.FSharpType.GetUnionCases typeof<'a>).Length - 1 ]
                         typeof<'a>.Name
 

@@ -533,7 +533,10 @@ let private modelItem: Gen<ModelItem> =
             expr 2 |> Gen.map (fun e -> Faulty(e, at))
             Gen.map3 (fun n e only -> InputAtMost(n, e, only)) name (expr 1) (optional (expr 1))
             expr 1 |> Gen.map (fun e -> SeqAtMost(e, at))
-            Gen.map2 (fun scope e -> LinkAtMost(scope, e, at)) (Gen.elements [ LinkScope.PerQueue; LinkScope.PerVerifier ]) (expr 1)
+            Gen.map2
+                (fun scope e -> LinkAtMost(scope, e, at))
+                (Gen.elements [ LinkScope.PerQueue; LinkScope.PerVerifier ])
+                (expr 1)
             Gen.map2
                 (fun budget e -> BudgetAtMost(budget, e, at))
                 (Gen.elements Mommie.Core.Syntax.RunBudgets.all)

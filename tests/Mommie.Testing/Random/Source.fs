@@ -162,7 +162,8 @@ let private model (program: Program) (m: Model) : string =
         for e in Option.toList m.Deepest -> $"DEPTH {show e};"
         for e in List.distinct (List.map snd m.Bounds) @ m.GlobalBounds do
             match Links.limitIn { m with GlobalBounds = [ e ] } with
-            | Some(scope, most) -> yield $"""LINK AT MOST {show most}{(if scope.IsPerVerifier then " PER VERIFIER" else "")};"""
+            | Some(scope, most) ->
+                yield $"""LINK AT MOST {show most}{(if scope.IsPerVerifier then " PER VERIFIER" else "")};"""
             | None -> yield $"BOUND {show e};"
         for l in m.Lies do
             let conditions =
