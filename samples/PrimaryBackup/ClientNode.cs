@@ -6,6 +6,7 @@ namespace PrimaryBackup;
 internal sealed class ClientNode(Principal me, PrimaryBackupConstants constants, Network network, Assertions assertions)
     : IClient
 {
+    private readonly NodeHistory history = new(me);
     private readonly Dictionary<Reply, HashSet<Principal>> votes = [];
     private readonly ClientSubmit submit = new();
     private readonly ClientAccept accept = new();
@@ -16,6 +17,8 @@ internal sealed class ClientNode(Principal me, PrimaryBackupConstants constants,
 
     /// <summary>A client calls no application; its bodies never ask for one.</summary>
     public IPrimaryBackupExterns Externs { get; } = new KeyValueStore();
+
+    public IKnowledge Knowledge => history;
 
     public long Stamp { get; set; }
 
@@ -33,7 +36,7 @@ internal sealed class ClientNode(Principal me, PrimaryBackupConstants constants,
 
     internal void Receive(Statement statement)
     {
-        if (statement.Record is not Reply reply)
+        if (!history.Receive(statement) || statement.Record is not Reply reply)
         {
             return;
         }

@@ -12,7 +12,7 @@ internal sealed class ReplicaNode(
     ReplicaExecute execute
 ) : IReplica
 {
-    private readonly StatementPool pool = new();
+    private readonly NodeHistory history = new(me);
     private readonly Dictionary<long, Order> orders = [];
     private readonly Dictionary<Request, Principal> requests = [];
     private readonly ReplicaAssign assign = new();
@@ -23,7 +23,7 @@ internal sealed class ReplicaNode(
 
     public IPrimaryBackupExterns Externs => store;
 
-    public IKnowledge Knowledge => pool;
+    public IKnowledge Knowledge => history;
 
     public long NextSeqNo { get; set; }
 
@@ -37,7 +37,7 @@ internal sealed class ReplicaNode(
 
     internal void Receive(Statement statement)
     {
-        if (!pool.Add(statement))
+        if (!history.Receive(statement))
         {
             return;
         }

@@ -9,7 +9,7 @@ namespace Mommie.Analyzers;
 /// <summary>The class of a transition or of INIT, as <c>mommie</c> emits it: its body is to be written by hand.</summary>
 internal sealed class EmittedBody
 {
-    private static readonly HashSet<string> Conditions = new() { "At", "Require", "Assert" };
+    private static readonly HashSet<string> Conditions = new() { "At", "Require", "Assert", "NoteRetired" };
 
     private static readonly SymbolDisplayFormat Signature = SymbolDisplayFormat
         .MinimallyQualifiedFormat.WithMemberOptions(

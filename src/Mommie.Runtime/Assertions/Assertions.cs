@@ -1,4 +1,5 @@
 using System.Globalization;
+using Mommie.Runtime.Nodes;
 
 namespace Mommie.Runtime;
 
@@ -23,6 +24,8 @@ public sealed class Assertions
     private readonly ulong threshold;
     private readonly ulong seed;
     private readonly Action<BodyAssertionException>? report;
+    private readonly IReadOnlyList<KnownDeviation> deviations;
+    private readonly Findings findings;
     private long draws;
     private long steps;
     private long differing;
@@ -33,7 +36,8 @@ public sealed class Assertions
         ulong seed,
         ITraceSink? trace,
         int maxAlternatives,
-        Action<BodyAssertionException>? report = null
+        Action<BodyAssertionException>? report = null,
+        IReadOnlyList<KnownDeviation>? deviations = null
     )
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(maxAlternatives, 1);
@@ -43,6 +47,8 @@ public sealed class Assertions
         MaxAlternatives = maxAlternatives;
         this.seed = seed;
         this.report = report;
+        this.deviations = deviations ?? [];
+        findings = new(this.deviations);
         threshold = rate >= 1 ? ulong.MaxValue : (ulong)(rate * ulong.MaxValue);
     }
 
@@ -74,6 +80,8 @@ public sealed class Assertions
     public long Differing => Interlocked.Read(ref differing);
 
     internal bool HasHandler => report is not null;
+
+    internal bool ChecksEveryFiring => Rate >= 1;
 
     /// <summary>Every run is checked.</summary>
     /// <param name="trace">Where checked transitions are written; nowhere by default.</param>
@@ -131,12 +139,18 @@ public sealed class Assertions
     /// </summary>
     /// <returns>The assertions, with counters of their own.</returns>
     public Assertions WithAllCitations() =>
-        new(Mode, Rate, seed, Trace, MaxAlternatives, report) { RequiresAllCitations = true };
+        new(Mode, Rate, seed, Trace, MaxAlternatives, report, deviations) { RequiresAllCitations = true };
 
     /// <summary>Assertions with the same settings, under which one match, or one quorum, of a CITING pattern is enough.</summary>
     /// <returns>The assertions, with counters of their own.</returns>
     public Assertions WithSufficientCitations() =>
-        new(Mode, Rate, seed, Trace, MaxAlternatives, report) { RequiresAllCitations = false };
+        new(Mode, Rate, seed, Trace, MaxAlternatives, report, deviations) { RequiresAllCitations = false };
+
+    /// <summary>
+    /// A report on all firings so far: the differences by kind, how often each known deviation occurred, and what was not checked.
+    /// </summary>
+    /// <returns>The report, for people.</returns>
+    public string Summary() => findings.Describe(Checked, Differing);
 
     /// <summary>Decides whether the next run is checked. Allocates nothing.</summary>
     /// <returns>Whether it is.</returns>
@@ -161,7 +175,11 @@ public sealed class Assertions
         where TNode : NodeRecorder
     {
         var step = Interlocked.Increment(ref steps);
-        var (differences, note) = Explore(place, body, spec);
+        var history = ChecksEveryFiring ? body.Host as NodeHistory : null;
+        var (differences, note, run) = history is null ? Judge(place, body, spec) : Judge(place, body, spec, history);
+        var continuity = (body.Host as NodeCore)?.Continuity;
+        differences.InsertRange(0, continuity?.TakeChanges(place) ?? []);
+        findings.AddFiring(place, run, isContinuous: history is not null || continuity is not null);
         Trace?.Write(
             new(step, body.Me, place, bindings, body.Variables(), [.. body.Published], [.. body.Outputs], differences)
             {
@@ -169,16 +187,38 @@ public sealed class Assertions
                 Answers = [.. body.Calls.Answered],
             }
         );
-        if (differences.Count > 0)
+        if (differences.Count == 0)
+        {
+            return;
+        }
+
+        try
         {
             Fail(new(place, body.Me, bindings, differences, note));
         }
+        catch when (history is not null)
+        {
+            // A body's effects are discarded now, while those of existing code have happened. Either state may follow.
+            lock (history.Gate)
+            {
+                history.Continuity.Forget();
+            }
+
+            throw;
+        }
     }
+
+    internal Assertions WithDeviations(IEnumerable<KnownDeviation> more) =>
+        new(Mode, Rate, seed, Trace, MaxAlternatives, report, [.. deviations.Union(more)])
+        {
+            RequiresAllCitations = RequiresAllCitations,
+        };
 
     /// <summary>Passes a difference to the handler, or throws it if there is none.</summary>
     internal void Fail(BodyAssertionException found)
     {
         Interlocked.Increment(ref differing);
+        findings.AddDifferences(found);
         if (report is null)
         {
             throw found;
@@ -195,27 +235,85 @@ public sealed class Assertions
         }
     }
 
-    private (IReadOnlyList<Difference> Differences, string? Note) Explore<TNode>(
-        TransitionPlace place,
-        TNode body,
-        Action<TNode> spec
-    )
+    // The history goes on from what the body did, whether or not that was right.
+    private Verdict Judge<TNode>(TransitionPlace place, TNode body, Action<TNode> spec, NodeHistory history)
+        where TNode : NodeRecorder
+    {
+        if (history.Me != body.Me)
+        {
+            throw new ArgumentException($"{body.Me} has the history of {history.Me}: give each node its own");
+        }
+
+        lock (history.Gate)
+        {
+            body.Before = new(history, body);
+            var verdict = Judge(place, body, spec);
+            var variables = body.Variables();
+            if (place.Transition == "INIT")
+            {
+                history.Continuity.Restart();
+            }
+
+            history.Continuity.Enter([.. variables.Select(v => (v.Name, v.Before!))]);
+            history.Continuity.Leave(place.Transition, [.. variables.Select(v => (v.Name, v.After!))]);
+            verdict.Differences.InsertRange(0, history.Continuity.TakeChanges(place));
+            if (verdict.Run.MessagesTaken is { Count: > 0 } taken)
+            {
+                history.Links.Continue(taken);
+            }
+
+            history.Apply(verdict.Run.Retired, body.Published);
+            return verdict;
+        }
+    }
+
+    private Verdict Judge<TNode>(TransitionPlace place, TNode body, Action<TNode> spec)
+        where TNode : NodeRecorder
+    {
+        List<string> allowed = [.. deviations.Where(d => d.Concerns(place)).Select(d => d.Name)];
+        if (allowed.Count == 0)
+        {
+            return Explore(place, body, spec, static () => null);
+        }
+
+        Verdict? nearest = null;
+        foreach (var leniency in Enum.GetValues<Leniency>())
+        {
+            var verdict = Explore(place, body, spec, () => new(allowed, leniency));
+            if (verdict.Differences.Count == 0)
+            {
+                return verdict;
+            }
+
+            // The strictest run shows allowed differences too, so it is never the one reported.
+            if (leniency == Leniency.Values || verdict.Differences.Count < nearest?.Differences.Count)
+            {
+                nearest = verdict;
+            }
+        }
+
+        return nearest!;
+    }
+
+    private Verdict Explore<TNode>(TransitionPlace place, TNode body, Action<TNode> spec, Func<Tolerance?> tolerance)
         where TNode : NodeRecorder
     {
         var choices = new Choices();
-        List<Difference>? nearest = null;
+        Verdict? nearest = null;
         for (var tried = 1; ; tried++)
         {
-            var (differences, whole) = RunOnce(place, body, spec, choices);
+            var run = (TNode)body.Replay(choices);
+            (run.RequiresAllCitations, run.Place, run.Tolerance) = (RequiresAllCitations, place, tolerance());
+            var (differences, whole) = RunOnce(place, body, spec, run);
             if (differences.Count == 0)
             {
-                return ([], null);
+                return new(differences, null, run);
             }
 
             // A run that was cut short shows fewer differences only because it ended early.
-            if (nearest is null || (whole && differences.Count < nearest.Count))
+            if (nearest is null || (whole && differences.Count < nearest.Differences.Count))
             {
-                nearest = differences;
+                nearest = new(differences, null, run);
             }
 
             if (!choices.Advance())
@@ -224,7 +322,7 @@ public sealed class Assertions
                     CultureInfo.InvariantCulture,
                     $"The body spec is nondeterministic, and none of its {tried} outcomes matches the body; the closest is shown."
                 );
-                return (nearest, tried == 1 ? null : text);
+                return nearest with { Note = tried == 1 ? null : text };
             }
 
             if (tried >= MaxAlternatives)
@@ -233,21 +331,19 @@ public sealed class Assertions
                     CultureInfo.InvariantCulture,
                     $"The body spec is nondeterministic; none of its first {tried} outcomes matches the body, and there are more (see MaxAlternatives)."
                 );
-                return (nearest, text);
+                return nearest with { Note = text };
             }
         }
     }
 
-    private (List<Difference> Differences, bool Whole) RunOnce<TNode>(
+    private static (List<Difference> Differences, bool Whole) RunOnce<TNode>(
         TransitionPlace place,
         TNode body,
         Action<TNode> spec,
-        Choices choices
+        TNode run
     )
         where TNode : NodeRecorder
     {
-        var run = (TNode)body.Replay(choices);
-        run.RequiresAllCitations = RequiresAllCitations;
         run.At(place.Start);
         try
         {
@@ -267,10 +363,13 @@ public sealed class Assertions
                 DifferenceKind.Undefined,
                 place.Transition,
                 "a value",
-                error.Message,
+                ReportText.Cut(error.Message),
                 run.CurrentLine
             );
             return ([.. run.Violations, undefined], false);
         }
     }
+
+    /// <summary>The run of the body spec that agrees with the body, or comes closest, and how it differs.</summary>
+    private sealed record Verdict(List<Difference> Differences, string? Note, NodeRecorder Run);
 }

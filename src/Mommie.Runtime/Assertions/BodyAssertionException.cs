@@ -8,6 +8,8 @@ namespace Mommie.Runtime;
 /// </summary>
 public sealed class BodyAssertionException : Exception
 {
+    private const int MaxOfKind = 5;
+
     /// <summary>Makes the exception.</summary>
     /// <param name="place">The transition.</param>
     /// <param name="node">The local node.</param>
@@ -41,6 +43,24 @@ public sealed class BodyAssertionException : Exception
     /// <summary>What differs.</summary>
     public IReadOnlyList<Difference> Differences { get; }
 
+    /// <summary>The lines of one difference, whose title follows <paramref name="heading"/>.</summary>
+    internal static string Describe(TransitionPlace place, Difference difference, string heading = "")
+    {
+        var text = new StringBuilder($"  {heading}{difference.Title} ({place.At(difference.SourceLine)})\n");
+        text.Append($"    expected  {Indented(difference.Expected, 14)}\n");
+        text.Append($"    actual    {Indented(difference.Actual, 14)}\n");
+        if (difference.Detail is not null)
+        {
+            text.Append($"    first at  {Indented(difference.Detail, 14)}\n");
+        }
+        else if (difference.Kind != DifferenceKind.Assert && difference.Expected == difference.Actual)
+        {
+            text.Append("    These values print alike but are not equal; check Equals and ToString of your types.\n");
+        }
+
+        return text.ToString();
+    }
+
     private static string Describe(
         TransitionPlace place,
         Principal node,
@@ -54,19 +74,15 @@ public sealed class BodyAssertionException : Exception
         var width = bindings.Select(b => b.Name.Length).DefaultIfEmpty(0).Max();
         foreach (var binding in bindings)
         {
-            text.Append($"  with {binding.Name.PadRight(width)} = {Indented(Show.Text(binding.Value), width + 10)}\n");
+            text.Append($"  with {binding.Name.PadRight(width)} = {Indented(ReportText.Of(binding.Value), width + 10)}\n");
         }
 
-        foreach (var difference in differences)
+        foreach (var kind in differences.GroupBy(difference => difference.Kind))
         {
-            text.Append($"  {difference.Title} ({place.At(difference.SourceLine)})\n");
-            text.Append($"    expected  {Indented(difference.Expected, 14)}\n");
-            text.Append($"    actual    {Indented(difference.Actual, 14)}\n");
-            if (difference.Kind != DifferenceKind.Assert && difference.Expected == difference.Actual)
+            text.AppendJoin("", kind.Take(MaxOfKind).Select(difference => Describe(place, difference)));
+            if (kind.Count() > MaxOfKind)
             {
-                text.Append(
-                    "    These values print alike but are not equal; check Equals and ToString of your types.\n"
-                );
+                text.Append($"  and {kind.Count() - MaxOfKind} more of this kind\n");
             }
         }
 

@@ -24,8 +24,8 @@ internal static class CitationCheck
             yield return new(
                 DifferenceKind.Citation,
                 carrier.Record.RecordName,
-                Expected(CitationMatches.Of(citation, spec.Knowledge), CitationMatches.Of(citation, pool), carrier),
-                cited.Length == 0 ? "nothing cited" : string.Join("\n", cited.Select(c => c.ToString())),
+                Expected(CitationMatches.Of(citation, spec.Citable), CitationMatches.Of(citation, pool), carrier),
+                cited.Length == 0 ? "nothing cited" : ReportText.Join("\n", cited.Select(ReportText.Of)),
                 citation.SourceLine
             );
         }
@@ -41,13 +41,13 @@ internal static class CitationCheck
         IReadOnlyList<Citation> citing
     ) =>
         from citation in citing
-        from match in CitationMatches.Of(citation, spec.Knowledge)
+        from match in CitationMatches.Of(citation, spec.Citable)
         let missed = Receivers(match, carrier).Where(n => !Reaches(match, RelayedTo(body, n), n)).ToValueSet()
         where missed.Count > 0
         select new Difference(
             DifferenceKind.MissingRelay,
             match.Record.RecordName,
-            match.ToString(),
+            ReportText.Of(match),
             $"not relayed to {Show.Text(missed)}",
             citation.SourceLine
         );
@@ -63,10 +63,10 @@ internal static class CitationCheck
         }
 
         var sent = CitationMatches.Of(citation, cited);
-        return CitationMatches.Of(citation, spec.Knowledge).All(match => ReachesAll(match, sent, carrier))
+        return CitationMatches.Of(citation, spec.Citable).All(match => ReachesAll(match, sent, carrier))
             && !Patterns.IsDefinedAndTrue(() => !IsProved());
 
-        bool IsProved() => !citation.IsIn(spec.Knowledge) || citation.IsIn(cited);
+        bool IsProved() => !citation.IsIn(spec.Citable) || citation.IsIn(cited);
     }
 
     // A citation is promised to the carrier's verifiers that may audit it, except the two issuers.
@@ -83,11 +83,11 @@ internal static class CitationCheck
 
     private static string Expected(List<Statement> matches, List<Statement> sent, Statement carrier)
     {
-        var lines = matches.Select(match =>
-            sent.Exists(s => SaysTheSame(s, match)) && ReachesAll(match, sent, carrier)
-                ? match.ToString()
-                : $"{match} (missing)"
-        );
-        return string.Join("\n", lines);
+        // A long list loses its middle, so what is missing comes last.
+        var lines = matches
+            .Select(match => (match, isSent: sent.Exists(s => SaysTheSame(s, match)) && ReachesAll(match, sent, carrier)))
+            .OrderBy(line => !line.isSent)
+            .Select(line => ReportText.Of(line.match) + (line.isSent ? "" : " (missing)"));
+        return ReportText.Join("\n", lines);
     }
 }

@@ -11,12 +11,12 @@ internal static class Comparison
         if (body.OutputList.Count > spec.OutputList.Count)
         {
             var (text, name, _) = body.OutputList[spec.OutputList.Count];
-            differences.Add(new(DifferenceKind.Output, name, "nothing emitted", text, line));
+            differences.Add(new(DifferenceKind.Output, name, "nothing emitted", ReportText.Cut(text), line));
         }
 
         foreach (var call in spec.Calls.Unconsumed)
         {
-            differences.Add(new(DifferenceKind.ExternCall, call.Name, "no call", call.ToString(), line));
+            differences.Add(new(DifferenceKind.ExternCall, call.Name, "no call", ReportText.Cut(call.ToString()), line));
         }
 
         return differences;
@@ -34,7 +34,7 @@ internal static class Comparison
         );
 
     internal static Difference UnknownCitation(IRecord carrier, Statement cited, SourceLine line) =>
-        new(DifferenceKind.Citation, carrier.RecordName, "only statements that the node knows", cited.ToString(), line);
+        new(DifferenceKind.Citation, carrier.RecordName, "only statements that the node knows", ReportText.Of(cited), line);
 
     private static void CompareVariables(
         NodeRecorder spec,
@@ -45,7 +45,8 @@ internal static class Comparison
     {
         foreach (var (expected, actual) in spec.Variables().Zip(body.Variables()))
         {
-            if (!Equals(expected.After, actual.After) || IsSetAgain(spec, expected) != IsSetAgain(body, actual))
+            var differs = !Equals(expected.After, actual.After) || IsSetAgain(spec, expected) != IsSetAgain(body, actual);
+            if (differs && spec.Tolerance?.ExcusesVariable(expected.Name) != true)
             {
                 differences.Add(
                     new(
@@ -55,6 +56,9 @@ internal static class Comparison
                         Described(body, actual),
                         spec.LineOf(expected.Name, line)
                     )
+                    {
+                        Detail = FirstDifference.Describe(expected.Name, expected.After, actual.After),
+                    }
                 );
             }
         }
@@ -65,7 +69,7 @@ internal static class Comparison
         run.DeadlinesSet.Contains(variable.Name) && !variable.IsChanged;
 
     private static string Described(NodeRecorder run, VariableChange variable) =>
-        Show.Text(variable.After)
+        ReportText.Of(variable.After)
         + (
             variable.IsChanged ? ""
             : IsSetAgain(run, variable) ? " (set again)"
@@ -87,20 +91,29 @@ internal static class Comparison
         {
             // The nearest extra statement, if any, is most likely what was meant.
             var instead = extra.Find(e => e.What.Record.Equals(lost.What.Record))
-                ?? extra.Find(e => e.What.Record.RecordName == lost.What.Record.RecordName);
+                ?? extra
+                    .Where(e => e.What.Record.GetType() == lost.What.Record.GetType())
+                    .MinBy(e =>
+                        (e.What.Verifiers != lost.What.Verifiers, FirstDifference.Fields(lost.What.Record, e.What.Record).Count)
+                    );
             if (instead is not null)
             {
                 extra.Remove(instead);
             }
 
+            var (wanted, sent) = (lost.What.Record, (instead ?? lost).What.Record);
             differences.Add(
                 new(
                     KindOf(lost, instead),
-                    lost.What.Record.RecordName,
-                    lost.AsStatement(spec.Me).ToString(),
-                    instead?.AsStatement(body.Me).ToString() ?? "nothing published",
+                    wanted.RecordName,
+                    ReportText.Of(lost.AsStatement(spec.Me)),
+                    instead is null ? "nothing published" : ReportText.Of(instead.AsStatement(body.Me)),
                     lost.Line
                 )
+                {
+                    Fields = wanted.Equals(sent) ? null : string.Join(", ", FirstDifference.Fields(wanted, sent)),
+                    Detail = FirstDifference.Describe(wanted.RecordName, wanted, sent),
+                }
             );
         }
 
@@ -111,7 +124,7 @@ internal static class Comparison
                     DifferenceKind.ExtraStatement,
                     added.What.Record.RecordName,
                     "nothing published",
-                    added.AsStatement(body.Me).ToString(),
+                    ReportText.Of(added.AsStatement(body.Me)),
                     line
                 )
             );
@@ -138,12 +151,13 @@ internal static class Comparison
         var expected = spec.Publications.Select(p => p.AsStatement(spec.Me));
         if (SentMessages.FirstDifference(expected, body.Publications.Select(p => p.AsStatement(body.Me))) is { } found)
         {
-            differences.Add(new(DifferenceKind.WrongMessages, found.Queue, found.Expected, found.Actual, line));
+            differences.Add(new(DifferenceKind.WrongMessages, found.Queue, found.Expected, found.Actual, line) { Detail = found.Detail });
         }
     }
 
     private static DifferenceKind KindOf(RecordedPublication lost, RecordedPublication? instead) =>
-        instead is null || !instead.What.Record.Equals(lost.What.Record) ? DifferenceKind.MissingStatement
+        instead is null ? DifferenceKind.MissingStatement
+        : !instead.What.Record.Equals(lost.What.Record) ? DifferenceKind.WrongFields
         : instead.What.Verifiers != lost.What.Verifiers ? DifferenceKind.WrongVerifiers
         : DifferenceKind.WrongAuditors;
 
@@ -165,5 +179,5 @@ internal static class Comparison
 
     // A body may also cite what it has just published.
     private static bool IsKnown(NodeRecorder body, Statement statement) =>
-        body.Knowledge.Statements(statement.Record.GetType()).Concat(body.Published).Any(k => Implies(k, statement));
+        body.Held.Statements(statement.Record.GetType()).Concat(body.Published).Any(k => Implies(k, statement));
 }

@@ -41,6 +41,12 @@ public enum DifferenceKind
 
     /// <summary>A verifier gets other messages of a LINK, or gets them in another order.</summary>
     WrongMessages,
+
+    /// <summary>A statement has the right type, and other values in some fields.</summary>
+    WrongFields,
+
+    /// <summary>A variable had another value before the firing than after the previous one.</summary>
+    ChangeBetweenFirings,
 }
 
 /// <summary>One difference between what a body did and what its body spec allows.</summary>
@@ -57,6 +63,12 @@ public sealed record Difference(DifferenceKind Kind, string Subject, string Expe
     /// <summary>The file of <see cref="Line"/>, relative to the program's own. Null means that one.</summary>
     public string? File { get; init; }
 
+    /// <summary>The first field, index, key or member in which the two values differ, if they have such parts.</summary>
+    public string? Detail { get; init; }
+
+    /// <summary>For <see cref="DifferenceKind.WrongFields"/>, their names.</summary>
+    internal string? Fields { get; init; }
+
     internal SourceLine SourceLine => new(Line, File);
 
     /// <summary>The difference in a few words, without the values.</summary>
@@ -68,6 +80,8 @@ public sealed record Difference(DifferenceKind Kind, string Subject, string Expe
             DifferenceKind.ExtraStatement => $"extra PUBLISH of {Subject}",
             DifferenceKind.WrongVerifiers => $"wrong verifiers of {Subject}",
             DifferenceKind.WrongAuditors => $"wrong auditors of {Subject}",
+            DifferenceKind.WrongFields => $"wrong {Fields} in PUBLISH of {Subject}",
+            DifferenceKind.ChangeBetweenFirings => $"variable {Subject} changed between firings",
             DifferenceKind.Citation => $"evidence cited with {Subject}",
             DifferenceKind.MissingRelay => $"missing RELAY of {Subject}",
             DifferenceKind.WrongMessages => $"messages of LINK {Subject}",

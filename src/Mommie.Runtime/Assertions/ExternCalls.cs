@@ -144,7 +144,8 @@ public sealed class ExternCalls
     public void ObserveRead(string name, object? result, params object?[] arguments) =>
         reads.Add((history.Count, new(name, arguments, result)));
 
-    private static string Call(string name, object?[] arguments) => new ExternCall(name, arguments, null).ToString();
+    private static string Call(string name, object?[] arguments) =>
+        ReportText.Cut(new ExternCall(name, arguments, null).ToString());
 
     private ExternCall Replay(string name, object?[] arguments)
     {
@@ -154,7 +155,7 @@ public sealed class ExternCalls
         }
 
         var actual = consumed < recorded.history.Count ? recorded.history[consumed].ToString() : "no call";
-        throw new RunDiverged(new(DifferenceKind.ExternCall, name, Call(name, arguments), actual, 0));
+        throw new RunDiverged(new(DifferenceKind.ExternCall, name, Call(name, arguments), ReportText.Cut(actual), 0));
     }
 }
 

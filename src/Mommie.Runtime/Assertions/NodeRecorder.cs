@@ -50,6 +50,7 @@ public abstract class NodeRecorder : INode
         Me = me;
         HasKnowledge = knowledge is not null;
         recorded = new(knowledge ?? NoKnowledge.Instance);
+        Host = knowledge is RecordedKnowledge outer ? outer.Host : knowledge;
         Choices = Choices.First;
         Calls = new();
     }
@@ -62,6 +63,7 @@ public abstract class NodeRecorder : INode
         Me = body.Me;
         HasKnowledge = body.HasKnowledge;
         recorded = body.recorded;
+        (Host, Before) = (body.Host, body.Before);
         Choices = choices;
         Calls = new(body.Calls);
         this.body = body;
@@ -71,7 +73,7 @@ public abstract class NodeRecorder : INode
     public Principal Me { get; }
 
     /// <summary>The node's view of the pool as of the start of the firing: asked once, then answered from the record.</summary>
-    public IKnowledge Knowledge => recorded;
+    public IKnowledge Knowledge => body is null ? recorded : Held;
 
     /// <summary>How what the body spec leaves open is taken.</summary>
     public Choices Choices { get; }
@@ -89,6 +91,33 @@ public abstract class NodeRecorder : INode
     internal IReadOnlyList<NodeCall> Emitted => emitted;
 
     internal bool HasKnowledge { get; }
+
+    /// <summary>The knowledge that the node gave.</summary>
+    internal IKnowledge? Host { get; }
+
+    /// <summary>Set while the firing is checked, if the node has a history that sees every firing.</summary>
+    internal HistoryBefore? Before { get; set; }
+
+    /// <summary>All that the node is known to have held before the firing.</summary>
+    internal IKnowledge Held => Before ?? (IKnowledge)recorded;
+
+    /// <summary>The part of that which a CITING or RELAY covers.</summary>
+    internal IKnowledge Citable => Before?.Citable ?? recorded;
+
+    /// <summary>For a body spec: its transition.</summary>
+    internal TransitionPlace? Place { get; set; }
+
+    /// <summary>For a body spec: the known deviations of its transition, if it has any.</summary>
+    internal Tolerance? Tolerance { get; set; }
+
+    /// <summary>For a body spec: whether it has a WHEN that could not be checked.</summary>
+    internal bool HasSkippedTrigger { get; set; }
+
+    /// <summary>For a body spec: the statements of the history that it retires.</summary>
+    internal List<Statement> Retired => field ??= [];
+
+    /// <summary>For a body spec that takes a message: the result of <see cref="LinkQueues.After"/>.</summary>
+    internal List<ValueSet<LinkedListNode<Statement>>>? MessagesTaken { get; set; }
 
     /// <summary>For a body spec: see <see cref="Assertions.RequiresAllCitations"/>.</summary>
     internal bool RequiresAllCitations { get; set; }
@@ -125,6 +154,7 @@ public abstract class NodeRecorder : INode
         IReadOnlyList<Citation> citing
     )
     {
+        record = Tolerance?.Published(new(verifiers, auditors, record), body!) ?? record;
         Publish(new Publication(verifiers, auditors, record));
         if (body is not null && HasKnowledge)
         {
@@ -165,22 +195,52 @@ public abstract class NodeRecorder : INode
     /// </summary>
     /// <param name="condition">What must hold.</param>
     /// <param name="text">The condition as the program writes it.</param>
-    public void Require(Func<bool> condition, string text)
+    public void Require(Func<bool> condition, string text) => Require(condition, text, null);
+
+    /// <summary>The same, with the values that explain why it is false.</summary>
+    /// <param name="condition">What must hold.</param>
+    /// <param name="text">The condition as the program writes it.</param>
+    /// <param name="conjunct">Its name as a known deviation, if it can be one.</param>
+    /// <param name="values">Parts of the condition, each with its text. Undefined ones are left out.</param>
+    public void Require(
+        Func<bool> condition,
+        string text,
+        string? conjunct,
+        params (string Text, Func<object?> Value)[] values
+    )
     {
         try
         {
-            if (condition())
+            if (condition() || (conjunct is not null && Tolerance?.ExcusesConjunct(conjunct) == true))
             {
                 return;
             }
         }
         catch (KnowledgeMissingException) when (!HasKnowledge)
         {
+            HasSkippedTrigger = true;
             return;
         }
 
-        throw new RunDiverged(new(DifferenceKind.NotEnabled, text, text, "FALSE", line));
+        var shown = new List<string>();
+        foreach (var (name, value) in values)
+        {
+            try
+            {
+                shown.Add($"{name} = {ReportText.Of(value())}");
+            }
+            catch (Exception error) when (error is RunDiverged || NodeCore.HasNoValue(error))
+            {
+                // The condition was false before it needed this part.
+            }
+        }
+
+        NotEnabled(text, shown.Count == 0 ? "FALSE" : $"FALSE with {string.Join(", ", shown)}");
     }
+
+    /// <summary>Ends the run of the body spec at a clause of its trigger.</summary>
+    internal void NotEnabled(string clause, string actual) =>
+        throw new RunDiverged(new(DifferenceKind.NotEnabled, clause, clause, actual, line));
 
     /// <summary>A recorder for the body spec, at the state before.</summary>
     /// <param name="choices">How to take what the body spec leaves open.</param>
@@ -207,6 +267,16 @@ public abstract class NodeRecorder : INode
     /// <summary>Remembers where a variable was assigned.</summary>
     /// <param name="variable">The variable.</param>
     protected void Assigned(string variable) => assigned[variable] = line;
+
+    /// <summary>The same, before the value is stored. After a known deviation, a body spec goes on from the observed value.</summary>
+    /// <typeparam name="T">The type of the variable.</typeparam>
+    /// <param name="variable">The variable.</param>
+    /// <param name="value">Its new value.</param>
+    protected void Assigned<T>(string variable, ref T value)
+    {
+        Assigned(variable);
+        value = Tolerance is null ? value : Tolerance.Assigned(variable, value, body!);
+    }
 
     /// <summary>The same for a DEADLINE. Setting one matters even if it was running, and so keeps its state.</summary>
     /// <param name="deadline">The deadline.</param>
@@ -237,10 +307,20 @@ public abstract class NodeRecorder : INode
         if (body is not null)
         {
             var place = outputs.Count - 1;
-            if (!body.HasEmitted(place, output, arguments))
+            var seen = body.emitted.ElementAtOrDefault(place) is { } call && call.Port == output ? call.Arguments : null;
+            if (seen?.SequenceEqual(arguments) != true)
             {
-                var actual = place < body.outputs.Count ? body.outputs[place].Text : "nothing emitted";
-                var difference = new Difference(DifferenceKind.Output, output, text, actual, line);
+                var parameters = Place?.Program?.TransitionOf(Place)?.ParametersOf(output) ?? [];
+                if (seen is not null && Tolerance?.ExcusesArguments(parameters, arguments, seen) == true)
+                {
+                    return;
+                }
+
+                var actual = place < body.outputs.Count ? ReportText.Cut(body.outputs[place].Text) : "nothing emitted";
+                var difference = new Difference(DifferenceKind.Output, output, ReportText.Cut(text), actual, line)
+                {
+                    Detail = seen is null ? null : FirstDifference.InFields("", parameters, arguments, seen),
+                };
                 if (Choices.IsRetry)
                 {
                     throw new RunDiverged(difference);
@@ -250,9 +330,6 @@ public abstract class NodeRecorder : INode
             }
         }
     }
-
-    private bool HasEmitted(int place, string output, object?[] arguments) =>
-        place < emitted.Count && emitted[place].Port == output && emitted[place].Arguments.SequenceEqual(arguments);
 }
 
 /// <summary>A publication and the line of the program that makes it.</summary>
@@ -265,6 +342,8 @@ internal sealed record RecordedPublication(Publication What, SourceLine Line)
 internal sealed class RecordedKnowledge(IKnowledge host) : IKnowledge
 {
     private readonly Dictionary<Type, IReadOnlyList<Statement>> answers = [];
+
+    internal IKnowledge Host => host;
 
     public IEnumerable<Statement> Statements(Type recordType)
     {

@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 
 namespace Mommie.Runtime;
@@ -26,6 +27,10 @@ public sealed record TransitionPlace(
     /// <summary>Whether <see cref="File"/> is not the program's own.</summary>
     public bool IsImported { get; init; }
 
+    /// <summary>The names in its program.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public ProgramOutline? Program { get; init; }
+
     internal SourceLine Start => new(Line, IsImported ? File : null);
 
     /// <summary>The place as messages write it.</summary>
@@ -46,7 +51,7 @@ public sealed record TransitionPlace(
 public readonly record struct Binding(string Name, object? Value)
 {
     /// <inheritdoc/>
-    public override string ToString() => $"{Name} = {Show.Text(Value)}";
+    public override string ToString() => $"{Name} = {ReportText.Of(Value)}";
 }
 
 /// <summary>A variable of the node before and after a body.</summary>

@@ -4,7 +4,7 @@ namespace Mommie.Runtime;
 internal static class SentMessages
 {
     /// <summary>The first queue that gets other messages from the two, with those messages; null if there is none.</summary>
-    internal static (string Queue, string Expected, string Actual)? FirstDifference(
+    internal static (string Queue, string Expected, string Actual, string? Detail)? FirstDifference(
         IEnumerable<Statement> expected,
         IEnumerable<Statement> actual
     )
@@ -18,7 +18,10 @@ internal static class SentMessages
                     && wanted[queue].All(m => wanted[queue].Count(m.Equals) == sent[queue].Count(m.Equals));
             if (!isSame)
             {
-                return ($"{queue.Link} to {queue.Verifier}", Text(wanted[queue]), Text(sent[queue]));
+                var detail = queue.IsOrdered
+                    ? Runtime.FirstDifference.Describe("messages", wanted[queue].ToValueSeq(), sent[queue].ToValueSeq())
+                    : null;
+                return ($"{queue.Link} to {queue.Verifier}", Text(wanted[queue]), Text(sent[queue]), detail);
             }
         }
 
@@ -34,5 +37,5 @@ internal static class SentMessages
             .ToLookup(s => (s.Message.LinkName, s.Message.IsLinkOrdered, s.Verifier), s => s.Message);
 
     private static string Text(IEnumerable<IMessage> messages) =>
-        messages.Any() ? string.Join(", ", messages.Select(Show.Text)) : "nothing sent";
+        messages.Any() ? ReportText.Join(", ", messages.Select(ReportText.Of)) : "nothing sent";
 }

@@ -12,11 +12,13 @@ public interface IKnowledge
     IEnumerable<Statement> Statements(Type recordType);
 }
 
-/// <summary>The simplest knowledge: a set of statements in memory.</summary>
+/// <summary>The simplest knowledge: a set of statements in memory. Assertions check each WHEN against it, so keep it complete.</summary>
 public sealed class StatementPool : IKnowledge
 {
     private readonly List<Statement> statements = [];
     private readonly HashSet<Statement> known = [];
+    private readonly Dictionary<Type, List<Statement>> byType = [];
+    private readonly Dictionary<(Type Records, (Type, int) Name), FieldIndex> indices = [];
 
     /// <summary>Makes a pool.</summary>
     /// <param name="statements">What it holds from the start.</param>
@@ -39,12 +41,43 @@ public sealed class StatementPool : IKnowledge
         }
 
         statements.Add(statement);
+        byType.TryAdd(statement.Record.GetType(), []);
+        byType[statement.Record.GetType()].Add(statement);
         return true;
     }
 
     /// <inheritdoc/>
     public IEnumerable<Statement> Statements(Type recordType) =>
         statements.Where(s => recordType.IsInstanceOfType(s.Record));
+
+    /// <summary>The statements of exactly this type, oldest first.</summary>
+    internal IReadOnlyList<Statement> OfType(Type recordType) => byType.GetValueOrDefault(recordType) ?? [];
+
+    /// <summary>Those of them for whose records a function gives a value. Calls with the same name must pass the same function.</summary>
+    internal IReadOnlyList<Statement> With(Type recordType, (Type, int) name, Func<IRecord, object> read, object value)
+    {
+        // Nodes on several threads may read one pool.
+        lock (indices)
+        {
+            indices.TryAdd((recordType, name), new());
+            var (index, all) = (indices[(recordType, name)], OfType(recordType));
+            for (; index.Count < all.Count; index.Count++)
+            {
+                var key = read(all[index.Count].Record);
+                index.Statements.TryAdd(key, []);
+                index.Statements[key].Add(all[index.Count]);
+            }
+
+            return index.Statements.GetValueOrDefault(value) ?? [];
+        }
+    }
+
+    private sealed class FieldIndex
+    {
+        internal Dictionary<object, List<Statement>> Statements { get; } = [];
+
+        internal int Count { get; set; }
+    }
 }
 
 /// <summary>The knowledge of a host that gave none.</summary>

@@ -24,7 +24,7 @@ public static class Show
         string Part(object? part) => Written(part is string s ? s.Replace('"', '\uFF02') : part, Part, own);
     }
 
-    private static string Written(object? value, Func<object?, string> part, Func<object, string> own)
+    internal static string Written(object? value, Func<object?, string> part, Func<object, string> own)
     {
         var text = new StringBuilder();
         Write(text, value, part, own);
@@ -94,7 +94,7 @@ public static class Show
 
     private static void WriteCollection(StringBuilder text, IValueCollection collection, Func<object?, string> part)
     {
-        var isSequence = collection.GetType().GetGenericTypeDefinition() == typeof(ValueSeq<>);
+        var isSequence = collection.IsSequence;
         var items = collection.Boxed.ToList();
 
         // Numbers in their own order: {2, 10}, not {10, 2}.

@@ -130,6 +130,12 @@ public sealed class ValueMap<TKey, TValue>
             return false;
         }
 
+        // Versions of one map have their keys at the same positions, and share all but the changed values.
+        if (keys.Parts.Index is not null && keys.Parts == other.keys.Parts && Length == other.Length)
+        {
+            return values.HasSameItems(other.values);
+        }
+
         foreach (var (key, value) in this)
         {
             var there = other.Find(key);

@@ -55,6 +55,8 @@ public sealed class ValueSeq<T> : IReadOnlyCollection<T>, IEquatable<ValueSeq<T>
 
     IEnumerable<object?> IValueCollection.Boxed => this.Cast<object?>();
 
+    bool IValueCollection.IsSequence => true;
+
     /// <summary><c>s[i]</c>.</summary>
     /// <param name="index">The place, from 0.</param>
     /// <returns>The item there.</returns>
@@ -136,7 +138,7 @@ public sealed class ValueSeq<T> : IReadOnlyCollection<T>, IEquatable<ValueSeq<T>
     /// <param name="other">The other sequence.</param>
     /// <returns>Whether they are equal.</returns>
     public bool Equals(ValueSeq<T>? other) =>
-        ReferenceEquals(this, other) || (other is not null && Items.SequenceEqual(other.Items));
+        ReferenceEquals(this, other) || (other is not null && Count == other.Count && (items == other.items || Items.SequenceEqual(other.Items)));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as ValueSeq<T>);

@@ -381,4 +381,6 @@ public static class ValueSet
 internal interface IValueCollection
 {
     IEnumerable<object?> Boxed { get; }
+
+    bool IsSequence => false;
 }

@@ -76,15 +76,16 @@ let compiling =
                     file
                     (File.ReadAllText(Path.Combine(Cases.root, "specs", "PrimaryBackup", file)))
             }
-            test "of the program with every construct is what the runtime's tests compile" {
-                let file = "Ledger.mommie"
-                let folder = "tests/Mommie.Runtime.Tests/Ledger"
+            for name in [ "Ledger"; "Ballot" ] do
+                test $"of {name}.mommie is what the runtime's tests compile" {
+                    let file = $"{name}.mommie"
+                    let folder = $"tests/Mommie.Runtime.Tests/{name}"
 
-                committed
-                    (folder + "/Generated")
-                    "Mommie.Runtime.Tests.Ledger"
-                    file
-                    (File.ReadAllText(Path.Combine(Cases.root, folder, file)))
-            }
+                    committed
+                        (folder + "/Generated")
+                        $"Mommie.Runtime.Tests.{name}"
+                        file
+                        (File.ReadAllText(Path.Combine(Cases.root, folder, file)))
+                }
         ]
     |> Sampled.corpus Campaigns.Nodes 10

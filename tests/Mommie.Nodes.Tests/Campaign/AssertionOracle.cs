@@ -33,6 +33,50 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
             : null;
     }
 
+    /// <summary>Reports a run's receipts and firings to a history for each node, up to the first difference.</summary>
+    /// <returns>That difference and its step, from 1; or null.</returns>
+    internal (int Step, BodyAssertionException Report)? Follow(Schedule run)
+    {
+        var applications = run.Cores.ToDictionary(core => core.Me, _ => NewApplication(run.Notes));
+        var histories = run.Cores.ToDictionary(core => core.Me, core => new NodeHistory(core.Me));
+        var fired = 0;
+        foreach (var (index, step) in run.Steps.Index())
+        {
+            if (step.Received is { } statement)
+                histories[step.Node].Receive(statement);
+            if (step.Firing is null)
+                continue;
+            var (observed, application) = (run.Observed[fired++], applications[step.Node]);
+            var role = run.Cores.Single(core => core.Me == step.Node).Role;
+            var calls = Rehearse(role, observed, application).Calls;
+            var seen = Seen(role, observed, Declared(observed.Firing), histories[step.Node], application, calls);
+            ReportRelays(seen, observed);
+            ReportRenewals(seen, observed.Firing);
+            count("firings followed with a history");
+            if (Check(role, observed.Firing, seen) is { } report)
+                return (index + 1, report);
+        }
+
+        return null;
+    }
+
+    /// <summary>Checks the WHENs of a firing against the node itself, as that of a hand-written body is.</summary>
+    internal Difference? UnmatchedWhen(NodeCore core, NodeFiring firing)
+    {
+        var recorder = Recorder(core.Role, core.Me, firing.Before, core, NewApplication(new()));
+        return
+            RunSpec(BodyOf(core.Role, firing), recorder, BindingsOf(firing)) is RunDiverged { Difference: var found }
+            && found.Subject.StartsWith("WHEN ", StringComparison.Ordinal)
+            ? found
+            : null;
+    }
+
+    /// <summary>Whether the body spec may be undefined only because a pattern is, which a node treats as no match.</summary>
+    internal bool MayHaveUndefinedPattern(NodeCore core, string transition) =>
+        core.Counters.Errors > 0 || HasPattern(core.Role, transition);
+
+    private static object[] BindingsOf(NodeFiring firing) => [.. firing.Bindings.Select(b => b.Value)];
+
     private static IEnumerable<(string Name, NodeFiring Firing)> Mutants(NodeFiring firing)
     {
         var changed = firing.After.Zip(firing.Before).ToList().FindIndex(v => !v.First.Value.Equals(v.Second.Value));
@@ -120,51 +164,68 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
     private bool LoopsOverSet(string role, string transition) =>
         StatementsOf(role, transition).Any(s => s.Node is Tree.StatementNode.ForEach { Item2.Type.IsTSeq: false });
 
+    private Type BodyOf(string role, NodeFiring firing) =>
+        program.TypeNamed(role + (firing.Transition == "INIT" ? "Init" : Pascal(firing.Transition)));
+
+    private NodeFiring Declared(NodeFiring firing) => firing with { Published = [.. firing.Published.Where(IsDeclared)] };
+
+    // The node's own EXTERN calls are not recorded, so the body spec repeats them on a second application.
+    private (Exception? Error, List<ExternCall> Calls) Rehearse(
+        string role,
+        ObservedFiring observed,
+        Application? application
+    )
+    {
+        var firing = observed.Firing;
+        application?.Calls.Clear();
+        var recorder = Recorder(role, firing.Node, firing.Before, observed.Knowledge, application);
+        return (RunSpec(BodyOf(role, firing), recorder, BindingsOf(firing)), application?.Calls.ToList() ?? []);
+    }
+
+    private NodeRecorder Seen(
+        string role,
+        ObservedFiring observed,
+        NodeFiring effects,
+        IKnowledge knowledge,
+        Application? application,
+        List<ExternCall> calls
+    )
+    {
+        var retired = effects.Published.SelectMany(carrier => observed.Retired.Select(cited => (carrier, cited)));
+        var seen = Recorder(role, effects.Node, effects.Before, knowledge, application);
+        Report(role, seen, effects, [.. observed.Citations, .. retired], calls);
+        return seen;
+    }
+
+    private BodyAssertionException? Check(string role, NodeFiring firing, NodeRecorder seen)
+    {
+        BodyAssertionException? found = null;
+        object[] arguments = [Assertions.Report(e => found = e).WithAllCitations(), seen, .. BindingsOf(firing)];
+        BodyOf(role, firing).GetMethod("Check")!.Invoke(null, Unwrapped, null, arguments, null);
+        return found;
+    }
+
     private string? Compare(NodeCore core, ObservedFiring observed, Application? application)
     {
-        var role = core.Role;
-        var firing = observed.Firing with { Published = [.. observed.Firing.Published.Where(IsDeclared)] };
-        var body = program.TypeNamed(role + (firing.Transition == "INIT" ? "Init" : Pascal(firing.Transition)));
-        var bindings = firing.Bindings.Select(b => b.Value).ToArray();
-
-        // The node's own EXTERN calls are not recorded, so the body spec repeats them on a second application.
-        application?.Calls.Clear();
-        if (
-            RunSpec(body, Recorder(role, firing.Node, firing.Before, observed.Knowledge, application), bindings) is
-            { } error
-        )
+        var (role, firing) = (core.Role, Declared(observed.Firing));
+        var (error, calls) = Rehearse(role, observed, application);
+        if (error is not null)
         {
             // A node treats an undefined pattern as no match, or never evaluates it. Assertions report it, as `verify` does.
-            if (error is RunDiverged || (core.Counters.Errors == 0 && !HasPattern(role, firing.Transition)))
+            if (error is RunDiverged || !MayHaveUndefinedPattern(core, firing.Transition))
                 return $"assertions reject {firing.Transition}: {error.Message}";
             count("firings excused: a pattern is undefined");
             return null;
         }
 
-        var calls = application?.Calls.ToList() ?? [];
-        List<(Statement, Statement)> citations =
-        [
-            .. observed.Citations,
-            .. firing.Published.SelectMany(carrier => observed.Retired.Select(retired => (carrier, retired))),
-        ];
         BodyAssertionException? Check(NodeFiring effects, bool relays = true, bool renewals = true)
         {
-            var seen = Recorder(role, firing.Node, firing.Before, observed.Knowledge, application);
-            Report(role, seen, effects, citations, calls);
+            var seen = Seen(role, observed, effects, observed.Knowledge, application, calls);
             if (relays)
                 ReportRelays(seen, observed);
             if (renewals)
                 ReportRenewals(seen, firing);
-            BodyAssertionException? found = null;
-            body.GetMethod("Check")!
-                .Invoke(
-                    null,
-                    Unwrapped,
-                    null,
-                    [Assertions.Report(e => found = e).WithAllCitations(), seen, .. bindings],
-                    null
-                );
-            return found;
+            return this.Check(role, firing, seen);
         }
 
         count("firings that assertions accept");

@@ -36,6 +36,15 @@ internal static class Batch
             [NodeGenerator.GenerateWhole(source), AssertionEmitter.Emit(source, null)]
         );
 
+    /// <summary>Compiles the nodes of each text with the assertions of another program, which has the same names.</summary>
+    internal static Built[] BuildMismatched(IReadOnlyList<(string Nodes, Modelled Assertions)> pairs) =>
+        Build([.. pairs.Select(p => (p.Assertions.Tree.Name, p.Assertions.Text))], source =>
+            [
+                NodeGenerator.GenerateWhole(new(source.Path, pairs.First(p => p.Assertions.Text == source.Text).Nodes)),
+                AssertionEmitter.Emit(source, null),
+            ]
+        );
+
     /// <summary>Compiles nodes for the simulator.</summary>
     internal static Built[] BuildSimulated(IEnumerable<(string Name, string Text)> programs) =>
         Build([.. programs], source => [NodeGenerator.GenerateSimulated(source)]);

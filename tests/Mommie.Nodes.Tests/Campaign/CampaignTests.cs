@@ -60,12 +60,13 @@ public sealed class CampaignTests
         Assert.InRange(tally["mutants that assertions reject"], count, int.MaxValue);
     }
 
-    private static string TextOf(int seed) => $"PROGRAM T{seed}" + Programs.generate(seed)["PROGRAM T".Length..];
+    internal static string TextOf(int seed) => $"PROGRAM T{seed}" + Programs.generate(seed)["PROGRAM T".Length..];
 
     // Null if the text is ill-typed or its MODEL cannot be started. Traces omit the READS calls of initial values.
-    private static Modelled? ModelOf(string written) =>
-        DeadlineOracle.WithCounters(written) is var text
-        && Programs.typed(text) is { IsOk: true } typed
+    private static Modelled? ModelOf(string written) => Startable(DeadlineOracle.WithCounters(written));
+
+    internal static Modelled? Startable(string text) =>
+        Programs.typed(text) is { IsOk: true } typed
         && Modelled.CanStart(typed.ResultValue)
         && !typed
             .ResultValue.Nodes.SelectMany(n => n.Variables)

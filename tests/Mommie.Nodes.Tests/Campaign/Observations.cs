@@ -11,6 +11,9 @@ internal sealed record TraceStep(Principal Node, TimeSpan Time, string? Transiti
 {
     /// <summary>The firing, if it is one.</summary>
     internal NodeFiring? Firing { get; init; }
+
+    /// <summary>The statement, if it is a delivery.</summary>
+    internal Statement? Received { get; init; }
 }
 
 /// <summary>A firing of a generated node.</summary>

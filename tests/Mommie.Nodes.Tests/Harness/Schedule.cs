@@ -114,6 +114,9 @@ internal sealed partial class Schedule : INodeWitness
     /// <summary>Whether a firing's held statements are kept, for <see cref="Observed"/>.</summary>
     internal bool KeepsKnowledge { get; init; }
 
+    /// <summary>Sees each firing while its node still holds what it held before.</summary>
+    internal Action<NodeCore, NodeFiring>? Firing { get; init; }
+
     private bool IsOver => IsRestless || Stopped is not null;
 
     /// <summary>Whether there was always another delay to wait for, so that the run ended before one.</summary>
@@ -186,6 +189,7 @@ internal sealed partial class Schedule : INodeWitness
             Repeated.Add((firing.Node.Name, own.Record.GetType().Name));
         trace.Fired(firing);
         steps.Add(new(firing.Node, now, firing.Transition) { Firing = firing });
+        Firing?.Invoke(cores[firing.Node], firing);
         if (KeepsKnowledge)
             firings.Add(new(firing, KnowledgeOf(cores[firing.Node]), RetiredAt(cores[firing.Node])));
         IsRestless = Firings - firingsBefore > MaxFirings;
@@ -223,7 +227,7 @@ internal sealed partial class Schedule : INodeWitness
         trace.Held(node, statement);
         if (!arrived.Add((node, statement.Issuer, statement.Record)))
             Repeated.Add((node.Name, statement.Record.GetType().Name));
-        steps.Add(new(node, now, null));
+        steps.Add(new(node, now, null) { Received = statement });
     }
 
     private void Step()

@@ -59,7 +59,7 @@ let private bodyClass
 
     let first, begins =
         if not initialise.IsEmpty then
-            [ Do(Invoke(Word "Initialise", [], [ Word "node" ])) ], [ Do(Invoke(Word "seen.Begin", [], [])) ]
+            [ Do(Invoke(Word "Initialise", [], [ Word "node" ])) ], [ Do(Invoke(Word("seen." + cx.BeginName n.Role), [], [])) ]
         else
             [], []
 
@@ -80,11 +80,13 @@ let private bodyClass
                             [ Word(quote n.Role); Word(quote transition); Word(quote (cx.FileOf span)) ]
                             @ numbers
                         ))
+                    + "\n        {\n            Program = "
+                    + Printer.printExpr 12 (Member(cx.Qualified cx.OutlineType, "Names"))
                     + (if (cx.ImportedFile span).IsSome then
-                           " { IsImported = true }"
+                           ",\n            IsImported = true"
                        else
                            "")
-                    + ";"
+                    + ",\n        };"
                 )
                 Method(
                     simple "Runs the hand-written body, and validates it against its body spec if assertions are on.",
@@ -140,7 +142,7 @@ let private bodyClass
                     @ [
                         Do(Invoke(Word "Body", [], Word "seen" :: args))
                         Do(Invoke(Word "Check", [], [ Word "assertions"; Word "seen" ] @ args))
-                        Do(Invoke(Word "seen.Commit", [], [ Word "node" ]))
+                        Do(Invoke(Word("seen." + cx.CommitName n.Role), [], [ Word "node" ]))
                     ]
                 )
                 Method(
@@ -173,7 +175,7 @@ let private restart (cx: Context) (n: Node) (resets: CsStatement list) : CsMembe
                     Declare(Named(cx.RecorderType n.Role, []), "seen", Word "new(node)")
                     call "Body" [ "seen" ]
                     call "Check" [ "assertions"; "seen" ]
-                    call "seen.Commit" [ "node" ]
+                    call ("seen." + cx.CommitName n.Role) [ "node" ]
                 ],
                 [ call "Body" [ "node" ] ]
             )

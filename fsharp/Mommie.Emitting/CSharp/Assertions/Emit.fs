@@ -36,11 +36,13 @@ let private assertions (cx: Context) (space: string) : (string * CsDeclaration l
     let nodes =
         cx.Program.Nodes |> List.map (fun n -> Names.pascal n.Role, Nodes.node cx n)
 
+    let outline = Outlines.declaration cx (fun _ _ -> true)
+
     // Last: which parts of records there are is known only now.
     let types = Records.types cx
 
     ("Types", types)
-    :: ("Program", [ constants ] @ externs @ [ scope ] @ functions)
+    :: ("Program", [ constants ] @ externs @ [ scope ] @ functions @ [ outline ])
     :: nodes
     |> List.filter (fun (_, declarations) -> not (List.isEmpty declarations))
 
@@ -56,7 +58,7 @@ let private emit
     let parts = assertions cx options.Namespace
 
     if cx.Errors.Count > 0 then
-        Error(Diagnostic.sort (List.ofSeq cx.Errors))
+        Error(Diagnostic.sort (List.ofSeq (Seq.distinct cx.Errors)))
     else
         select cx parts
         |> List.map (fun (name, declarations) ->

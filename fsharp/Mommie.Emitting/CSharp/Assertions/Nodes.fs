@@ -90,26 +90,26 @@ let internal recorderDeclaration (cx: Context) (n: Node) =
 
         Plain(
             [ "<inheritdoc/>" ],
-            "public "
+            (if List.contains name hiddenMembers then "public new " else "public ")
             + typed cx n v
             + "\n    {\n        get => now."
             + name
-            + ";\n        set\n        {\n            now = now with { "
-            + name
-            + " = value };\n            Assigned("
+            + ";\n        set\n        {\n            Assigned("
             + quote v.Name
             // The first member of the enumeration is the state of a deadline that has passed.
             + (if isDeadline cx n v then
                    ", isRunning: value != default"
                else
-                   "")
-            + ");\n        }\n    }"
+                   ", ref value")
+            + ");\n            now = now with { "
+            + name
+            + " = value };\n        }\n    }"
         )
 
     let externsOf source =
         if hasExterns then
             [
-                Assign(Word "Externs", New(Named(cx.ExternRecorderType, []), [ Word "Calls"; source ]))
+                Assign(Word "Externs", New(Named(cx.ExternRecorderType, []), [ Word "base.Calls"; source ]))
             ]
         else
             []
@@ -245,7 +245,7 @@ let internal recorderDeclaration (cx: Context) (n: Node) =
                 )
                 Method(
                     simple "Gives every variable its initial value and takes that as the state before.",
-                    "internal void Begin()",
+                    "internal void " + cx.BeginName n.Role + "()",
                     [
                         Do(call (Word(cx.InitType n.Role)) "Initialise" [ Word "this" ])
                         Assign(Word "before", Word "now")
@@ -253,7 +253,7 @@ let internal recorderDeclaration (cx: Context) (n: Node) =
                 )
                 Method(
                     simple "Does to the live node what the body did here.",
-                    "internal void Commit(" + node + " node)",
+                    "internal void " + cx.CommitName n.Role + "(" + node + " node)",
                     (vs
                      |> List.map (fun v ->
                          let name = cx.VariableName(n.Role, v.Name)

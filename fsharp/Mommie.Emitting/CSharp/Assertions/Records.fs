@@ -160,6 +160,34 @@ let private recordMembers (cx: Context) (name: string) (fields: CsExpr list) =
         )
     ]
 
+/// The members of `IRecord` that reports use, for a record or for its part with these fields.
+let private reportMembers (cx: Context) (r: Record) (fields: string list) (isPart: bool) : CsMember list =
+    let texts (names: string list) : CsItem list = List.map (quote >> Word >> One) names
+
+    // The last field of a view says which of its types the statement has.
+    let shown, partOf =
+        match r.Origin with
+        | Origin.Union types
+        | Origin.Companion types ->
+            let kind = (List.last r.Fields).Name
+
+            if List.contains kind fields then
+                let all = types |> List.map quote |> String.concat ", "
+                List.except [ kind ] fields, Some $"new[] {{ {all} }}[(int){cx.FieldName(r.Name, kind)}]"
+            else
+                fields, Some(quote ("(" + String.concat " | " types + ")"))
+        | Origin.Declared
+        | Origin.Carrier _ -> fields, (if isPart then Some(quote r.Name) else None)
+
+    [
+        if cx.HasAssertions then
+            let record = cx.Runtime "IRecord"
+            Arrow([], $"""{cx.Runtime "IReadOnlyList"}<string> {record}.FieldNames""", CollectionOf(texts shown))
+
+            for name in Option.toList partOf do
+                Arrow([], $"string {record}.PartOf", Word name)
+    ]
+
 /// The keyed hash of a record's fields. `HashCode.Combine` takes eight values at most.
 let rec private combined (hashes: CsExpr list) : CsExpr =
     if hashes.Length <= 8 then
@@ -234,6 +262,7 @@ let private recordDeclaration (cx: Context) (r: Record) =
             + cx.Runtime(if link.IsSome then "IMessage" else "IRecord")
         Members =
             recordMembers cx r.Name (fields |> List.map (snd >> Word))
+            @ reportMembers cx r (List.map (fun (f: Binder) -> f.Name) r.Fields) false
             @ List.collect (messageMembers cx) (Option.toList link)
             @ equalityMembers cx (cx.TypeName r.Name) r.Name r.Fields
     }
@@ -267,6 +296,7 @@ let private partDeclaration (cx: Context) (record: string, names: string list) =
             + cx.Runtime "IRecord"
         Members =
             recordMembers cx record (fields |> List.map (snd >> Word))
+            @ reportMembers cx (cx.Record record) names true
             @ equalityMembers cx name record (all |> List.filter (fun f -> List.contains f.Name names))
             @ [
                 Method(

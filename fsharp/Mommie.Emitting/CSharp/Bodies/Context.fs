@@ -254,6 +254,9 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
     /// Whether the code is for the simulator, which varies the order of a FOR's values.
     member val Simulates: bool = false with get, set
 
+    /// Whether some body is checked by assertions, whose reports name the fields of records.
+    member val HasAssertions: bool = not runs with get, set
+
     /// The RECORDs and TYPEs that have digests.
     member this.Digested: string list = digestedTypes program this.Simulates
 
@@ -326,6 +329,9 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
 
     /// `PbftJudge`; asked for last, so that no other name depends on it.
     member _.JudgeType = types.Get("judge", pascal program.Name + "Judge")
+
+    /// `PbftOutline`
+    member _.OutlineType: string = types.Get("outline", pascal program.Name + "Outline")
 
     /// A type of the generated tests. They are emitted last, so that no other name depends on them.
     member _.TestType(wanted: string) : string = types.Get(key "test" wanted, wanted)
@@ -418,6 +424,12 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
     /// Something else that a node that runs has.
     member this.OwnName(role: string, key: string, wanted: string) =
         this.Members("node " + role).Get("own " + key, wanted)
+
+    /// The recorder's method that applies a body's effects. A variable of that name keeps it.
+    member this.CommitName(role: string) : string = this.OwnName(role, "commit", "Commit")
+
+    /// The recorder's method that gives the variables their initial values.
+    member this.BeginName(role: string) : string = this.OwnName(role, "begin", "Begin")
 
     /// The type that stands for the univalent fields of a record.
     member this.PartName(record: string, fields: string list) =

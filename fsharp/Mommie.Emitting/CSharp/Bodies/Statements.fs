@@ -156,6 +156,15 @@ let internal retire (core: CsExpr) (env: Env) (p: Pattern) : CsExpr =
     | issuer, Some(fieldType, key) ->
         Invoke(Member(table, "RetireWith"), [ fieldType ], defaultArg issuer (Word "null") :: key @ common)
 
+/// What applies a WHEN or RETIRE of a body spec to the node's statements. It uses an index if the pattern fixes a field.
+let internal patternCheck (env: Env) (p: Pattern) : CsExpr =
+    let check =
+        New(Named("global::Mommie.Runtime.PatternCheck", [ env.Context.Type(TRecord p.Record) ]), [ env.Scope ])
+
+    match asked env p with
+    | Some(fieldType, key) -> Invoke(Member(check, "With"), [ fieldType ], key)
+    | None -> check
+
 /// The arguments of a PUBLISH in a body spec.
 let internal publishArguments (env: Env) (p: Publish) : CsExpr list =
     [
@@ -286,6 +295,8 @@ let internal statementWith
         ]
     | Annotation _ -> []
     | Retire p when env.Runs -> [ place; Do(retire node env p) ]
+    | Retire p when not cx.Runs && not (IssuerSets.isUsedIn p) ->
+        [ place; Do(call (patternCheck env p) "NoteRetired" [ retireLambda env p ]) ]
     | Retire p ->
         [
             Comment(

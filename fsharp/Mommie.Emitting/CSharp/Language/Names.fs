@@ -117,26 +117,22 @@ let nodeMembers =
         "Constants"
         "Externs"
         "Choices"
-        "Calls"
-        "Published"
-        "Outputs"
-        "At"
-        "Assert"
-        "Require"
         "Replay"
         "Variables"
-        "Perform"
-        "Assigned"
-        "WasAssigned"
-        "Emit"
-        "Commit"
-        "Begin"
         "SetAfter"
     ]
+
+/// Inherited members of a recorder that a variable may hide. Emitted code only calls them, or reaches them through `base`.
+let hiddenMembers: string list =
+    [ "Calls"; "Published"; "Outputs"; "At"; "Assert"; "Require"; "Perform"; "Assigned"; "WasAssigned"; "Emit" ]
 
 /// Members that every node that runs has besides `nodeMembers`, and every match of a trigger.
 let runningMembers =
     [
+        "At"
+        "Assert"
+        "Emit"
+        "Begin"
         "Role"
         "NextDeadline"
         "WaitingCalls"

@@ -108,6 +108,7 @@ let files (options: Options) (written: Program) : Result<(string * string) list 
     let anyByHand =
         p.Nodes |> List.exists (fun n -> List.exists (isByHand n) n.Transitions)
 
+    cx.HasAssertions <- anyByHand
     let constants = Declarations.constants cx
     // What records calls is for hand-written bodies alone.
     let externs = Declarations.externs cx |> List.truncate (if anyByHand then 2 else 1)
@@ -139,6 +140,8 @@ let files (options: Options) (written: Program) : Result<(string * string) list 
 
     let judge = if options.Simulates then [ Judges.declaration cx ] else []
 
+    let outline = if anyByHand then [ Outlines.declaration cx isByHand ] else []
+
     // Last: which parts of records there are is known only now.
     let types = Records.types cx
 
@@ -152,7 +155,7 @@ let files (options: Options) (written: Program) : Result<(string * string) list 
 
         [
             "Types", types
-            "Program", [ program; constants ] @ externs @ traced @ [ scope ] @ functions
+            "Program", [ program; constants ] @ externs @ traced @ [ scope ] @ functions @ outline
             "Formats", formats
             "StandIn", standIn
             yield! nodes

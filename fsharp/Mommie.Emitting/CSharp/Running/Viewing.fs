@@ -8,7 +8,7 @@ open Mommie.Core.CSharp
 open Mommie.Core.CSharp.Tree
 open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Environment
-open Mommie.Core.CSharp.Expressions
+open Mommie.Core.CSharp.Triggers
 
 let private among (cx: Context) (patterns: Pattern list) : (Record * Original) list =
     Views.ofProgram cx.Program
@@ -17,13 +17,6 @@ let private among (cx: Context) (patterns: Pattern list) : (Record * Original) l
 /// The views that the node's triggers read, once with each of their types.
 let ofTriggers (cx: Context) (n: Node) : (Record * Original) list =
     among cx (List.collect _.When n.Transitions)
-
-/// The lambda from a record to what the view sees of it.
-let private projection (cx: Context) (view: Record, original: Original) : CsExpr =
-    let whole = cx.Fresh("whole", 0)
-    let env = environment cx "" "this" |> bind original.Viewed (Value(Word whole))
-    let record = Build.make (TRecord original.Viewed) (Local original.Viewed)
-    Lambda([ whole ], translate env (TRecord view.Name) (Views.seen view original record))
 
 /// Statements for the core's constructor, after its tables exist.
 let declarations (cx: Context) (n: Node) : CsStatement list =

@@ -78,7 +78,16 @@ private sealed class {{name}}(string note, global::System.Func<int, int, int> re
         where TKey : notnull
         where TValue : notnull => global::Mommie.Runtime.ValueMap.Of(Arranged(entries));
 
-    public global::Mommie.Runtime.StatementPool Pool(global::Mommie.Runtime.Statement[] held) => new(Arranged(held));
+    public global::Mommie.Runtime.IKnowledge Pool(global::Mommie.Runtime.Statement[] held) =>
+        new PartialPool(new(Arranged(held)));
+
+    // It has what the body reads, which need not satisfy the trigger. Assertions would check that of a StatementPool.
+    private sealed class PartialPool(global::Mommie.Runtime.StatementPool pool) : global::Mommie.Runtime.IKnowledge
+    {
+        public global::System.Collections.Generic.IEnumerable<global::Mommie.Runtime.Statement> Statements(
+            global::System.Type recordType
+        ) => pool.Statements(recordType);
+    }
 
     private T[] Arranged<T>(T[] items)
     {

@@ -20,6 +20,9 @@ public abstract partial class NodeCore
     /// </summary>
     internal bool FollowsBodySpecs { get; set; }
 
+    /// <summary>Null unless every firing of a hand-written body is checked. The next such firing reports what it has found.</summary>
+    internal Continuity? Continuity { get; set; }
+
     internal Effects Effects => effects;
 
     /// <summary>Whether the firing that is under way takes a call.</summary>

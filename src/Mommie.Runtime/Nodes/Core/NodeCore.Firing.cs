@@ -183,6 +183,7 @@ public abstract partial class NodeCore
         Save();
         effects.Begin(Witness is not null);
         var before = Witness is null ? null : Values();
+        Continuity?.Enter(Values());
         HasCalled = TakesCall = false;
         try
         {
@@ -210,6 +211,7 @@ public abstract partial class NodeCore
         }
 
         firings++;
+        Continuity?.Leave(NameOf(match), Values());
         stableChanges += HasChangedStable() ? 1 : 0;
         Collector.NoteFiring();
         if (Witness is not null)

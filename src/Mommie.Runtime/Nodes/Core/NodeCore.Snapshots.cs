@@ -157,6 +157,7 @@ public abstract partial class NodeCore
     {
         var normaliser = new Normaliser(Principals);
         declared.Variables.ForEach(variable => variable.Normalise(normaliser));
+        Continuity?.Forget();
         held.ForEach(statement => FindTable(statement.Wire.RecordType)!.Normalise(statement, normaliser));
         foreach (var queue in calls.Values)
         {

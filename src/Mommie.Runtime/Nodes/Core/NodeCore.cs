@@ -122,6 +122,7 @@ public abstract partial class NodeCore : INodeCore, INode, IKnowledge, IInterned
     public void Start(TimeSpan now)
     {
         Now = now;
+        Continuity?.Forget();
         try
         {
             Initialise();

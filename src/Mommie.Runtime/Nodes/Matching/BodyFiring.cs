@@ -53,6 +53,7 @@ public sealed class BodyFiring
     {
         ArgumentNullException.ThrowIfNull(core);
         core.HasBodyFirings = core.FollowsBodySpecs = true;
+        core.Continuity = core.Assertions.ChecksEveryFiring ? new() : null;
     }
 
     /// <summary>Runs a hand-written body, and adds what only its body spec can express.</summary>

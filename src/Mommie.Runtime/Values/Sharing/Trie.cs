@@ -64,7 +64,11 @@ internal readonly struct Trie<T>
     internal void AddDifferences(Trie<T> other, List<int> places) =>
         AddDifferences(root, other.root, height, 0, places);
 
-    private void AddDifferences(object mine, object theirs, int level, int first, List<int> places)
+    /// <summary>Whether another array of the same length has equal items. Shared nodes are skipped.</summary>
+    internal bool HasSameItems(Trie<T> other) => AddDifferences(root, other.root, height, 0, null);
+
+    // Without a list, it stops at the first difference and returns false.
+    private bool AddDifferences(object mine, object theirs, int level, int first, List<int>? places)
     {
         if (level == 0)
         {
@@ -73,21 +77,29 @@ internal readonly struct Trie<T>
             {
                 if (!EqualityComparer<T>.Default.Equals(items[at], others[at]))
                 {
+                    if (places is null)
+                    {
+                        return false;
+                    }
+
                     places.Add(first | at);
                 }
             }
 
-            return;
+            return true;
         }
 
         var (nodes, otherNodes) = (Unsafe.As<Child[]>(mine), Unsafe.As<Child[]>(theirs));
         for (var at = 0; at < nodes.Length; at++)
         {
-            if (nodes[at].Node != otherNodes[at].Node)
+            var (node, otherNode) = (nodes[at].Node, otherNodes[at].Node);
+            if (node != otherNode && !AddDifferences(node, otherNode, level - Bits, first | (at << level), places))
             {
-                AddDifferences(nodes[at].Node, otherNodes[at].Node, level - Bits, first | (at << level), places);
+                return false;
             }
         }
+
+        return true;
     }
 
     private static object Changed(object? node, int level, int index, T item, bool hasRoom)
