@@ -64,6 +64,8 @@ public sealed class NameCollisionTests
             { "Role Line State", "ENUM $ { A# } EXTERN $ x#();", "VAR $ v# <- A#;" },
             { "Program Types Judge Formats PFormats Application", "ROLE $ S#; NODE $ IN S# { }", "" },
             { "example saved hue option value witness assertions srvCore onGoCalls pFunctions", "", "VAR Int $ <- 0;" },
+            { "commit begin calls published outputs at assert require", "", "VAR Int $ <- 0;" },
+            { "perform assigned wasAssigned emit pOutline", "", "VAR Int $ <- 0;" },
             { "pConstants argumentNullException", "CONST Int $;", "" },
             { "pFunctions", "FUNCTION Int $() = 1;", "" },
             { "srvFunctions pFunctions", "", "FUNCTION Int $() = 1;" },

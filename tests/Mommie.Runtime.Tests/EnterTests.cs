@@ -114,7 +114,7 @@ public sealed class EnterTests
         var found = OnlyDifference(() =>
             Run(Changed(p => p.Record is Entry e ? p with { Record = e with { Amount = 4 } } : p))
         );
-        Assert.Equal(DifferenceKind.MissingStatement, found.Kind);
+        Assert.Equal(DifferenceKind.WrongFields, found.Kind);
         Assert.Equal("[s1, {s2, s3}, {a1}] Entry(s1, 4, ink)", found.Actual);
     }
 
@@ -148,7 +148,10 @@ public sealed class EnterTests
                 "booked(ink, 5)",
                 "booked(ink, 6)",
                 LineOf("EMIT booked(item, total);")
-            ),
+            )
+            {
+                Detail = "total: expected 5, actual 6",
+            },
             found
         );
     }

@@ -8,6 +8,7 @@ namespace Mommie.Runtime.Tests;
 public sealed class KnowledgeTests
 {
     private static readonly ValueSet<Principal> Clerks = [Clerk.S1, Clerk.S2, Clerk.S3];
+    private static readonly Statement Trigger = Said(Clerk.S2, new Entry(Clerk.S2, 10, Ink));
 
     [Theory]
     [InlineData(1, 0)]
@@ -17,7 +18,12 @@ public sealed class KnowledgeTests
     {
         // Each voter has its own round and weight: these are multivalent, only the item must be the same.
         var votes = Clerks.Take(voters).Select((s, i) => Said(s, new Vote(i, Ink, 10 * i)));
-        var pool = new StatementPool([.. votes, Said(Clerk.S2, new Sum(Paper, 1)), Said(Clerk.S2, new Sum(Ink, 0))]);
+        var pool = new StatementPool([
+            Trigger,
+            .. votes,
+            Said(Clerk.S2, new Sum(Paper, 1)),
+            Said(Clerk.S2, new Sum(Ink, 0)),
+        ]);
         var node = new Clerk(pool);
         var hand = new ClerkCheck
         {
@@ -55,7 +61,7 @@ public sealed class KnowledgeTests
     [Fact]
     public void A_guard_that_does_not_hold_of_the_pool_is_caught()
     {
-        var node = new Clerk(new StatementPool(Said(Clerk.S2, new Tally([]))));
+        var node = new Clerk(new StatementPool(Trigger, Said(Clerk.S2, new Tally([]))));
         var hand = new ClerkCheck { Hand = (_, _) => { } };
         var found = OnlyDifference(() => hand.Run(Assertions.On(), node, Clerk.S2, new Entry(Clerk.S2, 10, Ink)));
         Assert.Equal(DifferenceKind.NotEnabled, found.Kind);

@@ -74,7 +74,9 @@ public sealed class BodyAssertionException : Exception
         var width = bindings.Select(b => b.Name.Length).DefaultIfEmpty(0).Max();
         foreach (var binding in bindings)
         {
-            text.Append($"  with {binding.Name.PadRight(width)} = {Indented(ReportText.Of(binding.Value), width + 10)}\n");
+            text.Append(
+                $"  with {binding.Name.PadRight(width)} = {Indented(ReportText.Of(binding.Value), width + 10)}\n"
+            );
         }
 
         foreach (var kind in differences.GroupBy(difference => difference.Kind))

@@ -85,7 +85,9 @@ internal static class CitationCheck
     {
         // A long list loses its middle, so what is missing comes last.
         var lines = matches
-            .Select(match => (match, isSent: sent.Exists(s => SaysTheSame(s, match)) && ReachesAll(match, sent, carrier)))
+            .Select(match =>
+                (match, isSent: sent.Exists(s => SaysTheSame(s, match)) && ReachesAll(match, sent, carrier))
+            )
             .OrderBy(line => !line.isSent)
             .Select(line => ReportText.Of(line.match) + (line.isSent ? "" : " (missing)"));
         return ReportText.Join("\n", lines);

@@ -16,7 +16,9 @@ internal static class Comparison
 
         foreach (var call in spec.Calls.Unconsumed)
         {
-            differences.Add(new(DifferenceKind.ExternCall, call.Name, "no call", ReportText.Cut(call.ToString()), line));
+            differences.Add(
+                new(DifferenceKind.ExternCall, call.Name, "no call", ReportText.Cut(call.ToString()), line)
+            );
         }
 
         return differences;
@@ -34,7 +36,13 @@ internal static class Comparison
         );
 
     internal static Difference UnknownCitation(IRecord carrier, Statement cited, SourceLine line) =>
-        new(DifferenceKind.Citation, carrier.RecordName, "only statements that the node knows", ReportText.Of(cited), line);
+        new(
+            DifferenceKind.Citation,
+            carrier.RecordName,
+            "only statements that the node knows",
+            ReportText.Of(cited),
+            line
+        );
 
     private static void CompareVariables(
         NodeRecorder spec,
@@ -45,7 +53,8 @@ internal static class Comparison
     {
         foreach (var (expected, actual) in spec.Variables().Zip(body.Variables()))
         {
-            var differs = !Equals(expected.After, actual.After) || IsSetAgain(spec, expected) != IsSetAgain(body, actual);
+            var differs =
+                !Equals(expected.After, actual.After) || IsSetAgain(spec, expected) != IsSetAgain(body, actual);
             if (differs && spec.Tolerance?.ExcusesVariable(expected.Name) != true)
             {
                 differences.Add(
@@ -94,7 +103,10 @@ internal static class Comparison
                 ?? extra
                     .Where(e => e.What.Record.GetType() == lost.What.Record.GetType())
                     .MinBy(e =>
-                        (e.What.Verifiers != lost.What.Verifiers, FirstDifference.Fields(lost.What.Record, e.What.Record).Count)
+                        (
+                            e.What.Verifiers != lost.What.Verifiers,
+                            FirstDifference.Fields(lost.What.Record, e.What.Record).Count
+                        )
                     );
             if (instead is not null)
             {
@@ -151,7 +163,12 @@ internal static class Comparison
         var expected = spec.Publications.Select(p => p.AsStatement(spec.Me));
         if (SentMessages.FirstDifference(expected, body.Publications.Select(p => p.AsStatement(body.Me))) is { } found)
         {
-            differences.Add(new(DifferenceKind.WrongMessages, found.Queue, found.Expected, found.Actual, line) { Detail = found.Detail });
+            differences.Add(
+                new(DifferenceKind.WrongMessages, found.Queue, found.Expected, found.Actual, line)
+                {
+                    Detail = found.Detail,
+                }
+            );
         }
     }
 

@@ -307,7 +307,8 @@ public abstract class NodeRecorder : INode
         if (body is not null)
         {
             var place = outputs.Count - 1;
-            var seen = body.emitted.ElementAtOrDefault(place) is { } call && call.Port == output ? call.Arguments : null;
+            var seen =
+                body.emitted.ElementAtOrDefault(place) is { } call && call.Port == output ? call.Arguments : null;
             if (seen?.SequenceEqual(arguments) != true)
             {
                 var parameters = Place?.Program?.TransitionOf(Place)?.ParametersOf(output) ?? [];

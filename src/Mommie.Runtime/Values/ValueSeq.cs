@@ -138,7 +138,8 @@ public sealed class ValueSeq<T> : IReadOnlyCollection<T>, IEquatable<ValueSeq<T>
     /// <param name="other">The other sequence.</param>
     /// <returns>Whether they are equal.</returns>
     public bool Equals(ValueSeq<T>? other) =>
-        ReferenceEquals(this, other) || (other is not null && Count == other.Count && (items == other.items || Items.SequenceEqual(other.Items)));
+        ReferenceEquals(this, other)
+        || (other is not null && Count == other.Count && (items == other.items || Items.SequenceEqual(other.Items)));
 
     /// <inheritdoc/>
     public override bool Equals(object? obj) => Equals(obj as ValueSeq<T>);

@@ -6,10 +6,12 @@ using Xunit;
 
 namespace Mommie.Cli.Tests.Documented;
 
-/// <summary>The node that docs/assertions.md shows is a program that runs.</summary>
+/// <summary>The examples of docs/assertions.md are programs that run.</summary>
 [Integration]
 public sealed partial class AssertionsPageTests : IDisposable
 {
+    private const string Node = "A complete node";
+
     private static readonly string Page = File.ReadAllText(Repository.PathOf("docs", "assertions.md"));
 
     private readonly Scratch scratch = new();
@@ -19,6 +21,11 @@ public sealed partial class AssertionsPageTests : IDisposable
     [Fact]
     [Long]
     public void The_whole_node_compiles_and_says_what_the_page_says() => BuildAndRunTheNode();
+
+    [Fact]
+    [Long]
+    public void The_existing_code_gets_the_summary_that_the_page_shows() =>
+        BuildAndRun("Checking existing code", "Election.mommie");
 
     [Fact]
     [Long]
@@ -36,7 +43,7 @@ public sealed partial class AssertionsPageTests : IDisposable
                 .Replace("using Sums;", "using Mommie.Runtime.Nodes;\nusing Sums;")
                 .Replace("Assertions.On());", "assertions, trace);")
                 .Replace("Assertions assertions)", "Assertions assertions, RunTrace trace)")
-                .Replace("        if (pool.Add(", "        trace.Held(me, statement);\n        if (pool.Add(")
+                .Replace("        if (history.", "        trace.Held(me, statement);\n        if (history.")
         );
         var traced = Run("build", "--no-restore", "--nologo", "-tl:off", "-nodeReuse:false", "-o", "out");
         Assert.True(traced.Code == 0, traced.Output);
@@ -81,7 +88,9 @@ public sealed partial class AssertionsPageTests : IDisposable
         );
     }
 
-    private void BuildAndRunTheNode()
+    private void BuildAndRunTheNode() => BuildAndRun(Node, "Sums.mommie");
+
+    private void BuildAndRun(string section, string program)
     {
         // As NuGet lays the packages out.
         foreach (var file in Directory.GetFiles(Repository.PathOf("src", "Mommie.Runtime", "buildTransitive")))
@@ -101,25 +110,26 @@ public sealed partial class AssertionsPageTests : IDisposable
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
                 <MommieTool>{ToolAssembly.Location}</MommieTool>
               </PropertyGroup>
-              {Block("xml")}
+              {Block("xml", section)}
               <ItemGroup><Reference Include="{typeof(Runtime.Principal).Assembly.Location}" /></ItemGroup>
               <Import Project="{Repository.PathOf("src", "Mommie.Build", "build", "Mommie.Build.targets")}" />
               <Import Project="runtime/buildTransitive/Mommie.Runtime.targets" />
             </Project>
             """
         );
-        scratch.Write("Sums.mommie", Block("mommie"));
-        scratch.Write("Program.cs", Block("csharp"));
+        scratch.Write(program, Block("mommie", section));
+        scratch.Write("Program.cs", Block("csharp", section));
         var built = Run("build", "--nologo", "-tl:off", "-nodeReuse:false", "-o", "out");
         Assert.True(built.Code == 0, built.Output);
         Assert.True(built.Output.Contains(" 0 Warning(s)", StringComparison.Ordinal), built.Output);
-        Assert.Equal(Block("text"), Run("out/Sums.dll").Output);
+        Assert.Equal(Block("text", section), Run("out/Sums.dll").Output);
     }
 
-    /// <summary>The first block of a language on the page.</summary>
-    private static string Block(string language)
+    /// <summary>The first block of a language in a section.</summary>
+    private static string Block(string language, string section = Node)
     {
-        var start = Page.IndexOf($"```{language}\n", StringComparison.Ordinal) + language.Length + 4;
+        var heading = Page.IndexOf($"\n## {section}\n", StringComparison.Ordinal);
+        var start = Page.IndexOf($"```{language}\n", heading, StringComparison.Ordinal) + language.Length + 4;
         return Page[start..Page.IndexOf("```", start, StringComparison.Ordinal)];
     }
 

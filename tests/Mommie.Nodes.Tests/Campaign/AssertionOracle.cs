@@ -167,7 +167,11 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
     private Type BodyOf(string role, NodeFiring firing) =>
         program.TypeNamed(role + (firing.Transition == "INIT" ? "Init" : Pascal(firing.Transition)));
 
-    private NodeFiring Declared(NodeFiring firing) => firing with { Published = [.. firing.Published.Where(IsDeclared)] };
+    private NodeFiring Declared(NodeFiring firing) =>
+        firing with
+        {
+            Published = [.. firing.Published.Where(IsDeclared)],
+        };
 
     // The node's own EXTERN calls are not recorded, so the body spec repeats them on a second application.
     private (Exception? Error, List<ExternCall> Calls) Rehearse(

@@ -23,21 +23,27 @@ public sealed partial class TriggerCampaignTests
     private readonly Tally tally = new();
 
     [Fact]
-    public void A_correct_node_gets_no_report_and_a_short_quorum_gets_one() => Run(3);
+    public void A_correct_node_gets_no_report_and_a_short_quorum_gets_one() => Run(3, first: 10);
 
     [Fact]
     [Integration]
     [Campaign(Campaigns.Nodes)]
-    public void So_it_is_for_every_family_of_programs() => Run(24);
+    public void So_it_is_for_every_family_of_programs() => Run(24, first: 1);
 
     private static Tree.Pattern Raised(Tree.Pattern p)
     {
         var issuer = p.Issuer switch
         {
-            Tree.IssuerSlot.AtLeast { threshold: Tree.Threshold.Members size } slot =>
-                Tree.IssuerSlot.NewAtLeast(slot.Item1, slot.set, Tree.Threshold.NewMembers(Next(size.count))),
-            Tree.IssuerSlot.AtLeast { threshold: Tree.Threshold.Weight size } slot =>
-                Tree.IssuerSlot.NewAtLeast(slot.Item1, slot.set, Tree.Threshold.NewWeight(Next(size.total), size.weights)),
+            Tree.IssuerSlot.AtLeast { threshold: Tree.Threshold.Members size } slot => Tree.IssuerSlot.NewAtLeast(
+                slot.Item1,
+                slot.set,
+                Tree.Threshold.NewMembers(Next(size.count))
+            ),
+            Tree.IssuerSlot.AtLeast { threshold: Tree.Threshold.Weight size } slot => Tree.IssuerSlot.NewAtLeast(
+                slot.Item1,
+                slot.set,
+                Tree.Threshold.NewWeight(Next(size.total), size.weights)
+            ),
             Tree.IssuerSlot.ExactlyMany slot => Tree.IssuerSlot.NewExactlyMany(slot.Item1, slot.set, Next(slot.count)),
             var other => other,
         };
@@ -60,15 +66,23 @@ public sealed partial class TriggerCampaignTests
     [GeneratedRegex(@"^step (\d+), ")]
     private static partial Regex StepNumber();
 
-    private void Run(int count)
+    private void Run(int count, int first)
     {
-        foreach (var seeds in Seeds.Draw(count).Chunk(Seeded.BatchSize))
+        foreach (var seeds in Seeds.Draw(count, first).Chunk(Seeded.BatchSize))
         {
             var texts = seeds.Select(seed => CampaignTests.TextOf(seed + Families[seed % Families.Length]));
-            var models = texts.Select(DeadlineOracle.WithCounters).Select(CampaignTests.Startable).OfType<Modelled>().ToList();
-            var fired = models.Zip(Batch.Build(models), (model, built) => Examine(model, built, isShort: false)).ToList();
+            var models = texts
+                .Select(DeadlineOracle.WithCounters)
+                .Select(CampaignTests.Startable)
+                .OfType<Modelled>()
+                .ToList();
+            var fired = models
+                .Zip(Batch.Build(models), (model, built) => Examine(model, built, isShort: false))
+                .ToList();
             var pairs = models
-                .Zip(fired, (model, names) => (model.Text, WithRaisedQuorum(model).FirstOrDefault(m => Changes(model, m, names))))
+                .Zip(fired, (model, names) =>
+                    (model.Text, WithRaisedQuorum(model).FirstOrDefault(m => Changes(model, m, names)))
+                )
                 .Where(pair => pair.Item2 is not null)
                 .ToList();
             foreach (var ((_, raised), built) in pairs.Zip(Batch.BuildMismatched(pairs!)))
@@ -142,7 +156,7 @@ public sealed partial class TriggerCampaignTests
 
         var step = int.Parse(StepNumber().Match(refusal).Groups[1].Value);
         return found is not { Report.Differences: [{ Kind: DifferenceKind.NotEnabled }] } || found.Value.Step != step
-                ? $"replay refuses {refusal}, but the assertions say {found}\n{run.Describe()}"
+            ? $"replay refuses {refusal}, but the assertions say {found}\n{run.Describe()}"
             : Count(atNode is null ? $"{Short}, but not by the node itself" : Short);
     }
 

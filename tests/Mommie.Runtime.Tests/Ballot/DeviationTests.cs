@@ -40,7 +40,10 @@ public sealed class DeviationTests
         peer.Append(new Counted(1), stored: new Counted(2));
         peer.Append(new Counted(3));
         Assert.Empty(peer.Reports);
-        Assert.Contains("Append.log occurred once. Not checked: the value of log after Append", peer.Assertions.Summary());
+        Assert.Contains(
+            "Append.log occurred once. Not checked: the value of log after Append",
+            peer.Assertions.Summary()
+        );
     }
 
     [Fact]
@@ -59,7 +62,7 @@ public sealed class DeviationTests
 
     [Theory]
     [InlineData("Agree.isFresh", "WHERE a.height >= LEN(log)", "FALSE with a.height = -1, LEN(log) = 0, log = SEQ{}")]
-    [InlineData("Agree.a.height>=LEN(log)", "WHERE isFresh(a)", "FALSE")]
+    [InlineData("Agree.a.height>=LEN(log)", "WHERE isFresh(a)", "FALSE with round = 0")]
     public void An_allowed_conjunct_may_be_false_and_the_others_may_not(string allowed, string other, string values)
     {
         var peer = new Peer(allowed);

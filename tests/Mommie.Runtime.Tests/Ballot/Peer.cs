@@ -77,7 +77,11 @@ internal sealed class Peer
         var store = new Store(new(State.Log.Size, value));
         History.Receive(P2, store);
         var log = State.Log.Append(stored is null ? store.Entry : store.Entry with { Value = stored });
-        PeerAppend.Check(Assertions, Step(State with { Log = log, Table = State.Table.Set(State.Log.Size, value) }), store);
+        PeerAppend.Check(
+            Assertions,
+            Step(State with { Log = log, Table = State.Table.Set(State.Log.Size, value) }),
+            store
+        );
     }
 
     internal void Take(long number) => PeerTake.Check(Assertions, Step(State with { Commit = number }), new(number));

@@ -20,7 +20,7 @@ public sealed class SummaryTests
                 expected  WHEN [P >= 2, ME, NOONE] Aye a
                 actual    1 of the 2 issuers needed: {p1}
             Known deviations
-              Stand.height occurred 2 times. Not checked: the height of each Ask from Stand, and the height of each OUTPUT stood from Stand
+              Stand.height occurred 2 times. Not checked: the field height of Ask and OUTPUT stood in Stand
               Win.leads never occurred. Not checked: the value of leads after Win
             Not checked
               transitions without a checked firing: Peer.Agree, Peer.Concede, Peer.Follow, Peer.Append, Peer.Send, Peer.Take, Peer.Trim

@@ -171,7 +171,7 @@ public sealed class TriggerTests
             other.State = other.State with { Round = 9 };
             other.Win(1);
             Assert.Equal(0, other.Assertions.Differing);
-            Assert.Contains("statements satisfied the WHEN of Peer.Win\n", other.Assertions.Summary());
+            Assert.Contains("statements satisfied the trigger of Peer.Win\n", other.Assertions.Summary());
             Assert.Contains("variables of Peer changed between firings", other.Assertions.Summary());
         }
     }
@@ -184,7 +184,7 @@ public sealed class TriggerTests
         Assert.Empty(pooled.Reports);
         pooled.Win(1);
         Assert.Single(pooled.Reports);
-        Assert.Contains("the WHEN of Peer.Take\n", pooled.Assertions.Summary());
+        Assert.Contains("the trigger of Peer.Take\n", pooled.Assertions.Summary());
     }
 
     // Comparisons and allocated bytes stand for the cost, so that the test does not depend on the machine.

@@ -59,7 +59,8 @@ let private bodyClass
 
     let first, begins =
         if not initialise.IsEmpty then
-            [ Do(Invoke(Word "Initialise", [], [ Word "node" ])) ], [ Do(Invoke(Word("seen." + cx.BeginName n.Role), [], [])) ]
+            [ Do(Invoke(Word "Initialise", [], [ Word "node" ])) ],
+            [ Do(Invoke(Word("seen." + cx.BeginName n.Role), [], [])) ]
         else
             [], []
 

@@ -90,7 +90,10 @@ let internal recorderDeclaration (cx: Context) (n: Node) =
 
         Plain(
             [ "<inheritdoc/>" ],
-            (if List.contains name hiddenMembers then "public new " else "public ")
+            (if List.contains name hiddenMembers then
+                 "public new "
+             else
+                 "public ")
             + typed cx n v
             + "\n    {\n        get => now."
             + name

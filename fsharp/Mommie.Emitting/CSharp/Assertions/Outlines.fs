@@ -44,7 +44,10 @@ let private transition (cx: Context) (n: Node) (name: string) (where: Expr optio
         Named(runtime "TransitionOutline", []),
         [
             text name
-            list [ for owner, field in List.distinct fields -> TupleValue [ text owner; text field ] ]
+            list
+                [
+                    for owner, field in List.distinct fields -> TupleValue [ text owner; text field ]
+                ]
             list (conjuncts |> List.map (Requirements.nameOf cx) |> List.distinct |> List.map text)
         ]
     )

@@ -33,8 +33,19 @@ let nameOf (cx: Context) (conjunct: Expr) : string =
     | CallNodeFunction(_, name, _) -> name
     | _ -> Show.expr cx.Program conjunct
 
-/// The parts that explain a false condition: its operands, and the variables and bound fields that it reads.
-let private partsOf (condition: Expr) : Expr list =
+/// The variables that an expression reads, also through the node's FUNCTIONs.
+let rec private variablesIn (cx: Context) (e: Expr) : Expr list =
+    [
+        for part in Walk.all e do
+            match part.Node with
+            | Variable _ -> part
+            | CallNodeFunction(role, name, _) ->
+                yield! variablesIn cx ((cx.Program.FindNode role).FindFunction name).Body
+            | _ -> ()
+    ]
+
+/// The parts that explain a false condition: its operands, and the bound fields and variables that it reads.
+let private partsOf (cx: Context) (condition: Expr) : Expr list =
     let free = Walk.freeNames (fun visitor -> Walk.expr visitor condition)
 
     let rec operands (e: Expr) : Expr list =
@@ -46,13 +57,14 @@ let private partsOf (condition: Expr) : Expr list =
         | CallNodeFunction(_, _, arguments) -> arguments
         | _ -> []
 
-    let isRead (e: Expr) : bool =
+    let isBoundField (e: Expr) : bool =
         match e.Node with
-        | Variable _ -> true
         | Field({ Node = Local name }, _, _) -> free.Contains name
         | _ -> false
 
-    operands condition @ List.ofSeq (Seq.filter isRead (Walk.all condition))
+    operands condition
+    @ List.ofSeq (Seq.filter isBoundField (Walk.all condition))
+    @ variablesIn cx condition
 
 /// Whether a report gains by the value. It lists the bindings anyway, and ISSUER has no value outside its pattern.
 let private isWorthShowing (e: Expr) : bool =
@@ -174,7 +186,10 @@ let private ofPattern (env: Env) (p: Pattern) : CsStatement list =
         [
             for e in List.collect Walk.conjuncts p.Where do
                 for holds in Option.toList (ofCondition env p e) do
-                    { Holds = holds; Shown = partsOf e }
+                    {
+                        Holds = holds
+                        Shown = partsOf env.Context e
+                    }
         ]
 
     let ofBindings =
@@ -191,7 +206,10 @@ let ofTransition (env: Env) (t: Transition) : CsStatement list =
     let show = Show.expr cx.Program
 
     let clause (span: Span) (text: string) (name: string option) (holds: CsExpr) (shown: Expr list) : CsStatement list =
-        [ Statements.at env span; require env text name { Holds = holds; Shown = shown } ]
+        [
+            Statements.at env span
+            require env text name { Holds = holds; Shown = shown }
+        ]
 
     [
         yield! List.collect (ofPattern env) t.When
@@ -203,7 +221,7 @@ let ofTransition (env: Env) (t: Transition) : CsStatement list =
             yield! clause g.Binder.Span $"FOR {g.Binder.Name} IN {show g.Source}" None isMember [ g.Source ]
 
         for e in List.collect Walk.conjuncts (Option.toList t.Where) do
-            yield! clause e.Span $"WHERE {show e}" (Some(nameOf cx e)) (translate env TBool e) (partsOf e)
+            yield! clause e.Span $"WHERE {show e}" (Some(nameOf cx e)) (translate env TBool e) (partsOf cx e)
 
         for p in Option.toList t.Unless do
             yield! clause p.Span $"UNLESS {Show.pattern cx.Program p}" None (Prefix("!", known env p)) []

@@ -93,7 +93,12 @@ let private condition (env: Env) (p: Pattern) (bound: Pattern option) : CsExpr =
             for field, map in mapsOf cx p do
                 let values = Word(cx.Local map.Name)
                 call values "ContainsKey" [ issuer ]
-                Infix("==", CsExpr.Index(values, issuer), Member(Member(said, "Record"), cx.FieldName(p.Record, field.Name)))
+
+                Infix(
+                    "==",
+                    CsExpr.Index(values, issuer),
+                    Member(Member(said, "Record"), cx.FieldName(p.Record, field.Name))
+                )
         ]
 
     // The first test of a pattern is that of its verifier slot.

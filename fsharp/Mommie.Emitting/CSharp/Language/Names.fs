@@ -124,7 +124,18 @@ let nodeMembers =
 
 /// Inherited members of a recorder that a variable may hide. Emitted code only calls them, or reaches them through `base`.
 let hiddenMembers: string list =
-    [ "Calls"; "Published"; "Outputs"; "At"; "Assert"; "Require"; "Perform"; "Assigned"; "WasAssigned"; "Emit" ]
+    [
+        "Calls"
+        "Published"
+        "Outputs"
+        "At"
+        "Assert"
+        "Require"
+        "Perform"
+        "Assigned"
+        "WasAssigned"
+        "Emit"
+    ]
 
 /// Members that every node that runs has besides `nodeMembers`, and every match of a trigger.
 let runningMembers =

@@ -140,7 +140,11 @@ let files (options: Options) (written: Program) : Result<(string * string) list 
 
     let judge = if options.Simulates then [ Judges.declaration cx ] else []
 
-    let outline = if anyByHand then [ Outlines.declaration cx isByHand ] else []
+    let outline =
+        if anyByHand then
+            [ Outlines.declaration cx isByHand ]
+        else
+            []
 
     // Last: which parts of records there are is known only now.
     let types = Records.types cx

@@ -111,7 +111,9 @@ let firing (cx: Context) (n: Node) (t: Transition) : CsStatement list * CsMember
             Word followSpec
         ]
 
-    let recorded = [ run (Word copy); Do(call (Word copy) (cx.CommitName n.Role) [ core ]) ]
+    let recorded =
+        [ run (Word copy); Do(call (Word copy) (cx.CommitName n.Role) [ core ]) ]
+
     let spec = List.collect (follow (Word firing) env (Bodies.ghosts n)) t.Body
 
     [ Do(call (Word BodyFiring) "Run" arguments) ],

@@ -41,7 +41,9 @@ internal sealed record KnownDeviation(ProgramOutline Program, string Transition,
 
     private static IEnumerable<(string Name, string Unchecked)> NamesOf(NodeOutline node, TransitionOutline t) =>
         [
-            .. t.Fields.Select(f => (f.Field, $"the {f.Field} of each {f.Record} from {t.Name}")),
+            .. t
+                .Fields.GroupBy(f => f.Field, f => f.Record)
+                .Select(f => (f.Key, $"the field {f.Key} of {string.Join(" and ", f)} in {t.Name}")),
             .. node.Variables.Select(variable => (variable, $"the value of {variable} after {t.Name}")),
             .. t.Conjuncts.Select(conjunct => (conjunct, $"whether {conjunct} holds when {t.Name} fires")),
         ];

@@ -86,7 +86,8 @@ internal sealed class Tolerance(IReadOnlyCollection<string> allowed, Leniency le
         var names = new List<string>();
         foreach (var i in Enumerable.Range(0, expected.Count).Where(i => !Equals(expected[i], actual[i])))
         {
-            var inside = i < fields.Count && allowed.Contains(fields[i]) ? [fields[i]] : Deviating(expected[i], actual[i]);
+            var inside =
+                i < fields.Count && allowed.Contains(fields[i]) ? [fields[i]] : Deviating(expected[i], actual[i]);
             if (inside is null)
             {
                 return null;

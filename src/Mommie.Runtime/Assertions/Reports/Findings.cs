@@ -7,7 +7,7 @@ namespace Mommie.Runtime;
 internal sealed class Findings(IReadOnlyList<KnownDeviation> deviations)
 {
     private readonly Lock gate = new();
-    private readonly HashSet<TransitionPlace> places = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<TransitionPlace> places = [];
     private readonly SortedSet<string> withoutTriggers = new(StringComparer.Ordinal);
     private readonly SortedSet<string> withoutContinuity = new(StringComparer.Ordinal);
     private readonly Dictionary<KnownDeviation, long> occurrences = [];
@@ -104,7 +104,7 @@ internal sealed class Findings(IReadOnlyList<KnownDeviation> deviations)
 
         if (withoutTriggers.Count > 0)
         {
-            yield return $"whether the node's statements satisfied the WHEN of {string.Join(", ", withoutTriggers)}";
+            yield return $"whether the node's statements satisfied the trigger of {string.Join(", ", withoutTriggers)}";
         }
 
         if (withoutContinuity.Count > 0)

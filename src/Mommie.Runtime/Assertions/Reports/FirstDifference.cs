@@ -14,12 +14,20 @@ internal static class FirstDifference
     internal static string? Describe(string name, object? expected, object? actual) =>
         (expected, actual) switch
         {
-            (IRecord a, IRecord b) when a.GetType() == b.GetType() =>
-                InFields($"{name}.", a.FieldNames, a.FieldValues, b.FieldValues),
+            (IRecord a, IRecord b) when a.GetType() == b.GetType() => InFields(
+                $"{name}.",
+                a.FieldNames,
+                a.FieldValues,
+                b.FieldValues
+            ),
             (IOption { IsSome: true } a, IOption { IsSome: true } b) => Describe($"VALUE({name})", a.Boxed, b.Boxed),
             (ITuple a, ITuple b) => InFields($"{name}.", [], Items(a), Items(b)),
             (IValueMap a, IValueMap b) => InMaps(name, a, b),
-            (IValueCollection { IsSequence: true } a, IValueCollection b) => InSequences(name, [.. a.Boxed], [.. b.Boxed]),
+            (IValueCollection { IsSequence: true } a, IValueCollection b) => InSequences(
+                name,
+                [.. a.Boxed],
+                [.. b.Boxed]
+            ),
             (IValueCollection a, IValueCollection b) => InSets(name, a, b),
             _ => null,
         };

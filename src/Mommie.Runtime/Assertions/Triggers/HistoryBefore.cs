@@ -10,7 +10,7 @@ internal sealed class HistoryBefore(NodeHistory history, NodeRecorder body) : IK
     /// <summary>What the node may cite. KNOWN also finds retired statements, as it does in the program.</summary>
     internal IKnowledge Citable => new Unretired(this);
 
-    public IEnumerable<Statement> Statements(Type recordType) => history.Held.Statements(recordType).Where(Includes);
+    public IEnumerable<Statement> Statements(Type recordType) => history.Held.OfType(recordType).Where(Includes);
 
     /// <summary>False for what existing code has delivered to itself during the firing that publishes it.</summary>
     internal bool Includes(Statement held) =>

@@ -10,7 +10,10 @@ internal sealed class LinkQueues
     private const int MaxPossibilities = 256;
 
     private readonly Dictionary<(string Link, Principal Issuer), LinkedList<Statement>> queues = [];
-    private IReadOnlyList<ValueSet<LinkedListNode<Statement>>> possibilities = [[]];
+    private IReadOnlyList<ValueSet<LinkedListNode<Statement>>> possibilities =
+    [
+        [],
+    ];
 
     /// <summary>Whether there were too many possibilities. Messages are not checked from then on.</summary>
     internal bool HasGivenUp { get; private set; }

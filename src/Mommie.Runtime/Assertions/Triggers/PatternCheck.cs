@@ -203,7 +203,9 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
 
     private void Fail(string text, string shortfall, Func<Said<TRecord>, bool> condition)
     {
-        var retired = node.Before is null ? [] : Matches(condition, areRetired: true).Select(s => s.Issuer).ToValueSet();
+        var retired = node.Before is null
+            ? []
+            : Matches(condition, areRetired: true).Select(s => s.Issuer).ToValueSet();
         var latest = Types.Select(type => node.Held.Statements(type.Type).LastOrDefault()).OfType<Statement>().ToList();
         var hint =
             retired.Count > 0 ? $"\nthe node has retired the matches from {ReportText.Of(retired)}"
