@@ -30,6 +30,17 @@ public sealed partial class TriggerCampaignTests
     [Campaign(Campaigns.Nodes)]
     public void So_it_is_for_every_family_of_programs() => Run(24, first: 1);
 
+    [Theory]
+    [Integration]
+    [InlineData(5324)] // A quorum counts retired statements that the node keeps.
+    [InlineData(5498)] // A RETIRE reads the application before a stateful call.
+    public void So_it_is_for_rare_programs(int seed)
+    {
+        Examine([seed]);
+        tally.Conclude();
+        Assert.InRange(tally[Correct], RunsPerProgram, int.MaxValue);
+    }
+
     private static Tree.Pattern Raised(Tree.Pattern p)
     {
         var issuer = p.Issuer switch
@@ -69,29 +80,30 @@ public sealed partial class TriggerCampaignTests
     private void Run(int count, int first)
     {
         foreach (var seeds in Seeds.Draw(count, first).Chunk(Seeded.BatchSize))
-        {
-            var texts = seeds.Select(seed => CampaignTests.TextOf(seed + Families[seed % Families.Length]));
-            var models = texts
-                .Select(DeadlineOracle.WithCounters)
-                .Select(CampaignTests.Startable)
-                .OfType<Modelled>()
-                .ToList();
-            var fired = models
-                .Zip(Batch.Build(models), (model, built) => Examine(model, built, isShort: false))
-                .ToList();
-            var pairs = models
-                .Zip(fired, (model, names) =>
-                    (model.Text, WithRaisedQuorum(model).FirstOrDefault(m => Changes(model, m, names)))
-                )
-                .Where(pair => pair.Item2 is not null)
-                .ToList();
-            foreach (var ((_, raised), built) in pairs.Zip(Batch.BuildMismatched(pairs!)))
-                Examine(raised!, built, isShort: true);
-        }
+            Examine(seeds);
 
         tally.Conclude();
         if (Seeds.AreFixed)
             Assert.True(tally[Correct] >= count && tally[Short] > 0, "too few runs were judged");
+    }
+
+    private void Examine(int[] seeds)
+    {
+        var texts = seeds.Select(seed => CampaignTests.TextOf(seed + Families[seed % Families.Length]));
+        var models = texts
+            .Select(DeadlineOracle.WithCounters)
+            .Select(CampaignTests.Startable)
+            .OfType<Modelled>()
+            .ToList();
+        var fired = models.Zip(Batch.Build(models), (model, built) => Examine(model, built, isShort: false)).ToList();
+        var pairs = models
+            .Zip(fired, (model, names) =>
+                (model.Text, WithRaisedQuorum(model).FirstOrDefault(m => Changes(model, m, names)))
+            )
+            .Where(pair => pair.Item2 is not null)
+            .ToList();
+        foreach (var ((_, raised), built) in pairs.Zip(Batch.BuildMismatched(pairs!)))
+            Examine(raised!, built, isShort: true);
 
         // Only a quorum that fires can fire short.
         static bool Changes(Modelled model, Modelled raised, HashSet<string> fired) =>

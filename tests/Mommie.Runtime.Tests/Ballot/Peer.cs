@@ -64,9 +64,9 @@ internal sealed class Peer
     {
         History.Receive(P2, ask);
         var seen = Step(State);
-        seen.Publish(P2, All, new Aye(ask.Round));
+        seen.Publish(P2, All, new Promise(ask.Round));
         if (loopsBack)
-            History.Receive(new(P1, [P2], All, new Aye(ask.Round)));
+            History.Receive(new(P1, [P2], All, new Promise(ask.Round)));
         PeerAgree.Check(Assertions, seen, P2, ask);
     }
 

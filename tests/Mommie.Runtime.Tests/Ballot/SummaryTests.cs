@@ -16,7 +16,7 @@ public sealed class SummaryTests
         Assert.Equal(
             """
             4 firings checked, 2 with differences
-              Peer.Win, 2 times, first at p1: the transition is not enabled (Ballot.mommie:45)
+              Peer.Win, 2 times, first at p1: the transition is not enabled (Ballot.mommie:46)
                 expected  WHEN [P >= 2, ME, NOONE] Aye a
                 actual    1 of the 2 issuers needed: {p1}
             Known deviations

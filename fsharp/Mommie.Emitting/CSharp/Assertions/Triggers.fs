@@ -130,13 +130,22 @@ let require (env: Env) (p: Pattern) (text: string) : CsExpr =
             weightsOf env p |> Option.defaultValue (Word "null")
         ]
 
-    let more =
+    let keepsRetired =
+        not cx.Runs
+        && Set.contains p.Record (Mommie.Core.Semantics.Growth.Retirement.negated (cx.Program.FindNode env.Role))
+
+    let check, more =
         match p.Issuer with
         | AtLeast(_, _, (Threshold.Members size | Threshold.Weight(size, _)))
-        | ExactlyMany(_, _, size) -> quorum size
+        | ExactlyMany(_, _, size) ->
+            (if keepsRetired then
+                 call check "CountingRetired" []
+             else
+                 check),
+            quorum size
         | AnyIssuer
         | ThePrincipal _
         | OneOf _
-        | AllOf _ -> []
+        | AllOf _ -> check, []
 
     call check "Require" (Word(Names.quote text) :: condition env p bound :: more)

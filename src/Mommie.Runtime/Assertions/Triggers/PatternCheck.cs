@@ -15,6 +15,7 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
 {
     private readonly List<(Type Type, Func<IRecord, TRecord> Project)> originals = [];
     private (int Field, Func<TRecord, object> Read, object Value)? key;
+    private bool countsRetired;
 
     private static bool IsLinked => typeof(TRecord).IsAssignableTo(typeof(IMessage));
 
@@ -44,6 +45,14 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
         where TKey : notnull
     {
         key = (field, record => read(record), value);
+        return this;
+    }
+
+    /// <summary>For a quorum of a type whose absence the node tests. It keeps retired ones, and a generated node counts them.</summary>
+    /// <returns>This check.</returns>
+    public PatternCheck<TRecord> CountingRetired()
+    {
+        countsRetired = true;
         return this;
     }
 
@@ -115,19 +124,35 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
         if (node.Before is { } before)
         {
             var held = key is null ? before.History.Unretired(typeof(TRecord)) : Find(Pool!, Types.Single());
-            node.Retired.AddRange(held.Where(s => before.Includes(s) && Satisfies(condition, s)));
+            node.Retired.AddRange(
+                held.Where(s => before.Includes(s) && Test(condition, Seen(s, (TRecord)s.Record)) == true)
+            );
         }
     }
 
     private static Said<TRecord> Seen(Statement statement, TRecord record) =>
         new(statement.Issuer, statement.Verifiers, statement.Auditors, record);
 
-    // As in a generated node, a statement on which the pattern is undefined does not match.
-    private static bool Satisfies(Func<Said<TRecord>, bool> condition, Said<TRecord> said) =>
-        Patterns.IsDefinedAndTrue(() => condition(said));
+    // As in a generated node, a statement on which the pattern is undefined does not match. The result is null if the pattern
+    // READS the application in a state that the body has already left.
+    private static bool? Test(Func<Said<TRecord>, bool> condition, Said<TRecord> said)
+    {
+        try
+        {
+            return Patterns.IsDefinedAndTrue(() => condition(said));
+        }
+        catch (RunDiverged)
+        {
+            return null;
+        }
+    }
 
-    private static bool Satisfies(Func<Said<TRecord>, bool> condition, Statement statement) =>
-        statement.Record is TRecord record && Satisfies(condition, Seen(statement, record));
+    private bool Satisfies(Func<Said<TRecord>, bool> condition, Said<TRecord> said)
+    {
+        var result = Test(condition, said);
+        node.HasSkippedTrigger |= result is null;
+        return result ?? true;
+    }
 
     private bool CanCheck()
     {
@@ -157,7 +182,8 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
             );
         }
 
-        bool IsMatch(Statement message) => Satisfies(condition, message);
+        bool IsMatch(Statement message) =>
+            message.Record is TRecord record && Satisfies(condition, Seen(message, record));
     }
 
     private IEnumerable<Said<TRecord>> Matches(Func<Said<TRecord>, bool> condition, bool areRetired) =>
@@ -186,7 +212,9 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
     private IEnumerable<Said<TRecord>> InPool(bool areRetired) =>
         from type in Types
         from held in Find(Pool!, type)
-        where node.Before is not { } before || (before.Includes(held) && before.History.IsRetired(held) == areRetired)
+        where
+            node.Before is not { } before
+            || (before.Includes(held) && (!countsRetired && before.History.IsRetired(held)) == areRetired)
         select Seen(held, type.Project(held.Record));
 
     // Newest first: a trigger is mostly satisfied by what has just arrived.
