@@ -73,7 +73,9 @@ internal sealed class AssertionOracle(Modelled model, Generated program, Action<
 
     /// <summary>Whether the body spec may be undefined only because a pattern is, which a node treats as no match.</summary>
     internal bool MayHaveUndefinedPattern(NodeCore core, string transition) =>
-        core.Counters.Errors > 0 || HasPattern(core.Role, transition);
+        core.Counters.Errors > 0
+        || HasPattern(core.Role, transition)
+        || model.Tree.FindNode(core.Role).Transitions.Any(t => t.Name == transition && t.Unless is not null);
 
     private static object[] BindingsOf(NodeFiring firing) => [.. firing.Bindings.Select(b => b.Value)];
 

@@ -64,11 +64,14 @@ public sealed partial class TriggerCampaignTests
             Build.make(size.Type, Tree.ExprNode.NewBinary(Core.Syntax.Tree.BinaryOp.Add, size, Build.integer(1)));
     }
 
+    // All spans are equal as values.
+    private static (int, int) StartOf(Tree.Pattern p) => (p.Span.StartLine, p.Span.StartColumn);
+
     // The program with one quorum of a WHEN raised, for each such quorum.
     private static IEnumerable<Modelled> WithRaisedQuorum(Modelled model) =>
         from quorum in model.Tree.Nodes.SelectMany(n => n.Transitions).SelectMany(t => t.When)
         where (quorum.Issuer.IsAtLeast || quorum.Issuer.IsExactlyMany) && Source.isReadable(model.Tree)
-        let raise = FuncConvert.FromFunc((Tree.Pattern p) => p.Span.Equals(quorum.Span) ? Raised(p) : p)
+        let raise = FuncConvert.FromFunc((Tree.Pattern p) => StartOf(p) == StartOf(quorum) ? Raised(p) : p)
         let edit = new Editing.Edit(Editing.keep.Expr, raise, Editing.keep.Statement, Editing.keep.Transition)
         let raised = CampaignTests.Startable(Source.print(Editing.program(edit, model.Tree)))
         where raised is not null
@@ -95,17 +98,21 @@ public sealed partial class TriggerCampaignTests
             .Select(CampaignTests.Startable)
             .OfType<Modelled>()
             .ToList();
-        var fired = models.Zip(Batch.Build(models), (model, built) => Examine(model, built, isShort: false)).ToList();
-        var pairs = models
-            .Zip(fired, (model, names) =>
-                (model.Text, WithRaisedQuorum(model).FirstOrDefault(m => Changes(model, m, names)))
-            )
-            .Where(pair => pair.Item2 is not null)
-            .ToList();
-        foreach (var ((_, raised), built) in pairs.Zip(Batch.BuildMismatched(pairs!)))
-            Examine(raised!, built, isShort: true);
+        var lowered = new List<(Modelled Nodes, Modelled Raised, List<int> Runs)>();
+        foreach (var (model, built) in models.Zip(Batch.Build(models)))
+        {
+            var fired = new HashSet<string>();
+            var correct = Examine(model, built, Enumerable.Range(0, RunsPerProgram), fired);
 
-        // Only a quorum that fires can fire short.
+            // Only a quorum that fires can fire short. The runs were correct, so only that quorum can make `replay` refuse them.
+            if (WithRaisedQuorum(model).FirstOrDefault(raised => Changes(model, raised, fired)) is { } raised)
+                lowered.Add((model, raised, correct));
+        }
+
+        var mismatched = Batch.BuildMismatched([.. lowered.Select(l => (l.Nodes.Text, l.Raised))]);
+        foreach (var ((_, raised, runs), built) in lowered.Zip(mismatched))
+            Examine(raised, built, runs, fired: null);
+
         static bool Changes(Modelled model, Modelled raised, HashSet<string> fired) =>
             Triggers(model).Zip(Triggers(raised)).Any(t => t.First != t.Second && fired.Contains(t.First.Name));
 
@@ -114,67 +121,67 @@ public sealed partial class TriggerCampaignTests
             select (t.Name, string.Concat(t.When.Select(p => Core.Semantics.Show.pattern(model.Tree, p))));
     }
 
-    // Returns the transitions that have fired.
-    private HashSet<string> Examine(Modelled model, Built built, bool isShort)
+    // Returns the runs that are correct. `fired` collects the transitions of a program's own nodes, and is null for short ones.
+    private List<int> Examine(Modelled model, Built built, IEnumerable<int> runs, HashSet<string>? fired)
     {
-        var fired = new HashSet<string>();
+        var correct = new List<int>();
         if (built.Fault is not null)
             tally.Find($"seed {model.Tree.Name[1..]}: {built.Fault}");
         if (built.Program is null)
-            return fired;
-        tally.Count(isShort ? "programs with a short quorum" : "programs");
+            return correct;
+        tally.Count(fired is null ? "programs with a short quorum" : "programs");
         Seeds.Judged();
         var program = new Generated(built.Program, model.Setting);
-        for (var seed = 0; seed < RunsPerProgram; seed++)
+        foreach (var seed in runs)
         {
-            if (Compare(model, program, seed, isShort, fired) is { } difference)
+            var (outcome, isWrong) = Compare(model, program, seed, fired);
+            if (isWrong)
             {
-                tally.Find($"seed {model.Tree.Name[1..]}, run {seed}: {difference}\n{model.Text}");
+                tally.Find($"seed {model.Tree.Name[1..]}, run {seed}: {outcome}\n{model.Text}");
                 break;
             }
+
+            tally.Count(outcome);
+            if (outcome == Correct)
+                correct.Add(seed);
         }
 
-        return fired;
+        return correct;
     }
 
-    private string? Compare(Modelled model, Generated program, int seed, bool isShort, HashSet<string> fired)
+    private (string Outcome, bool IsWrong) Compare(Modelled model, Generated program, int seed, HashSet<string>? fired)
     {
-        var oracle = new AssertionOracle(model, program, tally.Count);
+        var (oracle, isShort) = (new AssertionOracle(model, program, tally.Count), fired is null);
         Difference? atNode = null;
         var run = new Schedule(program, model, seed)
         {
             KeepsKnowledge = true,
             Firing = (core, firing) => atNode ??= oracle.UnmatchedWhen(core, firing),
         }.Run(StepsPerRun);
-        fired.UnionWith(run.Observed.Select(o => o.Firing.Transition));
+        fired?.UnionWith(run.Observed.Select(o => o.Firing.Transition));
         if (!isShort && atNode is not null)
-            return $"a generated node is reported: {atNode}";
+            return ($"a generated node is reported: {atNode}", true);
         if (run.IsOversized || run.IsRestless)
-            return Count("runs excused: they do not come to rest");
+            return ("runs excused: they do not come to rest", false);
 
         var replay = run.Replay();
         var refusal = Schedule.IsRefused(replay) ? replay.Diagnostics[^1].Message : null;
-        if (refusal is not null && !(isShort && refusal.Contains("WHEN ")))
-            return Count("runs excused: replay refuses them for another reason");
+        if (refusal is not null && !isShort)
+            return ("runs excused: replay refuses the program's own nodes", false);
 
         var found = oracle.Follow(run);
         if (
             found is { Report: { Differences: [.., { Kind: DifferenceKind.Undefined }] } undefined }
             && oracle.MayHaveUndefinedPattern(run.Cores.Single(c => c.Me == undefined.Node), undefined.Place.Transition)
         )
-            return Count("runs excused: a pattern is undefined");
+            return ("runs excused: a pattern is undefined", false);
         if (refusal is null)
-            return found is null ? Count(Correct) : $"false report: {found}\n{run.Describe()}";
+            return found is null ? (Correct, false) : ($"false report: {found}\n{run.Describe()}", true);
 
         var step = int.Parse(StepNumber().Match(refusal).Groups[1].Value);
         return found is not { Report.Differences: [{ Kind: DifferenceKind.NotEnabled }] } || found.Value.Step != step
-            ? $"replay refuses {refusal}, but the assertions say {found}\n{run.Describe()}"
-            : Count(atNode is null ? $"{Short}, but not by the node itself" : Short);
-    }
-
-    private string? Count(string outcome)
-    {
-        tally.Count(outcome);
-        return null;
+                ? ($"replay refuses {refusal}, but the assertions say {found}\n{run.Describe()}", true)
+            : atNode is null ? ($"replay refuses {refusal}, but the node's own tables satisfy the WHEN", true)
+            : (Short, false);
     }
 }
