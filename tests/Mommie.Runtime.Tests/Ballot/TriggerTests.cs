@@ -208,6 +208,19 @@ public sealed class TriggerTests
         }
     }
 
+    // The test above cannot count this: equal references to an Entry are never asked for their values.
+    [Fact]
+    public void Sequences_that_share_their_items_are_compared_without_visiting_them()
+    {
+        var log = Enumerable
+            .Range(0, 1000)
+            .Aggregate(ValueSeq<Value>.Empty, (items, i) => items.Append(new Counted(i)));
+        var (body, spec) = (log.Append(new Counted(7)), log.Append(new Counted(7)));
+        var uses = Counted.Uses;
+        Assert.True(body.Equals(spec));
+        Assert.Equal(uses, Counted.Uses);
+    }
+
     private void Concede(ValueSet<Principal> quorum, params (Principal, long)[] reasons) =>
         PeerConcede.Check(peer.Assertions, peer.Step(peer.State), quorum, new(1), ValueMap.Of(reasons));
 }
