@@ -54,7 +54,7 @@ public sealed class ClientRecorder : NodeRecorder, IClient
     {
         Constants = node.Constants;
         before = now = ClientState.Of(node);
-        Externs = new PrimaryBackupExternRecorder(Calls, node.Externs);
+        Externs = new PrimaryBackupExternRecorder(base.Calls, node.Externs);
     }
 
     /// <summary>A recorder for existing code: a state before, then SetAfter, Publish, outputs and calls as they were seen.</summary>
@@ -69,7 +69,7 @@ public sealed class ClientRecorder : NodeRecorder, IClient
     {
         Constants = constants;
         this.before = now = before;
-        Externs = new PrimaryBackupExternRecorder(Calls, application);
+        Externs = new PrimaryBackupExternRecorder(base.Calls, application);
     }
 
     private ClientRecorder(ClientRecorder body, Choices choices)
@@ -77,7 +77,7 @@ public sealed class ClientRecorder : NodeRecorder, IClient
     {
         Constants = body.Constants;
         before = now = body.before;
-        Externs = new PrimaryBackupExternRecorder(Calls, body.Externs);
+        Externs = new PrimaryBackupExternRecorder(base.Calls, body.Externs);
     }
 
     /// <inheritdoc/>
@@ -94,8 +94,8 @@ public sealed class ClientRecorder : NodeRecorder, IClient
         get => now.Stamp;
         set
         {
+            Assigned("stamp", ref value);
             now = now with { Stamp = value };
-            Assigned("stamp");
         }
     }
 
@@ -105,8 +105,8 @@ public sealed class ClientRecorder : NodeRecorder, IClient
         get => now.Accepted;
         set
         {
+            Assigned("accepted", ref value);
             now = now with { Accepted = value };
-            Assigned("accepted");
         }
     }
 
@@ -156,7 +156,10 @@ public sealed partial class ClientInit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Client", "INIT", "PrimaryBackup.mommie", 23, 1, 44, 2);
+        new TransitionPlace("Client", "INIT", "PrimaryBackup.mommie", 23, 1, 44, 2)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClient node)
@@ -220,7 +223,10 @@ public sealed partial class ClientSubmit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Client", "Submit", "PrimaryBackup.mommie", 29, 3, 35, 6);
+        new TransitionPlace("Client", "Submit", "PrimaryBackup.mommie", 29, 3, 35, 6)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClient node, Op op)
@@ -273,7 +279,10 @@ public sealed partial class ClientAccept
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Client", "Accept", "PrimaryBackup.mommie", 37, 3, 43, 6);
+        new TransitionPlace("Client", "Accept", "PrimaryBackup.mommie", 37, 3, 43, 6)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClient node, Reply r)
@@ -313,8 +322,24 @@ public sealed partial class ClientAccept
     {
         checked
         {
+            node.At(38); // PrimaryBackup.mommie:38
+            new global::Mommie.Runtime.PatternCheck<Reply>(node).With<Reply>(-1, whole => whole, r).Require(
+                "WHEN [R >= 2 * f + 1, ME, NOONE] Reply r",
+                said => said.Record == r && said.IsFor(node.Me) && node.Constants.R.Contains(said.Issuer),
+                whole => whole,
+                () => 2L * node.Constants.F + 1L,
+                null,
+                null
+            );
             node.At(39); // PrimaryBackup.mommie:39
-            node.Require(() => r.M.Client == node.Me, "WHERE r.m.client == ME");
+            node.Require(
+                () => r.M.Client == node.Me,
+                "WHERE r.m.client == ME",
+                "r.m.client == ME",
+                ("r.m.client", () => r.M.Client),
+                ("ME", () => node.Me),
+                ("r.m", () => r.M)
+            );
             node.At(41); // PrimaryBackup.mommie:41
             node.Accepted = node.Accepted.Union(ValueSet.Of<Reply>(r));
             node.At(42); // PrimaryBackup.mommie:42

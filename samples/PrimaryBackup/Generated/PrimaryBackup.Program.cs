@@ -80,3 +80,62 @@ public static class PrimaryBackupFunctions
         }
     }
 }
+
+/// <summary>The names in PROGRAM PrimaryBackup, for known deviations and for reports.</summary>
+public static class PrimaryBackupOutline
+{
+    internal static global::Mommie.Runtime.ProgramOutline Names { get; } =
+        new global::Mommie.Runtime.ProgramOutline(
+            new global::Mommie.Runtime.NodeOutline(
+                "Client",
+                ["stamp", "accepted"],
+                [],
+                [
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Submit",
+                        [("Request", "client"), ("Request", "stamp"), ("Request", "op")],
+                        []
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Accept",
+                        [("OUTPUT done", "op"), ("OUTPUT done", "res")],
+                        ["r.m.client == ME"]
+                    )
+                ]
+            ),
+            new global::Mommie.Runtime.NodeOutline(
+                "Replica",
+                ["nextSeqNo", "executeSeqNo", "suspected"],
+                [],
+                [
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Assign",
+                        [
+                            ("Order", "m"),
+                            ("Request", "client"),
+                            ("Request", "stamp"),
+                            ("Request", "op"),
+                            ("Order", "seqNo")
+                        ],
+                        ["ME == PRIMARY"]
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Execute",
+                        [
+                            ("Reply", "m"),
+                            ("Request", "client"),
+                            ("Request", "stamp"),
+                            ("Request", "op"),
+                            ("Reply", "res")
+                        ],
+                        []
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline("Suspect", [], [])
+                ]
+            )
+        );
+
+    /// <summary>The assertions with known deviations, each Transition.name of a field, a variable or a conjunct. An unknown name throws.</summary>
+    public static global::Mommie.Runtime.Assertions Allow(this global::Mommie.Runtime.Assertions assertions, params string[] deviations) =>
+        Names.Allow(assertions, deviations);
+}

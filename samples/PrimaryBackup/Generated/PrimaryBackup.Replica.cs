@@ -57,7 +57,7 @@ public sealed class ReplicaRecorder : NodeRecorder, IReplica
     {
         Constants = node.Constants;
         before = now = ReplicaState.Of(node);
-        Externs = new PrimaryBackupExternRecorder(Calls, node.Externs);
+        Externs = new PrimaryBackupExternRecorder(base.Calls, node.Externs);
     }
 
     /// <summary>A recorder for existing code: a state before, then SetAfter, Publish, outputs and calls as they were seen.</summary>
@@ -72,7 +72,7 @@ public sealed class ReplicaRecorder : NodeRecorder, IReplica
     {
         Constants = constants;
         this.before = now = before;
-        Externs = new PrimaryBackupExternRecorder(Calls, application);
+        Externs = new PrimaryBackupExternRecorder(base.Calls, application);
     }
 
     private ReplicaRecorder(ReplicaRecorder body, Choices choices)
@@ -80,7 +80,7 @@ public sealed class ReplicaRecorder : NodeRecorder, IReplica
     {
         Constants = body.Constants;
         before = now = body.before;
-        Externs = new PrimaryBackupExternRecorder(Calls, body.Externs);
+        Externs = new PrimaryBackupExternRecorder(base.Calls, body.Externs);
     }
 
     /// <inheritdoc/>
@@ -97,8 +97,8 @@ public sealed class ReplicaRecorder : NodeRecorder, IReplica
         get => now.NextSeqNo;
         set
         {
+            Assigned("nextSeqNo", ref value);
             now = now with { NextSeqNo = value };
-            Assigned("nextSeqNo");
         }
     }
 
@@ -108,8 +108,8 @@ public sealed class ReplicaRecorder : NodeRecorder, IReplica
         get => now.ExecuteSeqNo;
         set
         {
+            Assigned("executeSeqNo", ref value);
             now = now with { ExecuteSeqNo = value };
-            Assigned("executeSeqNo");
         }
     }
 
@@ -119,8 +119,8 @@ public sealed class ReplicaRecorder : NodeRecorder, IReplica
         get => now.Suspected;
         set
         {
+            Assigned("suspected", ref value);
             now = now with { Suspected = value };
-            Assigned("suspected");
         }
     }
 
@@ -172,7 +172,10 @@ public sealed partial class ReplicaInit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Replica", "INIT", "PrimaryBackup.mommie", 46, 1, 74, 2);
+        new TransitionPlace("Replica", "INIT", "PrimaryBackup.mommie", 46, 1, 74, 2)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node)
@@ -238,7 +241,10 @@ public sealed partial class ReplicaAssign
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Replica", "Assign", "PrimaryBackup.mommie", 51, 3, 57, 6);
+        new TransitionPlace("Replica", "Assign", "PrimaryBackup.mommie", 51, 3, 57, 6)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node, Principal c, Request req)
@@ -286,11 +292,34 @@ public sealed partial class ReplicaAssign
         {
             node.At(52); // PrimaryBackup.mommie:52
             node.Require(
-                () => node.Constants.C.Contains(c) && req.Client == c,
-                "[c IN C == 1, ME, NOONE] Request req {{ client == c; }}"
+                () => node.Constants.C.Contains(c),
+                "WHEN [c IN C == 1, ME, NOONE] Request req {{ client == c; }}",
+                null,
+                ("C", () => node.Constants.C)
+            );
+            node.Require(
+                () => req.Client == c,
+                "WHEN [c IN C == 1, ME, NOONE] Request req {{ client == c; }}",
+                null,
+                ("req.client", () => req.Client)
+            );
+            new global::Mommie.Runtime.PatternCheck<Request>(node).With<Request>(-1, whole => whole, req).Require(
+                "WHEN [c IN C == 1, ME, NOONE] Request req {{ client == c; }}",
+                said =>
+                    said.Issuer == c
+                        && said.Record == req
+                        && said.IsFor(node.Me)
+                        && node.Constants.C.Contains(said.Issuer)
+                        && said.Record.Client == said.Issuer
             );
             node.At(53); // PrimaryBackup.mommie:53
-            node.Require(() => node.Me == node.Constants.PRIMARY, "WHERE ME == PRIMARY");
+            node.Require(
+                () => node.Me == node.Constants.PRIMARY,
+                "WHERE ME == PRIMARY",
+                "ME == PRIMARY",
+                ("ME", () => node.Me),
+                ("PRIMARY", () => node.Constants.PRIMARY)
+            );
             node.At(55); // PrimaryBackup.mommie:55
             node.Publish(node.Constants.R, Auditors.NoOne, new Order(req, node.NextSeqNo), []);
             node.At(56); // PrimaryBackup.mommie:56
@@ -304,7 +333,10 @@ public sealed partial class ReplicaExecute
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Replica", "Execute", "PrimaryBackup.mommie", 59, 3, 66, 6);
+        new TransitionPlace("Replica", "Execute", "PrimaryBackup.mommie", 59, 3, 66, 6)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node, Order order, Principal c, Request req)
@@ -353,11 +385,42 @@ public sealed partial class ReplicaExecute
         {
             node.At(60); // PrimaryBackup.mommie:60
             node.Require(
-                () => order.M == req && order.SeqNo == node.ExecuteSeqNo,
-                "[PRIMARY, ME, NOONE] Order order {{ m == req; seqNo == executeSeqNo; }}"
+                () => order.M == req,
+                "WHEN [PRIMARY, ME, NOONE] Order order {{ m == req; seqNo == executeSeqNo; }}",
+                null,
+                ("order.m", () => order.M)
+            );
+            node.Require(
+                () => order.SeqNo == node.ExecuteSeqNo,
+                "WHEN [PRIMARY, ME, NOONE] Order order {{ m == req; seqNo == executeSeqNo; }}",
+                null,
+                ("order.seqNo", () => order.SeqNo),
+                ("executeSeqNo", () => node.ExecuteSeqNo)
+            );
+            new global::Mommie.Runtime.PatternCheck<Order>(node).With<Order>(-1, whole => whole, order).Require(
+                "WHEN [PRIMARY, ME, NOONE] Order order {{ m == req; seqNo == executeSeqNo; }}",
+                said =>
+                    said.Record == order
+                        && said.IsFor(node.Me)
+                        && said.Issuer == node.Constants.PRIMARY
+                        && said.Record.M == req
+                        && said.Record.SeqNo == node.ExecuteSeqNo
             );
             node.At(61); // PrimaryBackup.mommie:61
-            node.Require(() => node.Constants.C.Contains(c), "[c IN C == 1, ME, NOONE] Request req");
+            node.Require(
+                () => node.Constants.C.Contains(c),
+                "WHEN [c IN C == 1, ME, NOONE] Request req",
+                null,
+                ("C", () => node.Constants.C)
+            );
+            new global::Mommie.Runtime.PatternCheck<Request>(node).With<Request>(-1, whole => whole, req).Require(
+                "WHEN [c IN C == 1, ME, NOONE] Request req",
+                said =>
+                    said.Issuer == c
+                        && said.Record == req
+                        && said.IsFor(node.Me)
+                        && node.Constants.C.Contains(said.Issuer)
+            );
             node.At(63); // PrimaryBackup.mommie:63
             Result res = node.Externs.Execute(req);
             node.At(64); // PrimaryBackup.mommie:64
@@ -373,7 +436,10 @@ public sealed partial class ReplicaSuspect
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Replica", "Suspect", "PrimaryBackup.mommie", 68, 3, 73, 6);
+        new TransitionPlace("Replica", "Suspect", "PrimaryBackup.mommie", 68, 3, 73, 6)
+        {
+            Program = global::PrimaryBackup.PrimaryBackupOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IReplica node, Principal c, Request req)
@@ -421,8 +487,25 @@ public sealed partial class ReplicaSuspect
         {
             node.At(69); // PrimaryBackup.mommie:69
             node.Require(
-                () => node.Constants.C.Contains(c) && req.Client == c,
-                "[c IN C == 1, ME, NOONE] Request req {{ client == c; }}"
+                () => node.Constants.C.Contains(c),
+                "WHEN [c IN C == 1, ME, NOONE] Request req {{ client == c; }}",
+                null,
+                ("C", () => node.Constants.C)
+            );
+            node.Require(
+                () => req.Client == c,
+                "WHEN [c IN C == 1, ME, NOONE] Request req {{ client == c; }}",
+                null,
+                ("req.client", () => req.Client)
+            );
+            new global::Mommie.Runtime.PatternCheck<Request>(node).With<Request>(-1, whole => whole, req).Require(
+                "WHEN [c IN C == 1, ME, NOONE] Request req {{ client == c; }}",
+                said =>
+                    said.Issuer == c
+                        && said.Record == req
+                        && said.IsFor(node.Me)
+                        && node.Constants.C.Contains(said.Issuer)
+                        && said.Record.Client == said.Issuer
             );
             node.At(70); // PrimaryBackup.mommie:70
             node.Require(

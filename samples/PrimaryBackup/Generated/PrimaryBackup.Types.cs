@@ -40,6 +40,8 @@ public sealed record Request(Principal Client, long Stamp, Op Op) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["client", "stamp", "op"];
 }
 
 /// <summary>RECORD Order (PrimaryBackup.mommie:18).</summary>
@@ -53,6 +55,8 @@ public sealed record Order(Request M, long SeqNo) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["m", "seqNo"];
 }
 
 /// <summary>RECORD Reply (PrimaryBackup.mommie:19).</summary>
@@ -66,4 +70,6 @@ public sealed record Reply(Request M, Result Res) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["m", "res"];
 }

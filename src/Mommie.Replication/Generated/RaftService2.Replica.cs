@@ -138,7 +138,7 @@ internal interface IReplica : INode, IRaftService2Scope
     /// At the leader: each client's last stamp in the log.
     /// </summary>
     /// <remarks>VAR MAP&lt;Client, Int&gt; assigned (RaftService2.mommie:169).</remarks>
-    ValueMap<Principal, long> Assigned_ { get; set; }
+    ValueMap<Principal, long> Assigned { get; set; }
 
     /// <summary>
     /// A leader that is transferring its leadership takes no requests before this heartbeat.
@@ -292,7 +292,7 @@ internal sealed record ReplicaState
     /// At the leader: each client's last stamp in the log.
     /// </summary>
     /// <remarks>VAR MAP&lt;Client, Int&gt; assigned (RaftService2.mommie:169).</remarks>
-    public required ValueMap<Principal, long> Assigned_ { get; init; }
+    public required ValueMap<Principal, long> Assigned { get; init; }
 
     /// <summary>
     /// A leader that is transferring its leadership takes no requests before this heartbeat.
@@ -317,7 +317,7 @@ internal sealed record ReplicaState
 
     /// <summary>The variables of a node as they are now.</summary>
     internal static ReplicaState Of(IReplica node) =>
-        new() { Term = node.Term, Voted = node.Voted, Round = node.Round, Stored = node.Stored, Base = node.Base, BaseTerm = node.BaseTerm, Matched = node.Matched, Image = node.Image, Reserved = node.Reserved, Recovered = node.Recovered, Status = node.Status, Followed = node.Followed, Beat = node.Beat, Backed = node.Backed, Backoff = node.Backoff, Polled = node.Polled, Log = node.Log, Applied = node.Applied, Last = node.Last, Answers = node.Answers, Settled = node.Settled, Seen = node.Seen, Sent = node.Sent, Acked = node.Acked, Assigned_ = node.Assigned_, ResumeAt = node.ResumeAt, SeeksSuccessor = node.SeeksSuccessor, Asking = node.Asking, Confirmed = node.Confirmed, Probed = node.Probed };
+        new() { Term = node.Term, Voted = node.Voted, Round = node.Round, Stored = node.Stored, Base = node.Base, BaseTerm = node.BaseTerm, Matched = node.Matched, Image = node.Image, Reserved = node.Reserved, Recovered = node.Recovered, Status = node.Status, Followed = node.Followed, Beat = node.Beat, Backed = node.Backed, Backoff = node.Backoff, Polled = node.Polled, Log = node.Log, Applied = node.Applied, Last = node.Last, Answers = node.Answers, Settled = node.Settled, Seen = node.Seen, Sent = node.Sent, Acked = node.Acked, Assigned = node.Assigned, ResumeAt = node.ResumeAt, SeeksSuccessor = node.SeeksSuccessor, Asking = node.Asking, Confirmed = node.Confirmed, Probed = node.Probed };
 }
 
 /// <summary>The FUNCTIONs of NODE Replica.</summary>
@@ -1040,8 +1040,8 @@ internal sealed class ReplicaCore : NodeCore, IReplica
         state.AddVariable(
             "assigned",
             Formats.Map(formats.Client, Formats.Int),
-            () => this.Assigned_,
-            value => this.Assigned_ = value
+            () => this.Assigned,
+            value => this.Assigned = value
         );
         state.AddVariable("resumeAt", Formats.Int, () => this.ResumeAt, value => this.ResumeAt = value);
         state.AddVariable(
@@ -1582,7 +1582,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
     }
 
     /// <inheritdoc/>
-    public ValueMap<Principal, long> Assigned_
+    public ValueMap<Principal, long> Assigned
     {
         get => AssignedVariable.Value;
         set => AssignedVariable.Value = value;
@@ -1905,7 +1905,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             ("seen", Seen),
             ("sent", Sent),
             ("acked", Acked),
-            ("assigned", Assigned_),
+            ("assigned", Assigned),
             ("resumeAt", ResumeAt),
             ("seeksSuccessor", SeeksSuccessor),
             ("asking", Asking),
@@ -2085,7 +2085,7 @@ internal sealed class ReplicaCore : NodeCore, IReplica
             this.At(167); // RaftService2.mommie:167
             Acked = ValueMap<Principal, long>.Empty;
             this.At(169); // RaftService2.mommie:169
-            Assigned_ = (from c in this.Constants.C select (c, 0L)).ToValueMap();
+            Assigned = (from c in this.Constants.C select (c, 0L)).ToValueMap();
             this.At(171); // RaftService2.mommie:171
             ResumeAt = 0L;
             this.At(172); // RaftService2.mommie:172
@@ -3160,7 +3160,7 @@ internal sealed class ReplicaLeadMatch(ReplicaCore node, Group<Vote, Vote> given
                     where node.Log[k].Request != Option<Request>.Nil
                     select node.Log[k].Request.Value).ToValueSet();
             node.At(388); // RaftService2.mommie:388
-            node.Assigned_ =
+            node.Assigned =
                 (from c in node.Constants.C
                     select (
                         c,

@@ -45,7 +45,7 @@ public sealed class AuditorRecorder : NodeRecorder, IAuditor
     {
         Constants = node.Constants;
         before = now = AuditorState.Of(node);
-        Externs = new LedgerExternRecorder(Calls, node.Externs);
+        Externs = new LedgerExternRecorder(base.Calls, node.Externs);
     }
 
     /// <summary>A recorder for existing code: a state before, then SetAfter, Publish, outputs and calls as they were seen.</summary>
@@ -60,7 +60,7 @@ public sealed class AuditorRecorder : NodeRecorder, IAuditor
     {
         Constants = constants;
         this.before = now = before;
-        Externs = new LedgerExternRecorder(Calls, application);
+        Externs = new LedgerExternRecorder(base.Calls, application);
     }
 
     private AuditorRecorder(AuditorRecorder body, Choices choices)
@@ -68,7 +68,7 @@ public sealed class AuditorRecorder : NodeRecorder, IAuditor
     {
         Constants = body.Constants;
         before = now = body.before;
-        Externs = new LedgerExternRecorder(Calls, body.Externs);
+        Externs = new LedgerExternRecorder(base.Calls, body.Externs);
     }
 
     /// <inheritdoc/>
@@ -85,8 +85,8 @@ public sealed class AuditorRecorder : NodeRecorder, IAuditor
         get => now.Seen;
         set
         {
+            Assigned("seen", ref value);
             now = now with { Seen = value };
-            Assigned("seen");
         }
     }
 
@@ -124,7 +124,10 @@ public sealed partial class AuditorInit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Auditor", "INIT", "Ledger.mommie", 141, 1, 146, 2);
+        new TransitionPlace("Auditor", "INIT", "Ledger.mommie", 141, 1, 146, 2)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IAuditor node)
@@ -186,7 +189,10 @@ public sealed partial class AuditorAudit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Auditor", "Audit", "Ledger.mommie", 143, 3, 145, 46);
+        new TransitionPlace("Auditor", "Audit", "Ledger.mommie", 143, 3, 145, 46)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IAuditor node, Principal c, Tally t)
@@ -227,7 +233,20 @@ public sealed partial class AuditorAudit
         checked
         {
             node.At(144); // Ledger.mommie:144
-            node.Require(() => node.Constants.S.Contains(c), "[c IN S == 1, ME, NOONE] Tally t");
+            node.Require(
+                () => node.Constants.S.Contains(c),
+                "WHEN [c IN S == 1, ME, NOONE] Tally t",
+                null,
+                ("S", () => node.Constants.S)
+            );
+            new global::Mommie.Runtime.PatternCheck<Tally>(node).With<Tally>(-1, whole => whole, t).Require(
+                "WHEN [c IN S == 1, ME, NOONE] Tally t",
+                said =>
+                    said.Issuer == c
+                        && said.Record == t
+                        && said.IsFor(node.Me)
+                        && node.Constants.S.Contains(said.Issuer)
+            );
             node.At(145); // Ledger.mommie:145
             node.Seen = node.Seen.Union(ValueSet.Of<ValueSet<Item>>(t.Items, ValueSet<Item>.Empty));
         }

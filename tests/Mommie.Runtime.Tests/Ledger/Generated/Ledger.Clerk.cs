@@ -111,7 +111,7 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
     {
         Constants = node.Constants;
         before = now = ClerkState.Of(node);
-        Externs = new LedgerExternRecorder(Calls, node.Externs);
+        Externs = new LedgerExternRecorder(base.Calls, node.Externs);
     }
 
     /// <summary>A recorder for existing code: a state before, then SetAfter, Publish, outputs and calls as they were seen.</summary>
@@ -126,7 +126,7 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
     {
         Constants = constants;
         this.before = now = before;
-        Externs = new LedgerExternRecorder(Calls, application);
+        Externs = new LedgerExternRecorder(base.Calls, application);
     }
 
     private ClerkRecorder(ClerkRecorder body, Choices choices)
@@ -134,7 +134,7 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
     {
         Constants = body.Constants;
         before = now = body.before;
-        Externs = new LedgerExternRecorder(Calls, body.Externs);
+        Externs = new LedgerExternRecorder(base.Calls, body.Externs);
     }
 
     /// <inheritdoc/>
@@ -151,8 +151,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Total;
         set
         {
+            Assigned("total", ref value);
             now = now with { Total = value };
-            Assigned("total");
         }
     }
 
@@ -162,8 +162,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Amounts;
         set
         {
+            Assigned("amounts", ref value);
             now = now with { Amounts = value };
-            Assigned("amounts");
         }
     }
 
@@ -173,8 +173,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Log;
         set
         {
+            Assigned("log", ref value);
             now = now with { Log = value };
-            Assigned("log");
         }
     }
 
@@ -184,8 +184,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Last;
         set
         {
+            Assigned("last", ref value);
             now = now with { Last = value };
-            Assigned("last");
         }
     }
 
@@ -195,8 +195,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Mood;
         set
         {
+            Assigned("mood", ref value);
             now = now with { Mood = value };
-            Assigned("mood");
         }
     }
 
@@ -206,8 +206,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Chosen;
         set
         {
+            Assigned("chosen", ref value);
             now = now with { Chosen = value };
-            Assigned("chosen");
         }
     }
 
@@ -217,8 +217,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Lock;
         set
         {
+            Assigned("lock", ref value);
             now = now with { Lock = value };
-            Assigned("lock");
         }
     }
 
@@ -228,8 +228,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Opened;
         set
         {
+            Assigned("opened", ref value);
             now = now with { Opened = value };
-            Assigned("opened");
         }
     }
 
@@ -239,8 +239,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.TotalPrime;
         set
         {
+            Assigned("total'", ref value);
             now = now with { TotalPrime = value };
-            Assigned("total'");
         }
     }
 
@@ -250,8 +250,8 @@ public sealed class ClerkRecorder : NodeRecorder, IClerk
         get => now.Weights;
         set
         {
+            Assigned("weights", ref value);
             now = now with { Weights = value };
-            Assigned("weights");
         }
     }
 
@@ -377,7 +377,10 @@ public sealed partial class ClerkInit
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "INIT", "Ledger.mommie", 42, 1, 139, 2);
+        new TransitionPlace("Clerk", "INIT", "Ledger.mommie", 42, 1, 139, 2)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node)
@@ -464,7 +467,10 @@ public sealed partial class ClerkEnter
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Enter", "Ledger.mommie", 70, 3, 83, 6);
+        new TransitionPlace("Clerk", "Enter", "Ledger.mommie", 70, 3, 83, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Item item, long amount)
@@ -511,7 +517,9 @@ public sealed partial class ClerkEnter
         checked
         {
             node.At(72); // Ledger.mommie:72
-            node.Require(() => amount > 0L && node.Externs.Valid(item), "WHERE amount > 0 && valid(item)");
+            node.Require(() => amount > 0L, "WHERE amount > 0", "amount > 0");
+            node.At(72); // Ledger.mommie:72
+            node.Require(() => node.Externs.Valid(item), "WHERE valid(item)", "valid(item)");
             node.At(74); // Ledger.mommie:74
             Receipt @class = node.Externs.Book(item, amount);
             node.At(75); // Ledger.mommie:75
@@ -555,7 +563,10 @@ public sealed partial class ClerkPick
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Pick", "Ledger.mommie", 85, 3, 90, 6);
+        new TransitionPlace("Clerk", "Pick", "Ledger.mommie", 85, 3, 90, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Principal c, Tally t)
@@ -596,9 +607,28 @@ public sealed partial class ClerkPick
         checked
         {
             node.At(86); // Ledger.mommie:86
-            node.Require(() => node.Constants.S.Contains(c), "[c IN S == 1, ME, NOONE] Tally t");
+            node.Require(
+                () => node.Constants.S.Contains(c),
+                "WHEN [c IN S == 1, ME, NOONE] Tally t",
+                null,
+                ("S", () => node.Constants.S)
+            );
+            new global::Mommie.Runtime.PatternCheck<Tally>(node).With<Tally>(-1, whole => whole, t).Require(
+                "WHEN [c IN S == 1, ME, NOONE] Tally t",
+                said =>
+                    said.Issuer == c
+                        && said.Record == t
+                        && said.IsFor(node.Me)
+                        && node.Constants.S.Contains(said.Issuer)
+            );
             node.At(87); // Ledger.mommie:87
-            node.Require(() => t.Items != ValueSet<Item>.Empty, "WHERE t.items != {}");
+            node.Require(
+                () => t.Items != ValueSet<Item>.Empty,
+                "WHERE t.items != {}",
+                "t.items != {}",
+                ("t.items", () => t.Items),
+                ("{}", () => ValueSet<Item>.Empty)
+            );
             node.At(89); // Ledger.mommie:89
             node.Chosen =
                 node.Chosen.Union(ValueSet.Of<Item>(node.Choices.Choose(t.Items, x => node.Externs.Valid(x))));
@@ -611,7 +641,10 @@ public sealed partial class ClerkNotice
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Notice", "Ledger.mommie", 92, 3, 96, 6);
+        new TransitionPlace("Clerk", "Notice", "Ledger.mommie", 92, 3, 96, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Principal c, Tally t)
@@ -652,7 +685,20 @@ public sealed partial class ClerkNotice
         checked
         {
             node.At(93); // Ledger.mommie:93
-            node.Require(() => node.Constants.S.Contains(c), "[c IN S == 1, ME, NOONE] Tally t");
+            node.Require(
+                () => node.Constants.S.Contains(c),
+                "WHEN [c IN S == 1, ME, NOONE] Tally t",
+                null,
+                ("S", () => node.Constants.S)
+            );
+            new global::Mommie.Runtime.PatternCheck<Tally>(node).With<Tally>(-1, whole => whole, t).Require(
+                "WHEN [c IN S == 1, ME, NOONE] Tally t",
+                said =>
+                    said.Issuer == c
+                        && said.Record == t
+                        && said.IsFor(node.Me)
+                        && node.Constants.S.Contains(said.Issuer)
+            );
             node.At(95); // Ledger.mommie:95
             foreach (Item x in node.Choices.InAnyOrder(t.Items))
             {
@@ -668,7 +714,10 @@ public sealed partial class ClerkCount
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Count", "Ledger.mommie", 98, 3, 110, 6);
+        new TransitionPlace("Clerk", "Count", "Ledger.mommie", 98, 3, 110, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, ValueSet<Principal> q, VotePartItem v, ValueMap<Principal, long> rounds, ValueMap<Principal, long> ws, long r)
@@ -719,16 +768,55 @@ public sealed partial class ClerkCount
         {
             node.At(99); // Ledger.mommie:99
             node.Require(
-                () => q.IsSubsetOf(node.Constants.S) && q.Size == node.Constants.F + 1L,
-                "[q IN S == f + 1, ME, A] Vote v {{ round == *rounds; weight == *ws; }}"
+                () => q.IsSubsetOf(node.Constants.S),
+                "WHEN [q IN S == f + 1, ME, A] Vote v {{ round == *rounds; weight == *ws; }}",
+                null,
+                ("S", () => node.Constants.S)
+            );
+            node.Require(
+                () => q.Size == node.Constants.F + 1L,
+                "WHEN [q IN S == f + 1, ME, A] Vote v {{ round == *rounds; weight == *ws; }}",
+                null,
+                ("f + 1", () => node.Constants.F + 1L)
+            );
+            node.Require(
+                () => q == rounds.Domain,
+                "WHEN [q IN S == f + 1, ME, A] Vote v {{ round == *rounds; weight == *ws; }}"
+            );
+            node.Require(
+                () => rounds.Domain == ws.Domain,
+                "WHEN [q IN S == f + 1, ME, A] Vote v {{ round == *rounds; weight == *ws; }}"
+            );
+            new global::Mommie.Runtime.PatternCheck<Vote>(node).With<Item>(1, whole => whole.Item, v.Item).CountingRetired().Require(
+                "WHEN [q IN S == f + 1, ME, A] Vote v {{ round == *rounds; weight == *ws; }}",
+                said =>
+                    q.Contains(said.Issuer)
+                        && said.Record.Item == v.Item
+                        && rounds.ContainsKey(said.Issuer)
+                        && rounds[said.Issuer] == said.Record.Round
+                        && ws.ContainsKey(said.Issuer)
+                        && ws[said.Issuer] == said.Record.Weight
+                        && said.IsFor(node.Me)
+                        && said.Auditors.ContainsAll(node.Constants.A)
+                        && node.Constants.S.Contains(said.Issuer),
+                whole => VotePartItem.Of(whole),
+                () => node.Constants.F + 1L,
+                q,
+                null
             );
             node.At(100); // Ledger.mommie:100
             node.Require(
                 () => (from i in q select rounds[i]).ToValueSet().Contains(r),
-                "FOR r IN { rounds[i] | i IN q }"
+                "FOR r IN { rounds[i] | i IN q }",
+                null,
+                ("{ rounds[i] | i IN q }", () => (from i in q select rounds[i]).ToValueSet())
             );
             node.At(101); // Ledger.mommie:101
-            node.Require(() => q.All(i => rounds[i] >= r), "WHERE FORALL i IN q : rounds[i] >= r");
+            node.Require(
+                () => q.All(i => rounds[i] >= r),
+                "WHERE FORALL i IN q : rounds[i] >= r",
+                "FORALL i IN q : rounds[i] >= r"
+            );
             node.At(103); // Ledger.mommie:103
             long best = Integers.Max((from i in q select ws[i]).ToValueSet());
             node.At(104); // Ledger.mommie:104
@@ -782,7 +870,10 @@ public sealed partial class ClerkCheck
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Check", "Ledger.mommie", 112, 3, 120, 6);
+        new TransitionPlace("Clerk", "Check", "Ledger.mommie", 112, 3, 120, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node, Principal c, Entry e)
@@ -824,8 +915,25 @@ public sealed partial class ClerkCheck
         {
             node.At(113); // Ledger.mommie:113
             node.Require(
-                () => node.Constants.S.Contains(c) && e.By == c,
-                "[c IN S == 1, ME, NOONE] Entry e {{ by == c; }}"
+                () => node.Constants.S.Contains(c),
+                "WHEN [c IN S == 1, ME, NOONE] Entry e {{ by == c; }}",
+                null,
+                ("S", () => node.Constants.S)
+            );
+            node.Require(
+                () => e.By == c,
+                "WHEN [c IN S == 1, ME, NOONE] Entry e {{ by == c; }}",
+                null,
+                ("e.by", () => e.By)
+            );
+            new global::Mommie.Runtime.PatternCheck<Entry>(node).With<Entry>(-1, whole => whole, e).Require(
+                "WHEN [c IN S == 1, ME, NOONE] Entry e {{ by == c; }}",
+                said =>
+                    said.Issuer == c
+                        && said.Record == e
+                        && said.IsFor(node.Me)
+                        && node.Constants.S.Contains(said.Issuer)
+                        && said.Record.By == said.Issuer
             );
             node.At(114); // Ledger.mommie:114
             node.Require(
@@ -887,7 +995,10 @@ public sealed partial class ClerkClose
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Close", "Ledger.mommie", 122, 3, 131, 6);
+        new TransitionPlace("Clerk", "Close", "Ledger.mommie", 122, 3, 131, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node)
@@ -930,7 +1041,11 @@ public sealed partial class ClerkClose
             node.At(124); // Ledger.mommie:124
             node.Require(
                 () => LedgerFunctions.Turn(node, node.Total) == node.Me || node.Total == 0L,
-                "WHERE turn(total) == ME || total == 0"
+                "WHERE turn(total) == ME || total == 0",
+                "turn(total) == ME || total == 0",
+                ("turn(total)", () => LedgerFunctions.Turn(node, node.Total)),
+                ("ME", () => node.Me),
+                ("total", () => node.Total)
             );
             node.At(126); // Ledger.mommie:126
             Books now_ = node.Externs.Books();
@@ -941,7 +1056,10 @@ public sealed partial class ClerkClose
                 node.Externs.Reopen(node.Opened);
             }
 
-            // Ledger.mommie:128: RETIRE [_, ME, NOONE] Vote w {{ WHERE (w.round <= total); }} has nothing to compare
+            node.At(128); // Ledger.mommie:128
+            new global::Mommie.Runtime.PatternCheck<Vote>(node).NoteRetired(
+                said => said.IsFor(node.Me) && said.Record.Round <= node.Total
+            );
             node.At(129); // Ledger.mommie:129
             node.Total = node.Log.Size - (node.Last == Option<Item>.Nil ? 0L : 1L);
             node.At(130); // Ledger.mommie:130
@@ -955,7 +1073,10 @@ public sealed partial class ClerkRotate
 {
     /// <summary>Where the program says it.</summary>
     public static TransitionPlace Place { get; } =
-        new TransitionPlace("Clerk", "Rotate", "Ledger.mommie", 133, 3, 138, 6);
+        new TransitionPlace("Clerk", "Rotate", "Ledger.mommie", 133, 3, 138, 6)
+        {
+            Program = global::Mommie.Runtime.Tests.Ledger.LedgerOutline.Names,
+        };
 
     /// <summary>Runs the hand-written body, and validates it against its body spec if assertions are on.</summary>
     public void Run(Assertions assertions, IClerk node)

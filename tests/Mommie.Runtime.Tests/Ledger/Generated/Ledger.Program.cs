@@ -129,3 +129,60 @@ public static class LedgerFunctions
         }
     }
 }
+
+/// <summary>The names in PROGRAM Ledger, for known deviations and for reports.</summary>
+public static class LedgerOutline
+{
+    internal static global::Mommie.Runtime.ProgramOutline Names { get; } =
+        new global::Mommie.Runtime.ProgramOutline(
+            new global::Mommie.Runtime.NodeOutline(
+                "Clerk",
+                ["total", "amounts", "log", "last", "mood", "chosen", "lock", "opened", "total'", "weights"],
+                [],
+                [
+                    new global::Mommie.Runtime.TransitionOutline("INIT", [], []),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Enter",
+                        [
+                            ("Entry", "by"),
+                            ("Entry", "amount"),
+                            ("Entry", "item"),
+                            ("Stamped", "e"),
+                            ("Stamped", "r"),
+                            ("OUTPUT booked", "item"),
+                            ("OUTPUT booked", "total")
+                        ],
+                        ["amount > 0", "valid(item)"]
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline("Pick", [], ["t.items != {}"]),
+                    new global::Mommie.Runtime.TransitionOutline("Notice", [("OUTPUT noticed", "item")], []),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Count",
+                        [("Sum", "item"), ("Sum", "weight")],
+                        ["FORALL i IN q : rounds[i] >= r"]
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline("Check", [], []),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Close",
+                        [],
+                        ["turn(total) == ME || total == 0"]
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Rotate",
+                        [("OUTPUT booked", "item"), ("OUTPUT booked", "total")],
+                        []
+                    )
+                ]
+            ),
+            new global::Mommie.Runtime.NodeOutline(
+                "Auditor",
+                ["seen"],
+                [],
+                [new global::Mommie.Runtime.TransitionOutline("Audit", [], [])]
+            )
+        );
+
+    /// <summary>The assertions with known deviations, each Transition.name of a field, a variable or a conjunct. An unknown name throws.</summary>
+    public static global::Mommie.Runtime.Assertions Allow(this global::Mommie.Runtime.Assertions assertions, params string[] deviations) =>
+        Names.Allow(assertions, deviations);
+}

@@ -62,6 +62,8 @@ public sealed record Entry(Principal By, long Amount, Item Item) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["by", "amount", "item"];
 }
 
 /// <summary>RECORD Stamped (Ledger.mommie:28).</summary>
@@ -75,6 +77,8 @@ public sealed record Stamped(Entry E, Receipt R) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["e", "r"];
 }
 
 /// <summary>RECORD Vote (Ledger.mommie:29).</summary>
@@ -88,6 +92,8 @@ public sealed record Vote(long Round, Item Item, long Weight) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["round", "item", "weight"];
 }
 
 /// <summary>RECORD Tally (Ledger.mommie:30).</summary>
@@ -101,6 +107,8 @@ public sealed record Tally(ValueSet<Item> Items) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["items"];
 }
 
 /// <summary>RECORD Sum (Ledger.mommie:31).</summary>
@@ -114,6 +122,8 @@ public sealed record Sum(Item Item, long Weight) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["item", "weight"];
 }
 
 /// <summary>RECORD Hello (Ledger.mommie:32).</summary>
@@ -127,6 +137,8 @@ public sealed record Hello() : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => [];
 }
 
 /// <summary>The univalent part of RECORD Vote: what the issuers of a quorum agree on when other fields are each issuer's own.</summary>
@@ -140,6 +152,10 @@ public sealed record VotePartItem(Item Item) : IRecord
 
     /// <summary>The record as the program writes it.</summary>
     public override string ToString() => Show.Text(this);
+
+    IReadOnlyList<string> IRecord.FieldNames => ["item"];
+
+    string IRecord.PartOf => "Vote";
 
     /// <summary>The part of a whole record.</summary>
     public static VotePartItem Of(Vote record)
