@@ -16,6 +16,8 @@ type Options =
         /// the MODEL of logs whose headers name none
         Model: string option
         ChecksInvariants: bool
+        /// the names of the known deviations
+        Allowed: string list
         /// the most candidates that a complete search tries for one event
         MaxStates: int
         Amounts: Budgets.Amounts
@@ -45,6 +47,7 @@ type Report =
         Unexercised: string list
         /// the INVARIANTs that hold along that run
         Holding: string list
+        Deviations: Allowances.Deviation list
         LeftOut: Budgets.Shortfall list
         /// the claims that are not fully checked
         Gaps: RunGaps.Gap list
@@ -88,7 +91,7 @@ let private withParts (index: Index) (d: Diagnostic) : Diagnostic =
             $"""this log's parts were read in the order {String.concat ", " shown}; check that order, and that no older part is gone, since a log must begin at the node's start"""
 
 [<Sealed>]
-type private Validation(program: Program, index: Index, options: Options, prepared: LogStart.Prepared) =
+type private Validation(program: Program, index: Index, options: Options, allowed: Allowances.Allowance list, prepared: LogStart.Prepared) =
     let world: World = prepared.Started.World
     let total: int = prepared.Logs.Values |> Seq.sumBy _.Count
 
@@ -101,6 +104,8 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                 Started = prepared.Started
                 Answered = prepared.Answered
                 AtStart = prepared.AtStart
+                IsConcurrent = index.Header.IsConcurrent
+                Allowed = allowed
                 KeepsRuns = options.ChecksInvariants || options.StepsShown > 0
             }
 
@@ -249,6 +254,16 @@ type private Validation(program: Program, index: Index, options: Options, prepar
         let judged = if isValid then claims () else []
         let verdicts = List.map fst judged
 
+        let deviations =
+            Allowances.report program allowed (fun name ->
+                merger.Searches |> List.sumBy (fun s -> defaultArg (s.Found.Deviations.TryFind name) 0))
+
+        let withDeviations (d: Diagnostic) : Diagnostic =
+            match deviations |> List.filter (fun known -> known.Count > 0) |> List.map _.Name with
+            | _ :: _ as names when Diagnostic.isError d ->
+                d |> Diagnostic.withMend $"""The nodes followed the program except in {String.concat "; " names}, so suspect that first."""
+            | _ -> d
+
         {
             Model = world.Model.Name
             Events = total
@@ -276,10 +291,15 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                         if verdict.IsHolds then
                             claim.Name
                 ]
+            Deviations = deviations
             LeftOut = if isValid then List.collect snd judged else unvalidated ()
             Gaps =
-                judged
-                |> List.choose (fun (verdict, leftOut) -> RunGaps.ofClaim leftOut verdict)
+                [
+                    for verdict, leftOut in judged do
+                        yield! Option.toList (RunGaps.ofClaim leftOut verdict)
+                    if isValid && index.Header.IsConcurrent then
+                        yield! HiddenQuorums.gaps (merger.Searches |> List.map _.Machine)
+                ]
             Diagnostics =
                 [
                     yield! index.Warnings
@@ -294,6 +314,7 @@ type private Validation(program: Program, index: Index, options: Options, prepar
                         checksNothing (spanOf index.First) "no event has a send, an output, a state or a transition"
                     yield!
                         List.choose (RunClaims.diagnostic (fun (place: LogClaims.Place) -> placeOf place.Last)) verdicts
+                        |> List.map withDeviations
                 ]
             Run =
                 if options.StepsShown > 0 then
@@ -338,4 +359,8 @@ let replay (program: Program) (index: Index) (options: Options) : Result<Report,
             else
                 { named with Check = [] }
 
-        Validation(program, index, options, LogStart.prepare program model index).Report())
+        let allowed =
+            Allowances.resolve program options.Allowed
+            |> Result.defaultWith (UnusableException >> raise)
+
+        Validation(program, index, options, allowed, LogStart.prepare (Allowances.relax allowed program) model index).Report())

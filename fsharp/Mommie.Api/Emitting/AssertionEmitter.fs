@@ -53,13 +53,37 @@ type AssertionEmitter =
                 Diagnostics = Convert.diagnostics (loaded.Diagnostics @ problems)
             }
 
-    /// Emits for one program; a null namespace is the program's name.
+    /// The program's files, with their paths below the deepest directory that has them all.
+    static member private Sources(source: SourceText) : (string * string) list =
+        let paths =
+            [
+                for file in source.Files -> System.IO.Path.GetFullPath(if file.Path = "" then "-" else file.Path).Split('/', '\\')
+            ]
+
+        let isShared (depth: int) : bool =
+            paths |> List.forall (fun path -> depth < path.Length - 1 && path[depth] = paths.Head[depth])
+
+        let root = Seq.initInfinite id |> Seq.find (isShared >> not)
+
+        [
+            for path, file in Seq.zip paths source.Files ->
+                String.concat "/" path[root..] |> (fun name -> if name.StartsWith '-' then "_" + name else name), file.Text
+        ]
+
+    /// Emits the assertions and the monitor for one program; a null namespace is the program's name.
     static member Emit(source: SourceText, space: string | null) : EmitReport =
-        AssertionEmitter.Report(
-            source,
-            space,
-            fun options program -> CSharp.Emit.asserts options program |> Result.map (fun files -> files, [])
-        )
+        let emit (options: CSharp.Emit.Options) (program: Model.Tree.Program) =
+            let judged: CSharp.Monitor.Judged =
+                {
+                    Sources = AssertionEmitter.Sources source
+                    Deviations = Mommie.Checking.Logs.Allowances.names program
+                    Observables = Mommie.Checking.Logs.Observables.typesOf
+                }
+
+            CSharp.Emit.asserts options program
+            |> Result.map (fun files -> files @ [ CSharp.Monitor.file options judged (List.map fst files) program ], [])
+
+        AssertionEmitter.Report(source, space, emit)
 
     /// Emits xunit tests that run the bodies on sampled firings. Throws `OperationCanceledException` if cancelled.
     static member EmitTests(source: SourceText, space: string | null, cancel: CancellationToken) : EmitReport =

@@ -34,6 +34,9 @@ type ReplayOptions() =
     /// The keys of the gaps that the user has stated. Those get no warning, and leave the verdict as it is.
     member val StatedGaps: IReadOnlyCollection<string> = [||] with get, set
 
+    /// The known deviations of the implementation that wrote plain logs, each as `Transition.part`.
+    member val Allowed: IReadOnlyList<string> = [||] with get, set
+
     /// The most candidates that a complete search tries for one event of a plain log.
     member val MaxStates: int = 50_000 with get, set
 
@@ -51,6 +54,23 @@ type ReplayOptions() =
     /// Takes how many events of plain logs are known to be valid, their total, and the line of the next one.
     member val OnValid: System.Action<int, int, SourceSpan> =
         System.Action<int, int, SourceSpan>(fun _ _ _ -> ()) with get, set
+
+/// A part of a transition in which an implementation is allowed to differ.
+type KnownDeviation =
+    {
+        Name: string
+        /// How often the runs that were found needed it.
+        Count: int
+        /// What allowing it leaves unchecked.
+        Unchecked: string
+    }
+
+    /// The errors of names that the program lacks. There are none if the program itself has errors.
+    static member Problems(program: SourceText, names: IReadOnlyList<string>) : IReadOnlyList<Diagnostic> =
+        (Load.program program).Program
+        |> Option.bind (fun typed -> Allowances.problem typed (List.ofSeq names))
+        |> Option.toList
+        |> Convert.diagnostics
 
 /// The result of validating a trace or logs against a program.
 type ReplayReport =
@@ -74,6 +94,8 @@ type ReplayReport =
         Unexercised: IReadOnlyList<string>
         /// The INVARIANTs that hold in the runs that were tried. The logs may allow others.
         Holding: IReadOnlyList<string>
+        /// One for each name that the options allow.
+        Deviations: IReadOnlyList<KnownDeviation>
         /// The fields of events that were ignored.
         Ignored: IReadOnlyList<string>
         /// The number of the application's own lines in plain logs.
@@ -117,6 +139,7 @@ module internal ReplayReports =
             Trusted = [||]
             Unexercised = [||]
             Holding = [||]
+            Deviations = [||]
             Ignored = [||]
             SkippedLines = 0
             LeftOut = [||]
@@ -205,6 +228,7 @@ module internal ReplayReports =
             {
                 Model = Option.ofObj options.Model
                 ChecksInvariants = options.ChecksInvariants
+                Allowed = List.ofSeq options.Allowed
                 MaxStates = options.MaxStates
                 Amounts = Map [ for KeyValue(name, amount) in options.Budgets -> name, amount ]
                 StepsShown = options.StepsShown
@@ -227,6 +251,15 @@ module internal ReplayReports =
                         Array.ofList report.Logged
                 Unexercised = Array.ofList report.Unexercised
                 Holding = Array.ofList report.Holding
+                Deviations =
+                    [|
+                        for d in report.Deviations ->
+                            {
+                                Name = d.Name
+                                Count = d.Count
+                                Unchecked = d.Unchecked
+                            }
+                    |]
                 Ignored = Array.ofList report.Ignored
                 SkippedLines = report.Skipped
                 Covered = Array.ofList report.Logged

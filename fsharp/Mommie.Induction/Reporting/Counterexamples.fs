@@ -174,7 +174,7 @@ type private Description(problem: Problem, structure: Structure) =
                     constructor.Fields
                     |> List.mapi (fun index (_, field) -> valueText field (datum ()).Parts[index])
 
-                constructor.Label + "(" + String.concat ", " fields + ")"
+                Mommie.Core.Model.Views.spell program constructor.Label fields
             | None -> "?"
 
     /// Gives a value that has no name yet one with this prefix.

@@ -300,6 +300,13 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
     let call (name: string) (operands: Phrase list) : Phrase =
         atom $"{name}({commas (List.map _.Text operands)})"
 
+    // A proof file has to name the view of `(A | B)`.
+    let stated (record: string) (fields: Phrase list) : string =
+        if style.IsLemma then
+            (call record fields).Text
+        else
+            Mommie.Core.Model.Views.spell style.Program record (List.map _.Text fields)
+
     let field (node: Phrase) (name: string) : Phrase =
         atom (Mommie.Core.Model.Outputs.spell (at atomLevel node) name)
 
@@ -353,11 +360,11 @@ and private application (style: Style) (symbol: Symbol) (arguments: Phrase list)
     | Meaning.Started _, _ -> call "STARTED" arguments
     | Meaning.Fired(_, transition), node :: instance ->
         atom $"FIRED {(field node (call transition instance).Text).Text}"
-    | Meaning.Published record, issuer :: fields -> atom $"PUBLISHED [{issuer.Text}, _, _] {(call record fields).Text}"
+    | Meaning.Published record, issuer :: fields -> atom $"PUBLISHED [{issuer.Text}, _, _] {stated record fields}"
     | Meaning.Addressed record, issuer :: verifier :: fields ->
-        atom $"PUBLISHED [{issuer.Text}, {verifier.Text}, _] {(call record fields).Text}"
+        atom $"PUBLISHED [{issuer.Text}, {verifier.Text}, _] {stated record fields}"
     | Meaning.Held(_, record, _), node :: issuer :: fields ->
-        atom $"{node.Text} holds [{issuer.Text}, _, _] {(call record fields).Text}"
+        atom $"{node.Text} holds [{issuer.Text}, _, _] {stated record fields}"
     | Meaning.Contains, [ collection; item ] ->
         isIn
             item

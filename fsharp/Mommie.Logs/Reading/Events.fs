@@ -79,9 +79,13 @@ let changesApplication (kind: Mommie.Core.Syntax.Tree.ExternKind) : bool = kind.
 
 /// A node's events from one that has a receipt, call or restart up to the next such. What a firing sends or emits must be logged in its own segment. That
 /// rule is what keeps the search finite for transitions that could fire forever, such as an election timeout.
+///
+/// In a concurrent log only a restart begins a segment, and each event has its own view of that: see `overlapping`.
 [<NoEquality; NoComparison>]
 type Segment =
     {
+        /// its position among the node's segments
+        Number: int
         /// the inputs with which it begins
         Opening: Input[]
         /// by record: to whom it is sent
@@ -99,6 +103,19 @@ type Segment =
         Next: Line option
         /// whether a restart or the end of the log follows, so that the node may have stopped within a firing
         IsAbrupt: bool
+        /// None unless the log is concurrent
+        Overlap: Overlap option
+    }
+
+/// What one event of a concurrent log sees of the log around it.
+and [<NoEquality; NoComparison>] Overlap =
+    {
+        /// the event's state
+        Observed: (Observable * Value) list
+        /// the sends of so many events, from this one on
+        Ahead: int -> Send seq
+        /// those of their records that a search is trying to publish
+        Pending: Value list
     }
 
 /// What one line says.
@@ -286,9 +303,36 @@ type private Decoder(started: Start.Started, instance: Instance) =
         | _ when (tryField "bindings" ignore e).IsSome -> malformed "'bindings' needs the field 'transition'"
         | _ -> None
 
-    let observed (name: string) (e: JsonElement) : Observable * Value =
+    /// A sequence or map that is written as a change of the previous one, whose elements or entries count in ascending order.
+    let edited (t: Types.Type) (previous: Value option) (e: JsonElement) : Value =
+        let before = previous |> Option.fold (fun _ v -> v.Items) [||]
+        let width = if t.IsTMap then 2 else 1
+        let kept = int64 width * (field "$keep" (value world Types.TInt) e).Number
+
+        if kept < 0L || kept > before.LongLength then
+            malformed $"'$keep' must be between 0 and {before.Length / width}, the size in the node's previous state"
+
+        match tryField "$append" (value world t) e with
+        | None when previous.IsSome && kept = before.LongLength -> previous.Value
+        | added ->
+            let items =
+                Array.append before[.. int kept - 1] (added |> Option.fold (fun _ v -> v.Items) [||])
+
+            if t.IsTMap then
+                map (items |> Seq.chunkBySize 2 |> Seq.map (fun pair -> pair[0], pair[1]))
+            else
+                ofSeq items
+
+    let observed (latest: Dictionary<string, Value>) (name: string) (e: JsonElement) : Observable * Value =
         match observables |> List.tryFind (fun o -> o.Name = name) with
-        | Some o -> o, value world o.Type e
+        | Some o ->
+            latest[name] <-
+                if (o.Type.IsTSeq || o.Type.IsTMap) && isKind JsonValueKind.Object e && fst (e.TryGetProperty "$keep") then
+                    edited o.Type (if latest.ContainsKey name then Some latest[name] else None) e
+                else
+                    value world o.Type e
+
+            o, latest[name]
         | None ->
             Observables.obstacle node name |> Option.iter malformed
             unknown owner "variable" [ for o in observables -> o.Name ] name
@@ -296,7 +340,8 @@ type private Decoder(started: Start.Started, instance: Instance) =
     let isKind (test: Mommie.Core.Syntax.Tree.ExternKind -> bool) (struct (name, _, _): Answer) : bool =
         kindOf world name |> Option.exists test
 
-    member _.Entry(line: Line) : Entry =
+    /// `latest` has the values in the node's earlier states, and takes those of this line.
+    member _.Entry (latest: Dictionary<string, Value>) (line: Line) : Entry =
         let decode (e: JsonElement) : Entry =
             let answers, sent = many "answers" (answer world) e, many "sent" sends e
 
@@ -328,7 +373,7 @@ type private Decoder(started: Start.Started, instance: Instance) =
                                 asOutput name given result
                         yield! many "outputs" (call "OUTPUT" node.Outputs) e
                     |]
-                State = tryField "state" (properties observed) e |> Option.defaultValue []
+                State = tryField "state" (properties (observed latest)) e |> Option.defaultValue []
             }
 
         read decode line
@@ -365,7 +410,15 @@ let private ticketing (world: World) (node: Value) : Entry -> Entry =
                 Sends = Array.map departing entry.Sends
             }
 
-let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
+let private loggedIn (states: (Observable * Value) seq) : Map<string, Value list> =
+    states
+    |> Seq.fold (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all) Map.empty
+
+let private counted (emitted: Map<string, int>) (entry: Entry) : Map<string, int> =
+    entry.Outputs
+    |> Array.fold (fun counts (name, _) -> counts.Add(name, defaultArg (counts.TryFind name) 0 + 1)) emitted
+
+let private segmentOf (number: int) (entries: List<Entry>) (next: Entry option) : Segment =
     let receivers = Dictionary<Value, Value>()
     let messages = Dictionary<Ticket, Value>()
 
@@ -381,6 +434,8 @@ let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
                 send.To
 
     {
+        Number = number
+        Overlap = None
         Opening = if entries.Count = 0 then [||] else entries[0].Inputs
         Receivers = receivers
         Messages = messages
@@ -402,22 +457,95 @@ let private segmentOf (entries: List<Entry>) (next: Entry option) : Segment =
             |> fst
             |> Seq.concat
             |> Array.ofSeq
-        Logged =
-            entries
-            |> Seq.collect _.State
-            |> Seq.fold
-                (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all)
-                Map.empty
+        Logged = loggedIn (entries |> Seq.collect _.State)
         Next = next |> Option.map _.Line
         IsAbrupt = next |> Option.forall (fun entry -> entry.Inputs[0].IsRestart)
     }
 
-/// The events of a node. Each enumeration reads the log again, one segment at a time.
-let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : Event seq =
-    let decoder = Decoder(started, instance)
+/// The events of a concurrent log. A firing's sends may be anywhere in it, and its outputs anywhere before the next restart.
+let private overlapping (entries: Entry[]) : Event[] =
+    let whole = segmentOf 0 (List entries) None
+    let lives = List [ List<Entry>() ]
 
+    for entry in entries do
+        if Array.contains Input.Restart entry.Inputs then
+            lives.Add(List())
+
+        lives[lives.Count - 1].Add entry
+
+    let segments =
+        [|
+            for number, life in Seq.indexed lives ->
+                { segmentOf number life None with
+                    Receivers = whole.Receivers
+                    Messages = whole.Messages
+                    IsAbrupt = false
+                }
+        |]
+
+    // The opening only guides the search and the diagnosis. A send most likely answers its receiver's latest statement.
+    let latestFrom = Dictionary<Value, Input[]>()
+    let events = List<Event>()
+
+    for number, life in Seq.indexed lives do
+        let mutable emitted: Map<string, int> = Map.empty
+        let mutable latest: Input[] = [||]
+
+        for entry in life do
+            let ordinal = events.Count
+            emitted <- counted emitted entry
+
+            if entry.Inputs.Length > 0 then
+                latest <- entry.Inputs
+
+            for input in entry.Inputs do
+                match input with
+                | Input.Receive r -> latestFrom[r.From] <- entry.Inputs
+                | _ -> ()
+
+            let opening =
+                match entry.Sends with
+                | [||] -> latest
+                | sends -> Array.distinct (Array.append latest (latestFrom.GetValueOrDefault(sends[0].To, [||])))
+
+            let seen (segment: Segment) : Segment =
+                { segment with
+                    Opening = opening
+                    Logged = loggedIn entry.State
+                    Overlap =
+                        Some
+                            {
+                                Observed = entry.State
+                                Ahead =
+                                    fun count ->
+                                        System.ArraySegment(entries, ordinal, min count (entries.Length - ordinal))
+                                        |> Seq.collect _.Sends
+                                Pending = [ for send in entry.Sends -> send.Sent ]
+                            }
+                }
+
+            let segment = seen segments[number]
+
+            events.Add
+                {
+                    Ordinal = ordinal
+                    Entry = entry
+                    Segment = segment
+                    Before =
+                        if Array.contains Input.Restart entry.Inputs then
+                            seen segments[number - 1]
+                        else
+                            segment
+                    Emitted = emitted
+                    FollowsUnnamed = ordinal > 0 && entries[ordinal - 1].Named.IsNone
+                }
+
+    events.ToArray()
+
+/// Each enumeration reads the log again, one segment at a time. `decoding` gives a function that must see each line once, in order.
+let private sequential (decoding: unit -> Line -> Entry) (lines: List<Line>) : Event seq =
     seq {
-        let decode = decoder.Entry >> ticketing started.World instance.Principal
+        let decode = decoding ()
 
         let mutable next = if lines.Count > 0 then Some(decode lines[0]) else None
 
@@ -425,7 +553,7 @@ let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : E
         let mutable followsUnnamed = false
 
         let mutable before =
-            segmentOf (List()) (next |> Option.filter (fun first -> first.Inputs.Length > 0))
+            segmentOf 0 (List()) (next |> Option.filter (fun first -> first.Inputs.Length > 0))
 
         while next.IsSome do
             let entries = List<Entry>()
@@ -440,12 +568,11 @@ let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : E
                     else
                         None
 
-            let segment = segmentOf entries next
+            let segment = segmentOf (before.Number + 1) entries next
             let mutable emitted: Map<string, int> = Map.empty
 
             for entry in entries do
-                for name, _ in entry.Outputs do
-                    emitted <- emitted.Add(name, defaultArg (emitted.TryFind name) 0 + 1)
+                emitted <- counted emitted entry
 
                 yield
                     {
@@ -461,3 +588,15 @@ let ofNode (started: Start.Started) (instance: Instance) (lines: List<Line>) : E
                 followsUnnamed <- entry.Named.IsNone
                 before <- segment
     }
+
+/// The events of a node.
+let ofNode (started: Start.Started) (instance: Instance) (isConcurrent: bool) (lines: List<Line>) : Event seq =
+    let decoder = Decoder(started, instance)
+
+    let decoding () : Line -> Entry =
+        decoder.Entry(Dictionary()) >> ticketing started.World instance.Principal
+
+    if isConcurrent then
+        overlapping (lines |> Seq.map (decoding ()) |> Array.ofSeq)
+    else
+        sequential decoding lines

@@ -36,6 +36,8 @@ type Header =
         Model: string option
         /// the text of a MODEL that the program lacks
         Setting: string option
+        /// whether a node's handlers may overlap, so that it logs what they send at any later time
+        IsConcurrent: bool
     }
 
 let internal noHeader: Header =
@@ -43,6 +45,7 @@ let internal noHeader: Header =
         Program = None
         Model = None
         Setting = None
+        IsConcurrent = false
     }
 
 /// The logs of one run.
@@ -198,6 +201,7 @@ let internal headerOf (e: JsonElement) : Header =
         Program = tryField "program" text e
         Model = tryField "model" text e
         Setting = tryField "setting" text e
+        IsConcurrent = tryField "concurrent" truth e = Some true
     }
 
 /// Whether the line is JSON that passes the test.
@@ -247,12 +251,14 @@ let private headerFields: string list =
         "nodes"
         "byzantine"
         "answers"
+        "concurrent"
     ]
 
 /// Whether an unknown field of a header could be meant for this one, and is not rather the logger's own.
 let private fitsHeader (meant: string) (p: JsonProperty) : bool =
     match meant, p.Value.ValueKind with
     | _ when p.Name = "module" || p.Name.EndsWith("id", StringComparison.OrdinalIgnoreCase) -> false
+    | "concurrent", kind -> kind = JsonValueKind.True
     | "answers", kind -> kind = JsonValueKind.Object || kind = JsonValueKind.Array
     | ("nodes" | "byzantine" | "node"), JsonValueKind.Array -> true
     | _, kind -> kind = JsonValueKind.String
@@ -384,7 +390,7 @@ type private Indexer(needsHeader: bool) =
             unusable
                 "MOM4105"
                 line
-                $"the logs cannot be merged: this header's program, model or setting differs from that of {other.Source.Path}"
+                $"the logs cannot be merged: this header's program, model, setting or 'concurrent' differs from that of {other.Source.Path}"
 
         let names (name: string) : string[] =
             tryField name (oneOrMany text) e |> Option.defaultValue [||]

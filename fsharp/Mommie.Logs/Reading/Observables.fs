@@ -1,5 +1,5 @@
 /// What the field `state` of an event may name: a node's variables, and its FUNCTIONs without parameters.
-module internal Mommie.Checking.Logs.Observables
+module Mommie.Checking.Logs.Observables
 
 open Mommie.Core.Text
 open Mommie.Core.Model
@@ -11,7 +11,7 @@ open Mommie.Core.Semantics.World
 open Mommie.Checking.Runs
 
 [<NoEquality; NoComparison>]
-type Observable =
+type internal Observable =
     {
         Name: string
         Type: Type
@@ -42,7 +42,7 @@ let typesOf (node: Node) : (string * Type) list =
     ]
 
 /// Why `state` may not name this FUNCTION of the node, if there is one.
-let obstacle (node: Node) (name: string) : string option =
+let internal obstacle (node: Node) (name: string) : string option =
     node.TryFindFunction name
     |> Option.map (fun f ->
         if f.Parameters.IsEmpty then
@@ -84,7 +84,7 @@ let private ofFunction (started: Start.Started) (instance: Instance) (f: Functio
                     None
     }
 
-let ofInstance (started: Start.Started) (instance: Instance) : Observable list =
+let internal ofInstance (started: Start.Started) (instance: Instance) : Observable list =
     [
         for k, v in TraceBuilder.variablesOf instance ->
             {

@@ -107,7 +107,14 @@ type Candidate =
         Fired: HashedSet
         /// the node's statements, by record
         Published: ImmutableDictionary<Value, Value list>
+        /// by `Leeway.CheckedPart`: the statements that a send may differ from in allowed fields, each with its firing
+        Loose: ImmutableDictionary<Value, (Value * Firing) list>
+        /// of both of those
         PublishedHash: uint64
+        /// by name: how often each known deviation has occurred
+        Deviations: Map<string, int>
+        /// how many firings of the current event only a concurrent log's state has shown
+        Unshown: int
         /// by OUTPUT: how many of the current segment's it has emitted
         Emitted: Map<string, int>
         /// by channel: how many of the log's sends of messages it has explained
@@ -142,6 +149,8 @@ type Candidate =
     member this.HasPublished(statement: Value) : bool =
         List.contains statement (this.StatementsOf(Pool.record statement))
 
+    member this.DeviationCount: int = Seq.sum this.Deviations.Values
+
     member this.EmittedOf(output: string) : int =
         defaultArg (this.Emitted.TryFind output) 0
 
@@ -159,7 +168,10 @@ let initial (instance: Instance) (state: State) : Candidate =
         Gone = noValues
         Fired = noValues
         Published = ImmutableDictionary<Value, Value list>.Empty
+        Loose = ImmutableDictionary<Value, (Value * Firing) list>.Empty
         PublishedHash = 0UL
+        Deviations = Map.empty
+        Unshown = 0
         Emitted = Map.empty
         Posted = ImmutableDictionary<Value, int>.Empty
         PostedHash = 0UL
@@ -189,8 +201,30 @@ let publish (c: Candidate) (statement: Value) : Candidate =
         PublishedHash = c.PublishedHash + statement.Hash
     }
 
+let deviated (c: Candidate) (name: string) : Candidate =
+    { c with
+        Deviations = c.Deviations.Add(name, defaultArg (c.Deviations.TryFind name) 0 + 1)
+    }
+
+/// Lets later sends differ from the statement in all but this part of its record.
+let loosened (fired: Firing) (c: Candidate) (part: Value, statement: Value) : Candidate =
+    let slots (s: Value) : Value =
+        tuple [| part; Pool.verifiers s; Pool.auditors s |]
+
+    let known = if c.Loose.ContainsKey part then c.Loose[part] else []
+
+    if known |> List.exists (fun (other, _) -> slots other = slots statement) then
+        c
+    else
+        { c with
+            Loose = c.Loose.SetItem(part, (statement, fired) :: known)
+            PublishedHash = c.PublishedHash + (slots statement).Hash
+        }
+
+/// Whether a send may transmit a statement with its record.
+let mayCarry (send: Send) (s: Value) : bool =
+    Pool.reaches send.To s && send.Audience |> Option.forall ((=) (Pool.auditors s))
+
 /// The set of published statements that a send may transmit.
 let statementsFor (c: Candidate) (send: Send) : Value =
-    c.StatementsOf send.Sent
-    |> List.filter (fun s -> Pool.reaches send.To s && send.Audience |> Option.forall ((=) (Pool.auditors s)))
-    |> set
+    c.StatementsOf send.Sent |> List.filter (mayCarry send) |> set

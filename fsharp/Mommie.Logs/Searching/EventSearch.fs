@@ -26,6 +26,10 @@ type Twins =
 type Settings =
     {
         Window: int
+        /// in a concurrent log: how many events later a statement may be sent, if a firing does nothing but publish it
+        Lookahead: int
+        /// whether firings may use the known deviations
+        Deviates: bool
         Twins: Twins
         /// whether one order stands for all in which firings only publish. Then no log is lost, but some of its runs are.
         Commutes: bool
@@ -107,11 +111,26 @@ let gaps (machine: NodeMachine) (event: Event) (notes: Notes) (c: Candidate) : G
 /// In the order of the search, one gap weighs as much as this many firings.
 let private gapWeight: int = 8
 
+/// How many elements have to be removed from a collection and added to it. Overlapping calls may take effect in any order, and without
+/// this no single one would bring the search closer to the logged sequence.
+let private remoteness (c: Candidate) (gap: Gap) : int =
+    match gap with
+    | Gap.State(o, logged) when logged.Kind = Kind.Seq || logged.Kind = Kind.Map || logged.Kind = Kind.Set ->
+        let own = o.ValueIn c.State |> Option.fold (fun _ v -> v.Items) [||]
+        let mutable common = 0
+
+        while common < min own.Length logged.Items.Length && Value.Same(own[common], logged.Items[common]) do
+            common <- common + 1
+
+        own.Length + logged.Items.Length - 2 * common
+    | _ -> 0
+
 [<Sealed>]
 type private Search(machine: NodeMachine, settings: Settings, event: Event, notes: Notes) =
     let inputs: Input[] = event.Entry.Inputs
     let last: int = inputs.Length + (if event.Entry.Named.IsSome then 1 else 0)
-    let endsSegment: bool = not (obj.ReferenceEquals(event.Before, event.Segment))
+    let endsSegment: bool = event.Before.Number <> event.Segment.Number
+    let isConcurrent: bool = event.Segment.Overlap.IsSome
     let mayHide: bool = event.Entry.Named.IsNone || event.FollowsUnnamed
 
     // An entry says whether to fire from its position. Otherwise the position's input or named transition comes next.
@@ -135,10 +154,12 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 settings.Effort)
 
     let visit (key: struct (int * uint64 * uint64)) (p: Position) : unit =
-        let missing = (gaps machine event notes p.Candidate).Length
+        let unmet = gaps machine event notes p.Candidate
+        let missing = unmet.Length
 
         let cost =
             gapWeight * missing
+            + (if isConcurrent then 2 * List.sumBy (remoteness p.Candidate) unmet else 0)
             + p.Firings.Length
             + (if p.Candidate.IsCut then 2 * gapWeight else 0)
 
@@ -162,10 +183,10 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         elif missing = 0 then
             if explained.Add key then
                 explaining.Add key
-        elif event.Entry.Named.IsNone then
+        elif event.Entry.Named.IsNone && not (isConcurrent && machine.HasOvershot(p.Candidate, event.Entry.State)) then
             queue.Enqueue((p, true), struct (cost, tried))
 
-    let reach (p: Position) : unit =
+    let arrive (p: Position) : unit =
         let key =
             struct (p.Phase,
                     machine.Key p.Candidate,
@@ -191,6 +212,19 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                         EndsSilently = false
                     }
         | _ -> ()
+
+    /// Arrives at the position, and at the one in which known deviations explain its sends.
+    let reach (p: Position) : unit =
+        arrive p
+
+        if settings.Deviates && p.Phase = last && machine.HasAllowances then
+            let adopt (c: Candidate) (send: Send) : Candidate =
+                if (statementsFor c send).Items.Length > 0 then
+                    c
+                else
+                    defaultArg (machine.Adopt(event.Ordinal, c, send)) c
+
+            arrive { p with Candidate = Array.fold adopt p.Candidate event.Entry.Sends }
 
     let after (p: Position) (phase: int) (attempt: Attempt) (next: Candidate) : Position =
         {
@@ -254,19 +288,51 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
             =
             machine.Key p.Candidate
 
+    /// The same in a concurrent log, where the send may come later. By then the node's state may no longer allow the firing, so it comes
+    /// before all that change something. A search that may miss runs also uses up an instance for it.
+    let publishesEarly (p: Position) (move: int) (next: Candidate) : bool =
+        settings.Commutes
+        && (machine.IsRepeatable move || settings.Twins.IsDropped)
+        && next.PublishedHash <> p.Candidate.PublishedHash
+        && next.DeviationCount = p.Candidate.DeviationCount
+        && machine.Key { next with PublishedHash = p.Candidate.PublishedHash } = machine.Key p.Candidate
+
+    let upcoming: Lazy<Send[]> =
+        lazy
+            (event.Segment.Overlap
+             |> Option.fold (fun _ overlap -> Array.ofSeq (Seq.distinct (overlap.Ahead settings.Lookahead))) [||])
+
     let fireUnnamed (p: Position) : unit =
-        let segment =
+        let pending =
+            [
+                for send in upcoming.Value do
+                    if not (List.exists (mayCarry send) (p.Candidate.StatementsOf send.Sent)) then
+                        send.Sent
+            ]
+
+        let current =
             if p.Phase = 0 && inputs.Length > 0 then
                 event.Before
             else
                 event.Segment
 
+        let segment =
+            { current with
+                Overlap = current.Overlap |> Option.map (fun overlap -> { overlap with Pending = pending })
+            }
+
         let key = machine.Key p.Candidate
         let found = List<Position>()
+        let isExplained = ref false
+        let isPublishing = ref false
+
+        let mayPublish (move: int) : bool =
+            pending |> List.exists (fun record -> machine.Publishes(move, record.Text))
 
         let consider (move: int) (attempt: Attempt) : bool =
             match attempt.Result with
-            | Ok next when commutes p move attempt next ->
+            | Ok next when (if isConcurrent then publishesEarly p move next else commutes p move attempt next) ->
+                isPublishing.Value <- true
                 found.Clear()
                 found.Add(after p p.Phase attempt next)
                 true
@@ -275,25 +341,34 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 // Of equal explanations, the one that uses the latest input is the likeliest.
                 found.Insert((if attempt.IsPrompt then 0 else found.Count), after p p.Phase attempt next)
 
-                settings.Patience = 0
-                && p.Phase = last
-                && not next.IsCut
-                && (attempt.IsPrompt || not (machine.Awaits(move, segment.Opening)))
-                && (gaps machine event notes next).IsEmpty
+                isExplained.Value <-
+                    isExplained.Value
+                    || settings.Patience = 0
+                       && p.Phase = last
+                       && not next.IsCut
+                       && (attempt.IsPrompt || not (machine.Awaits(move, segment.Opening)))
+                       && (gaps machine event notes next).IsEmpty
+
+                isExplained.Value && not (mayPublish move)
             | _ -> false
 
-        moves.Value
-        |> Array.exists (fun move ->
-            (mayHide || move = Init || (machine.TransitionOf move).Passes.IsSome)
-            && machine.Fire(event.Ordinal, segment, p.Candidate, move, [], consider move, settings.Picks))
-        |> ignore
+        for move in moves.Value do
+            if
+                not isPublishing.Value
+                && (not isExplained.Value || mayPublish move)
+                && (mayHide || move = Init || (machine.TransitionOf move).Passes.IsSome)
+            then
+                machine.Fire(event.Ordinal, segment, p.Candidate, move, [], consider move, settings.Picks)
+                |> ignore
 
         tried <- tried + 1
         Seq.iter reach found
 
     member _.From(candidates: Candidate list) : Outcome =
+        machine.Deviates <- settings.Deviates
+
         for c in candidates do
-            let seen = machine.Holdings.Through(settings.Window, c)
+            let seen = machine.Holdings.Through(settings.Window, { c with Unshown = 0 })
 
             // Not between an input and its effects, since a refusal would show that input.
             let live =
@@ -315,8 +390,10 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
             | p, true -> fireUnnamed p
             | p, false -> advance p
 
+        machine.Deviates <- true
+
         {
-            Explaining = [ for key in explaining -> seen[key] ] |> List.sortBy _.IsCut
+            Explaining = [ for key in explaining -> seen[key] ] |> List.sortBy (fun c -> c.IsCut, c.DeviationCount)
             IsComplete = queue.Count = 0 && not (isEnough ())
             Tried = tried
             Nearest = snd nearest.Value

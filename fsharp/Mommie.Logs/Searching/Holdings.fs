@@ -40,8 +40,9 @@ let private storageOf (world: World) (node: Node) (record: string) : Storage =
     else
         Storage.Whole
 
+/// `isExact` says that only the program's bodies change the variables, which the analysis of dead statements assumes.
 [<Sealed>]
-type Holdings(started: Start.Started, instance: Instance) =
+type Holdings(started: Start.Started, instance: Instance, isExact: bool) =
     let world: World = started.World
     let tracked: string[] = Array.ofList instance.Plan.Tracked
     let storage: Storage[] = tracked |> Array.map (storageOf world instance.Plan.Node)
@@ -68,7 +69,11 @@ type Holdings(started: Start.Started, instance: Instance) =
                     false
 
         lazy
-            (let conditions = DeadInstances.statements world.Program instance.Plan.Node
+            (let conditions =
+                if isExact then
+                    DeadInstances.statements world.Program instance.Plan.Node
+                else
+                    Map.empty
 
              tracked
              |> Array.map (fun record -> conditions.TryFind record |> Option.map (compile record)))

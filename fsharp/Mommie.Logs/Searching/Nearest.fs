@@ -102,6 +102,9 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
     // As if more events followed, so that an unlogged send is reported.
     let segment: Segment = { event.Segment with IsAbrupt = false }
 
+    // The latest receipt of a concurrent log says little about which transition is meant, so the logged value has to.
+    let isConcurrent: bool = segment.Overlap.IsSome
+
     /// An output, or a stateful call with its result.
     let output (name: string) (given: Value) : string =
         if
@@ -135,6 +138,8 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         | Gap.Output(name, _), Emit(emitted, _) -> name = emitted
         | Gap.Output(name, call), (LocalExtern(_, called, _) | CallExtern(called, _)) ->
             name = application && call.Items[0].Text = called
+        | Gap.State(o, logged), Assign(name, e) when isConcurrent && o.Name = name && isLiteral e ->
+            Show.expr program e = Show.value program logged
         | Gap.State(o, _), (Assign(name, _) | AssignAt(name, _, _)) -> o.Reads.Contains name
         | _ -> false
 
@@ -259,12 +264,17 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
 
         match gap with
         | Gap.Send send ->
+            let leeway = machine.LeewayOf(machine.MoveNamed attempt.Firing.Name)
+
             match attempt.Firing.Statements |> List.filter (fun s -> Pool.record s = send.Sent) with
             | [] ->
                 [
                     for s in attempt.Firing.Statements do
                         if (Pool.record s).Text = send.Sent.Text then
-                            Pool.record s
+                            // A known deviation is not the reason.
+                            (Pool.record s).Items
+                            |> Array.mapi (fun i own -> if leeway.IsAllowed(send.Sent.Text, i) then send.Sent.Items[i] else own)
+                            |> record send.Sent.Text
                 ]
                 |> closest send.Sent (fun v ->
                     $"""it publishes {v.Text} with {ValueText.contrast program "" v send.Sent}""")
@@ -330,14 +340,14 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         t.When
         |> List.tryPick (fun p ->
             receipts
-            |> List.tryFind (fun r -> r.Received.Text = p.Record)
+            |> List.tryFind (fun r -> Views.matches r.Received.Text p)
             |> Option.map (fun r -> p, r))
         |> Option.toList
         |> List.collect (fun (p, r) ->
             [
                 for b in Option.toList p.Binder do
                     if b.Type.IsTRecord then
-                        b.Name, r.Received
+                        b.Name, defaultArg (Viewed.all world r.Received |> List.tryFind (fun v -> v.Text = p.Record)) r.Received
                 match p.Issuer with
                 | OneOf(b, _) -> b.Name, r.From
                 | _ -> ()

@@ -48,6 +48,8 @@ type Surroundings =
         AtStart: Answer[]
         /// whether candidates keep their steps
         KeepsRuns: bool
+        IsConcurrent: bool
+        Allowed: Allowances.Allowance list
     }
 
 /// The OUTPUTs that a body emits in no particular order, because it loops over a set.
@@ -100,6 +102,9 @@ let private valuesOf (view: View) : State =
     | :? Plain as plain -> plain.Values
     | _ -> invalidOp "a step from a plain state leads to a plain state"
 
+/// The most timers that may fire in one event of a concurrent log, although nothing that they publish is ever sent.
+let private mostUnshown: int = 2
+
 /// The move that stands for INIT. Every other is the index of a transition.
 [<Literal>]
 let Init = -1
@@ -115,13 +120,28 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let ctx: Context.Context = firing.Context
     let triggers: Trigger.Trigger[] = (firing.Triggers Trigger.Reading.Held)[node.Role]
     let restarter: Lazy<Step.Machine> = lazy (Step.Machine shared.Started)
-    let holdings = Holdings(shared.Started, instance)
+    let allowed: Allowances.Allowance list = shared.Allowed |> List.filter (fun a -> a.Role = node.Role)
+    let isExact: bool = allowed |> List.forall (_.Subject.IsVariable >> not)
+    let holdings = Holdings(shared.Started, instance, isExact)
+
+    /// For INIT, and then for each transition.
+    let leeways: Deviating.Leeway[] =
+        [|
+            for name in "INIT" :: [ for t in triggers -> t.Plan.Transition.Name ] ->
+                Deviating.Leeway(instance, name, allowed |> List.filter (fun a -> a.Transition = name))
+        |]
+
+    let leewayOf (move: int) : Deviating.Leeway = leeways[move + 1]
+    let mutable deviates: bool = true
+
+    let counters: Lazy<Set<string>> =
+        lazy (if isExact then DeadInstances.neverLowered world.Program node else Set.empty)
 
     let mailbox = Mailbox.Mailbox(world, instance, events)
     let hasLinks: bool = not world.Program.Links.IsEmpty
 
     let solutions =
-        SolvedPicks.Solutions(shared.Started, instance, triggers, events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent)
+        SolvedPicks.Solutions(shared.Started, instance, triggers, leewayOf, events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent)
 
     // Only a free term reads the history of calls, and there is none if the logs have results of every EXTERN.
     let needsHistory: bool =
@@ -158,6 +178,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             [
                 for move in Init .. triggers.Length - 1 -> move, unorderedOutputs (bodyOf move)
             ]
+
+    let published: Map<int, Set<string>> =
+        Map [ for move in Init .. triggers.Length - 1 -> move, Set [ for p in Walk.publishesIn (bodyOf move) -> p.RecordType ] ]
 
     let looped: Map<int, Set<string>> =
         Map [ for move in Init .. triggers.Length - 1 -> move, loopedRecords (bodyOf move) ]
@@ -276,6 +299,32 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             |> Array.exists (fun p -> p <> me && contains (Pool.verifiers s) p)
         | _ -> false
 
+    /// The outputs that the segment has in place of a firing's next ones.
+    let loggedOutputs (segment: Segment) (c: Candidate) (name: string) (count: int) : Value[] =
+        let logged = defaultArg (segment.Emissions.TryFind name) [||]
+        let from = min logged.Length (c.EmittedOf name)
+        logged[from .. min logged.Length (from + count) - 1]
+
+    /// A firing's outputs with the log's values in their allowed parts, and the deviations that this takes.
+    let asLogged (segment: Segment) (c: Candidate) (move: int) (name: string, values: Value list) : (string * Value list) * string list =
+        let logged = loggedOutputs segment c name values.Length
+
+        let adopt (i: int) (v: Value) : Value * string list =
+            let others =
+                if not (unordered[move].Contains name) then
+                    Option.toList (Array.tryItem i logged)
+                elif Array.contains v logged then
+                    []
+                else
+                    List.except values (List.ofArray logged)
+
+            others
+            |> List.tryPick (fun other -> (leewayOf move).OfOutput(name, v, other) |> Option.map (fun used -> other, used))
+            |> Option.defaultValue (v, [])
+
+        let adopted, used = List.unzip (List.mapi adopt values)
+        (name, adopted), List.concat used
+
     /// The first send or output of a firing that the segment lacks.
     let omission
         (segment: Segment)
@@ -286,15 +335,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         : Objection list =
         [
             for name, values in emitted do
-                let logged = defaultArg (segment.Emissions.TryFind name) [||]
-                let from = min logged.Length (c.EmittedOf name)
-
-                match
-                    firstUnlogged
-                        (unordered[move].Contains name)
-                        values
-                        logged[from .. min logged.Length (from + values.Length) - 1]
-                with
+                match firstUnlogged (unordered[move].Contains name) values (loggedOutputs segment c name values.Length) with
                 | Some(missing, instead) -> Objection.Unlogged(name, missing, instead)
                 | None -> ()
             yield! List.map Objection.Unsent unsent
@@ -323,15 +364,30 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             | Input.Restart
             | Input.Drop _ -> false)
 
+    /// Whether a firing of a concurrent log counts although the log lacks all that it sends or emits: the node may have given up before
+    /// it got to that. Each such firing is one of the program, so the rule only keeps the search finite. A receipt or a call can cause
+    /// few of them, but a timer could cause any number.
+    let mayGoUnsent (overlap: Overlap) (c: Candidate) (move: int) (after: State) : bool =
+        let changes (o: Observables.Observable, _: Value) : bool = o.ValueIn c.State <> o.ValueIn after
+
+        if move = Init then
+            true
+        elif triggers[move].Plan.Transition.On.IsSome || not triggers[move].Plan.Transition.When.IsEmpty then
+            places |> Array.exists (fun place -> not (Value.Same(c.State[place], after[place])))
+        else
+            c.Unshown < mostUnshown && List.exists changes overlap.Observed
+
+    /// `varied` are the deviations that have led to `after`, besides those of the guard.
     let attempt
         (ordinal: int, segment: Segment, c: Candidate)
         (move: int, key: Value option)
-        (view: View)
+        (after: State, varied: string list)
         (failure: Firing.Failure option)
         : Attempt =
-        let after = if failure.IsSome then c.State else valuesOf view
-
-        let details = firing.Details
+        let leeway = leewayOf move
+        let told = firing.Details
+        let falseConjuncts, outputs = told.Emitted |> List.partition (fst >> (=) Allowances.falseConjunct)
+        let details = { told with Emitted = outputs }
 
         let posting =
             mailbox.Post(segment, c, (if failure.IsSome then [] else details.Sent))
@@ -375,9 +431,13 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             reachesVerifier segment s
             || looped[move].Contains (Pool.record s).Text && List.contains (Pool.record s) sent
 
-        let unsent = due |> List.filter (isSent >> not)
+        // A statement that is sent with other values in allowed fields is published only once that send comes, and as it is there.
+        let replaced, unsent =
+            due
+            |> List.filter (isSent >> not)
+            |> List.partition (fun s -> leeway.IsNearlySent(segment, s))
 
-        let emitted =
+        let computed =
             [
                 for struct (name, given, result) in ctx.Answers do
                     if isStateful name then
@@ -388,11 +448,29 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             |> List.groupBy fst
             |> List.map (fun (name, all) -> name, List.map snd all)
 
+        let emitted, ofOutputs =
+            if deviates && not allowed.IsEmpty then
+                List.unzip (List.map (asLogged segment c move) computed)
+            else
+                computed, []
+
+        let deviations =
+            [ for _, given in falseConjuncts -> given[0].Text ] @ varied @ List.concat ofOutputs
+
         let objections =
             Option.toList (Option.map Objection.Fails failure)
             @ Option.toList unanswered
             @ omission segment c move unsent emitted
             @ List.map Objection.Unposted posting.Unposted
+
+        let isUnshown = not objections.IsEmpty && unsent.Length = due.Length
+
+        let isExcused =
+            match segment.Overlap with
+            | Some overlap -> not isUnshown || mayGoUnsent overlap c move after
+            | None -> segment.IsAbrupt
+
+        let isCut = not objections.IsEmpty && segment.Overlap.IsNone
 
         let next () : Candidate =
             let absorbed =
@@ -401,18 +479,35 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                 else
                     absorb c after
 
-            { List.fold publish absorbed (List.except unsent fresh) with
-                Unsent = union c.Unsent (set unsent)
+            let withheld = if isCut then unsent else []
+
+            let loose =
+                [
+                    for s in (if leeway.HasFields then fired.Statements else []) do
+                        for part in Option.toList (leeway.CheckedPart(Pool.record s)) -> part, s
+                ]
+
+            let grown =
+                List.fold (loosened fired) (List.fold publish absorbed (List.except (withheld @ replaced) fresh)) loose
+
+            { List.fold deviated grown deviations with
+                Unsent = union c.Unsent (set withheld)
                 Fired = key |> Option.fold (fun (all: HashedSet) k -> all.Add k) c.Fired
                 Emitted =
                     emitted
                     |> List.fold
-                        (fun counts (name, values) -> counts.Add(name, c.EmittedOf name + values.Length))
+                        (fun counts (name, values) ->
+                            counts.Add(name, c.EmittedOf name + (loggedOutputs segment c name values.Length).Length))
                         c.Emitted
-                IsCut = not objections.IsEmpty
+                IsCut = isCut
+                Unshown =
+                    if isUnshown && not isCut && fired.Transition |> Option.exists (fun t -> t.On.IsNone && t.When.IsEmpty) then
+                        c.Unshown + 1
+                    else
+                        c.Unshown
                 Exercised = c.Exercised.Add fired.Name
             }
-            |> noted ordinal (Cause.Firing fired) c
+            |> noted ordinal (Cause.Firing { fired with Statements = List.except replaced fired.Statements }) c
 
         // The node may have stopped before it logged a result that it has used, unless it has logged another call instead.
         match unanswered with
@@ -425,16 +520,13 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     $"{me.Text} may have stopped before it logged the result of {name}{Show.value world.Program (tuple given)}; log a result before you use it"
         | _ -> ()
 
-        calls.Clear()
-        unanswered <- None
-
         {
             Firing = fired
             After = after
             Due = due
             IsPrompt = isPrompt segment move fired.Details
             Result =
-                match objections |> List.tryFind (fun o -> not (segment.IsAbrupt && isExcusable o)) with
+                match objections |> List.tryFind (fun o -> not (isExcused && isExcusable o)) with
                 | Some objection -> Error objection
                 | None -> Ok(next ())
         }
@@ -503,6 +595,50 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     /// The EXTERNs without any logged result, for which some firing has taken a free term.
     member _.FreeExterns: Set<string> = freeExterns
 
+    /// Whether firings may use the known deviations. A search without them comes first, so that they are counted only where needed.
+    member _.Deviates
+        with get (): bool = deviates
+        and set (isOn: bool) = deviates <- isOn
+
+    member _.HasAllowances: bool = not allowed.IsEmpty
+    member _.LeewayOf(move: int) : Deviating.Leeway = leewayOf move
+
+    /// The candidate after it has published what a send transmits, if an earlier firing's statement differs only in allowed fields.
+    member _.Adopt(ordinal: int, c: Candidate, send: Send) : Candidate option =
+        leeways
+        |> Array.tryPick (fun leeway ->
+            leeway.CheckedPart send.Sent
+            |> Option.filter c.Loose.ContainsKey
+            |> Option.bind (fun part -> c.Loose[part] |> List.tryFind (fst >> mayCarry send))
+            |> Option.map (fun (s, fired) ->
+                let observed = Pool.statement me (Pool.verifiers s) (Pool.auditors s) send.Sent
+
+                let again =
+                    { fired with
+                        Statements = [ observed ]
+                        Departures = []
+                        Details =
+                            { fired.Details with
+                                Sent = []
+                                Emitted = []
+                                Answers = []
+                            }
+                    }
+
+                List.fold deviated (publish c observed) (leeway.Between(Pool.record s, send.Sent))
+                |> noted ordinal (Cause.Firing again) c))
+
+    /// Whether no firings can lead from the candidate to this state, because a variable that never falls is too high already.
+    member this.HasOvershot(c: Candidate, state: (Observables.Observable * Value) list) : bool =
+        this.HasStarted c
+        && state
+           |> List.exists (fun (o, logged) ->
+               o.Variable.IsSome
+               && o.Type.IsTInt
+               && (o.ValueIn c.State).Value.Number > logged.Number
+               && counters.Value.Contains o.Name)
+
+    member _.Publishes(move: int, record: string) : bool = published[move].Contains record
     member _.BodyOf(move: int) : Statement list = bodyOf move
     member _.TransitionOf(move: int) : Transition = triggers[move].Plan.Transition
 
@@ -540,7 +676,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             k ^^^ (k >>> 32)
 
         let mutable h =
-            mix (mix (mix c.Mark.Hash c.Held.Hash) c.Gone.Hash) (if c.IsCut then 1UL else 2UL)
+            mix (mix (mix c.Mark.Hash c.Held.Hash) c.Gone.Hash) (if c.IsCut then 1UL else 2UL + uint64 c.Unshown)
 
         for place in places do
             h <- mix h c.State[place].Hash
@@ -629,6 +765,19 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
 
         state
 
+    /// The candidate once for each waiting call that the move may take, with that call first. Calls overlap in a concurrent log, so
+    /// any may be next.
+    member private _.WithEachCall(c: Candidate, move: int) : Candidate list =
+        match (if move = Init then None else triggers[move].Plan.Transition.On) |> Option.bind (fst >> queueOf) with
+        | Some queue when shared.IsConcurrent ->
+            let waiting = c.State[queue].Items
+
+            [
+                for i in [ max 0 (waiting.Length - c.Window) .. waiting.Length - 1 ] |> List.distinctBy (Array.get waiting) ->
+                    withPlace c queue (ofSeq [| waiting[i]; yield! Array.removeAt i waiting |])
+            ]
+        | _ -> [ c ]
+
     /// Visits each firing of a move with these bindings, until `visit` returns true. Returns whether it did. It tries all values of FOR
     /// names, unless `picks` says otherwise.
     member this.Fire
@@ -641,12 +790,39 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             visit: Attempt -> bool,
             ?picks: SolvedPicks.Picks
         ) : bool =
+        this.WithEachCall(c, move)
+        |> List.exists (fun c -> this.FireFrom(ordinal, segment, c, move, bindings, visit, defaultArg picks SolvedPicks.Picks.All))
+
+    member private this.FireFrom
+        (
+            ordinal: int,
+            segment: Segment,
+            c: Candidate,
+            move: int,
+            bindings: (string * Value) list,
+            visit: Attempt -> bool,
+            picks: SolvedPicks.Picks
+        ) : bool =
         let state = Plain(mailbox.StateOf c)
         let stopped = ref false
 
         let report (key: Value option) (view: View) (failure: Firing.Failure option) : unit =
-            let made = attempt (ordinal, segment, c) (move, key) view failure
-            stopped.Value <- stopped.Value || visit made
+            let after = if failure.IsSome then c.State else valuesOf view
+
+            let outcomes =
+                if deviates && not isExact && failure.IsNone then
+                    (after, []) :: (leewayOf move).Variants(segment, after)
+                elif deviates || not (ctx.Emitted.Exists(fun (struct (name, _)) -> name = Allowances.falseConjunct)) then
+                    [ after, [] ]
+                else
+                    []
+
+            let made =
+                [ for outcome in outcomes -> attempt (ordinal, segment, c) (move, key) outcome failure ]
+
+            calls.Clear()
+            unanswered <- None
+            stopped.Value <- stopped.Value || List.exists visit made
 
         let fire (t: Trigger.Trigger) (takeCall: View -> unit) (useUp: View -> unit) : bool =
             // The candidate remembers fired instances itself.
@@ -700,7 +876,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     firing.EnterHolding(instance, state)
                     firing.Initialise(instance, state, (fun _ -> true), report None)
             elif this.HasStarted c || triggers[move].Plan.Transition.Passes.IsSome then
-                let narrowed = solutions.Of(defaultArg picks SolvedPicks.Picks.All, move)
+                let narrowed = solutions.Of(picks, move)
                 let t = narrowed |> Option.fold (fun _ s -> s.Trigger) triggers[move]
 
                 if firing.Begin(instance, state, t) then

@@ -24,6 +24,9 @@ type Sweep =
 /// A complete search may try this many candidates for each event, besides its limit.
 let private allowance: int = 200
 
+/// The most events of a concurrent log between a firing that only publishes and its first send (docs/implementations.md).
+let private longestDelay: int = 1_000
+
 /// A complete search from a node's first event, which can be continued. `notesOf` takes an event's ordinal.
 [<Sealed>]
 type Sweeper
@@ -50,6 +53,8 @@ type Sweeper
         let settings =
             {
                 Window = Holdings.everything
+                Lookahead = longestDelay
+                Deviates = true
                 Twins = twins
                 Commutes = commutes
                 Picks = if commutes then Picks.Needed else Picks.All
@@ -106,11 +111,19 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
     let narrow: Settings =
         {
             Window = 4 + 2 * machine.Shared.Started.World.Principals.Length
+            Lookahead = 16
+            Deviates = true
             Twins = Twins.Dropped
             Commutes = true
             Picks = Picks.Likely
             Effort = 200
             Patience = 0
+        }
+
+    let conforming: Settings =
+        { narrow with
+            Deviates = false
+            Effort = 50
         }
 
     let wide: Settings =
@@ -130,16 +143,10 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
             machine.Instance.Plan.Node.Variables
             |> List.exists (fun v -> v.Name = name && not v.Ghost)
 
-        let target (s: Statement) : string option =
-            match s.Node with
-            | Assign(name, _)
-            | AssignAt(name, _, _) -> Some name |> Option.filter isReal
-            | _ -> None
-
         Map
             [
                 for move in machine.Moves ->
-                    move, Walk.statements (machine.BodyOf move) |> Seq.choose target |> List.ofSeq
+                    move, Allowances.assignedIn (Walk.statements (machine.BodyOf move)) |> List.filter isReal
             ]
 
     /// Guesses that the node has handled the event's inputs, where the log would not show it. Otherwise such firings would pile up, until some
@@ -153,6 +160,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
                 |> Option.filter (fun next ->
                     attempt.IsPrompt
                     && not next.IsCut
+                    && next.DeviationCount = c.DeviationCount
                     && machine.Key next <> machine.Key c
                     && (gaps machine event notes[event.Ordinal] next).IsEmpty)
 
@@ -170,21 +178,15 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
             && not (wouldShow move)
             && machine.Fire(event.Ordinal, event.Segment, c, move, [], take, Picks.Likely)
 
-        if left > 0 && event.Entry.Named.IsNone && Array.exists fires machine.Moves then
+        // A concurrent log does not say that the handler has run yet.
+        if left > 0 && event.Entry.Named.IsNone && event.Segment.Overlap.IsNone && Array.exists fires machine.Moves then
             prompted event (left - 1) found.Value.Value
         else
             c
 
-    /// Explains the latest events again, and keeps more than one candidate.
-    let retry (back: int, patience: int) : Candidate list option =
-        let settings =
-            { wide with
-                Window = 4 * narrow.Window
-                Twins = Twins.Kept
-                Patience = patience
-            }
-
-        let again = recent |> Seq.skip (max 0 (recent.Count - back - 1)) |> List.ofSeq
+    /// Explains the latest events again.
+    let again (back: int) (settings: Settings) : Candidate list option =
+        let events = recent |> Seq.skip (max 0 (recent.Count - back - 1)) |> List.ofSeq
 
         let step (before: Candidate list) (event: Event, _) : Candidate list =
             if before.IsEmpty then
@@ -193,8 +195,32 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
                 (explain machine settings event notes[event.Ordinal] before).Explaining
                 |> List.truncate beamWidth
 
-        Some(List.fold step (snd again.Head) again)
+        Some(List.fold step (snd events.Head) events)
         |> Option.filter (List.isEmpty >> not)
+
+    /// Keeps more than one candidate.
+    let retry (back: int, patience: int) : Candidate list option =
+        again
+            back
+            { wide with
+                Window = 4 * narrow.Window
+                Lookahead = back + narrow.Lookahead
+                Twins = Twins.Kept
+                Patience = patience
+            }
+
+    /// In a concurrent log, the usual cause is a send that comes later than the search has looked ahead.
+    let withLateSends (event: Event) : Candidate list option =
+        [ 64; 256; longestDelay ]
+        |> List.filter (fun _ -> event.Segment.Overlap.IsSome && event.Entry.Sends.Length > 0)
+        |> List.tryPick (fun back ->
+            again
+                back
+                { wide with
+                    Window = 4 * narrow.Window
+                    Lookahead = back + narrow.Lookahead
+                    Picks = Picks.Likely
+                })
 
     let completely (count: int) : Result<Candidate list, string option> =
         let gaveUp () : Result<Candidate list, string option> =
@@ -249,13 +275,19 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         let likeliest (found: Candidate list) : Result<Candidate list, Stuck> =
             Ok [ prompted event (4 * event.Entry.Inputs.Length) found.Head ]
 
-        match explain machine narrow event noted candidates with
-        | { Explaining = _ :: _ as found } -> likeliest found
-        | _ ->
+        let likely =
+            if machine.HasAllowances then [ conforming; narrow ] else [ narrow ]
+            |> List.tryPick (fun settings ->
+                Some (explain machine settings event noted candidates).Explaining
+                |> Option.filter (List.isEmpty >> not))
+
+        match likely with
+        | Some found -> likeliest found
+        | None ->
             match explain machine wide event noted candidates with
             | { Explaining = _ :: _ as found } -> likeliest found
             | outcome ->
-                match List.tryPick retry retries with
+                match withLateSends event |> Option.orElseWith (fun () -> List.tryPick retry retries) with
                 | Some found -> Ok found
                 | None ->
                     completely (event.Ordinal + 1)
@@ -299,7 +331,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         notes.Add noted
         recent.AddLast((event, candidates)) |> ignore
 
-        if recent.Count > fst (List.last retries) + 1 then
+        if recent.Count > (if event.Segment.Overlap.IsSome then longestDelay else fst (List.last retries)) + 1 then
             recent.RemoveFirst()
 
         search event noted

@@ -166,11 +166,21 @@ let private narrowedAll
     else
         Some({ t with Picks = picks }, solved.Values |> Seq.map fst |> Seq.distinct |> List.ofSeq)
 
-let private likely (plan: Plan.TransitionPlan) : (Transition * Witness list) option =
+let private likely (leeway: Deviating.Leeway) (plan: Plan.TransitionPlan) : (Transition * Witness list) option =
+    // A field in which the implementation may deviate says nothing about a FOR name.
+    let reliable (witness: Witness, e: Expr) : Witness * Expr =
+        match witness, e.Node with
+        | Witness.Sent _, MakeRecord(record, fields) ->
+            let kept (i: int) (f: Expr) : Expr =
+                if leeway.IsAllowed(record, i) then Build.truth true else f
+
+            witness, { e with Node = MakeRecord(record, List.mapi kept fields) }
+        | _ -> witness, e
+
     narrowedAll
         plan
         [
-            for witness, e in shown true Map.empty plan.Transition.Body ->
+            for witness, e in List.map reliable (shown true Map.empty plan.Transition.Body) ->
                 witness, e.Type, fun name isKnown value -> solve isKnown name e value |> Option.map (fun x -> x, [])
         ]
 
@@ -244,7 +254,7 @@ type Solved =
 
 /// Solves the triggers of one node. `allSent` has the records that its log sends anywhere.
 [<Sealed>]
-type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigger.Trigger[], allSent: Value seq) =
+type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigger.Trigger[], leewayOf: int -> Deviating.Leeway, allSent: Value seq) =
     let ofType (record: string) (sent: Value seq) : Value =
         some (set (sent |> Seq.filter (fun v -> v.Text = record)))
 
@@ -274,10 +284,10 @@ type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigg
             let anywhere = lazy ofType record allSent
 
             fun segment ->
-                if picks.IsNeeded && segment.IsAbrupt then
-                    anywhere.Value
-                else
-                    ofType record segment.Receivers.Keys
+                match segment.Overlap with
+                | Some overlap -> ofType record overlap.Pending
+                | None when picks.IsNeeded && segment.IsAbrupt -> anywhere.Value
+                | None -> ofType record segment.Receivers.Keys
 
     let compile
         (picks: Picks)
@@ -306,7 +316,7 @@ type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigg
                  }))
 
     let forLikely: Lazy<Solved option>[] =
-        Array.map (compile Picks.Likely likely) triggers
+        triggers |> Array.mapi (fun move -> compile Picks.Likely (likely (leewayOf move)))
 
     let forNeeded: Lazy<Solved option>[] =
         Array.map (compile Picks.Needed (lossless isToOthers instance.Plan.Node)) triggers
@@ -316,4 +326,5 @@ type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigg
         match picks with
         | Picks.All -> None
         | Picks.Likely -> forLikely[move].Value
+        | Picks.Needed when (leewayOf move).HasFields -> None
         | Picks.Needed -> forNeeded[move].Value

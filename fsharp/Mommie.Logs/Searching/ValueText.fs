@@ -10,6 +10,7 @@ let rec private whole (program: Program) (v: Value) : string =
     let items: string seq = v.Items |> Seq.map (whole program)
 
     match v.Kind with
+    | Kind.Record when not (program.FindRecord v.Text).Origin.IsDeclared -> Show.value program v
     | Kind.Record -> $"""{v.Text}({all (Seq.map2 (sprintf "%s = %s") (Data.fields program v.Text) items)})"""
     | Kind.Tuple -> $"({all items})"
     | Kind.Seq -> "SEQ{" + all items + "}"

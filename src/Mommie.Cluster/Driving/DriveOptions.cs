@@ -28,6 +28,9 @@ internal sealed record DriveOptions
 
     internal UncheckedSection Stated { get; init; } = UncheckedSection.None;
 
+    /// <inheritdoc cref="ReplayOptions.Allowed"/>
+    internal IReadOnlyList<string> Allowed { get; init; } = [];
+
     /// <summary>The file that diagnostics name for the log.</summary>
     internal string LogPath { get; init; } = "run.ndjson";
 

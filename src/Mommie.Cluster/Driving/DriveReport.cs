@@ -24,6 +24,9 @@ internal sealed record DriveReport
     /// <summary>The INVARIANTs that held in every run.</summary>
     internal required IReadOnlyList<string> Holding { get; init; }
 
+    /// <summary>The known deviations, counted over the runs that did not fail.</summary>
+    internal required IReadOnlyList<KnownDeviation> Deviations { get; init; }
+
     /// <summary>The kinds of the messages that stood for no statement, and so were not checked.</summary>
     internal required IReadOnlyList<string> Unrecorded { get; init; }
 

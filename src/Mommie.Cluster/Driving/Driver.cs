@@ -24,6 +24,7 @@ internal sealed class Driver(
     private readonly List<Diagnostic> warnings = [];
     private readonly List<Shortfall> leftOut = [];
     private readonly List<RunGap> gapsOfClaims = [];
+    private readonly OrderedDictionary<string, KnownDeviation> deviations = [];
     private IReadOnlyList<string>? holding;
     private JudgedRun? shown;
     private int originalMoves;
@@ -72,6 +73,7 @@ internal sealed class Driver(
             Events = events,
             Coverage = coverage.Counts,
             Holding = fails ? [] : holding ?? [],
+            Deviations = [.. deviations.Values],
             Unrecorded = [.. unrecorded],
             LeftOut = leftOut,
             Shown = shown,
@@ -138,6 +140,8 @@ internal sealed class Driver(
             undecided++;
         if (replay.Accepted)
             coverage.Add(swarm, replay.Unexercised);
+        foreach (var d in replay.Deviations)
+            deviations[d.Name] = new(d.Name, d.Count + (deviations.GetValueOrDefault(d.Name)?.Count ?? 0), d.Unchecked);
         holding = [.. (holding ?? replay.Holding).Intersect(replay.Holding)];
         gapsOfClaims.AddRange([.. replay.Gaps.ExceptBy(gapsOfClaims.Select(gap => gap.Key), gap => gap.Key)]);
         // One example for each budget. `replay` has the options that raise them.
@@ -155,7 +159,7 @@ internal sealed class Driver(
     private void Shrink(JudgedRun found)
     {
         show($"seed {found.Run.Schedule.Seed} fails; repeating it");
-        if (!IsRepeatable(found.Run))
+        if (!IsRepeatable(found))
             return;
         var shrinker = new Shrinker(subject, judge, found, options.ShrinkRuns, s =>
             show($"shrinking {originalMoves} moves: {s.Best.Run.Schedule.Moves.Count} left, attempt {s.Attempts}")
@@ -170,7 +174,7 @@ internal sealed class Driver(
             shown = shrinker.Best;
         }
 
-        if (!IsRepeatable(shrinker.Best.Run))
+        if (!IsRepeatable(shrinker.Best))
             shown = found;
         else if (shrinker.IsCutShort)
             leftOut.Add(
@@ -183,10 +187,14 @@ internal sealed class Driver(
             );
     }
 
-    private bool IsRepeatable(Recording first)
+    /// <summary>Whether the same schedule gives the same log, as far as the failure. What a node does after that does not matter.</summary>
+    private bool IsRepeatable(JudgedRun failed)
     {
+        var first = failed.Run;
         var second = Follow(first.Schedule);
         var differing = EventLog.FirstDifference(first.Log, second.Log);
+        if (failed.Error is { } error && error.Span.File == options.LogPath && !(differing?.Line <= error.Span.StartLine))
+            return true;
         if (differing is null && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
             return true;
         var difference = differing is var (line, before, after)

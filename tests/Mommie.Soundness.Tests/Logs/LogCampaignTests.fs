@@ -63,6 +63,7 @@ let private options: LogReplay.Options =
     {
         Model = None
         ChecksInvariants = false
+        Allowed = []
         MaxStates = 2_000
         Amounts = Map.empty
         StepsShown = Int32.MaxValue

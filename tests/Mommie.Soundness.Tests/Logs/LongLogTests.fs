@@ -101,6 +101,7 @@ let private allocated (text: string, linesOf: int -> string list) (ending: strin
         {
             Model = None
             ChecksInvariants = false
+            Allowed = []
             MaxStates = 50_000
             Amounts = Map.empty
             StepsShown = 0

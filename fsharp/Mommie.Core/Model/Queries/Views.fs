@@ -78,3 +78,15 @@ let seen (view: Record) (original: Original) (record: Expr) : Expr =
         record.Span
         (TRecord view.Name)
         (MakeRecord(view.Name, List.mapi field original.ViewedAt @ [ original.ViewedKind ]))
+
+/// A record as reports write it, given the texts of its fields. A view is written as the shared fields of the type that it stands for.
+let spell (program: Program) (name: string) (fields: string list) : string =
+    let isMeant (view: Record, original: Original) : bool =
+        view.Name = name
+        && original.ViewedKind.Node = EnumMember(show original.ViewedKind.Type, List.last fields)
+
+    match (if name.Contains "_or_" then List.tryFind isMeant (ofProgram program) else None) with
+    | Some(view, original) ->
+        let shared = Seq.map2 (fun (f: Binder) text -> $"{f.Name} = {text}") view.Fields (List.take (fields.Length - 1) fields)
+        original.Viewed + " { " + String.concat ", " shared + " }"
+    | None -> name + "(" + String.concat ", " fields + ")"

@@ -53,3 +53,14 @@ let rules (plan: Plan) : Rule list =
 let statements (program: Program) (node: Node) : Map<string, Expr> =
     (Deadness.rules (Stability.Firings(Inlining.Inliner(program, node), fun _ -> false)) None).Statements
     |> Map.filter (fun _ -> isLocal)
+
+/// The Int variables that no transition of the node lowers.
+let neverLowered (program: Program) (node: Node) : Set<string> =
+    let firings = Stability.Firings(Inlining.Inliner(program, node), fun _ -> false)
+
+    Set
+        [
+            for v in node.Variables do
+                if v.Type.IsTInt && (firings.LoweredBy v).IsNone then
+                    v.Name
+        ]

@@ -30,7 +30,7 @@ let rec value (program: Program) (v: Value) : string =
             call + " after " + history program v.Items[0]
         else
             call
-    | Kind.Record -> v.Text + "(" + all v.Items + ")"
+    | Kind.Record -> Mommie.Core.Model.Views.spell program v.Text [ for item in v.Items -> show item ]
     | Kind.Part ->
         let names =
             program.TryFindRecord v.Text

@@ -20,6 +20,7 @@ internal sealed class DriveCommand
 
     private readonly Session session;
     private readonly DriveArguments search = new();
+    private readonly AllowOption allow = new();
     private readonly Argument<string> program = Arguments.Program();
     private readonly Argument<string[]> words = Arguments.NoOption(
         new Argument<string[]>("COMMAND")
@@ -92,7 +93,7 @@ internal sealed class DriveCommand
         };
         foreach (
             var option in (Option[])
-                [model, setting, map, fifo, .. search.All, stepTimeout, maxStates, schedule, output, html]
+                [model, setting, map, allow, fifo, .. search.All, stepTimeout, maxStates, schedule, output, html]
         )
             command.Add(option);
         schedule.Validators.Add(result =>
@@ -122,6 +123,7 @@ internal sealed class DriveCommand
                 ? Schedule.Read(session.Files.Read(file), subject.Model)
                 : null,
             Stated = stated,
+            Allowed = allow.Read(parse, session, source),
             LogPath = Path.Combine(directory, "run.ndjson"),
             MaxStates = parse.GetValue(maxStates) ?? new ReplayOptions().MaxStates,
             StepsShown = page is null ? 0 : ReplayCommand.MostStepsDrawn,
@@ -190,9 +192,9 @@ internal sealed class DriveCommand
 
     private string RepeatCommand(ParseResult parse, string moves)
     {
-        var kept = new Option[] { model, setting, map, fifo, stepTimeout, maxStates, output }.SelectMany(option =>
+        var kept = new Option[] { model, setting, map, allow, fifo, stepTimeout, maxStates, output }.SelectMany(option =>
             parse.GetResult(option) is { Implicit: false } given
-                ? given.Tokens.Select(token => token.Value).Prepend(option.Name)
+                ? given.Tokens.Count == 0 ? [option.Name] : given.Tokens.SelectMany(token => new[] { option.Name, token.Value })
                 : []
         );
         string[] command =

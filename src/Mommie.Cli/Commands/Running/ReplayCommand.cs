@@ -62,6 +62,7 @@ internal static class ReplayCommand
         {
             Description = "Print the plain log that --map makes, instead of validating it",
         };
+        var allow = new AllowOption();
         var budgets = new BudgetOption(new ReplayOptions().Budgets);
         var command = new Command("replay", "Validate a trace or an implementation's logs against a program")
         {
@@ -74,6 +75,7 @@ internal static class ReplayCommand
             budgets,
             model,
             map,
+            allow,
             translated,
             parts,
         };
@@ -106,6 +108,7 @@ internal static class ReplayCommand
                     ChecksInvariants = !parse.GetValue(noInvariants),
                     ExemptsCounterexamples = !parse.GetValue(invariants),
                     StatedGaps = stated.Keys,
+                    Allowed = allow.Read(parse, session, source),
                     MaxStates = parse.GetValue(maxStates),
                     Budgets = budgets.Read(parse),
                     StepsShown = page is null ? 0 : MostStepsDrawn,
@@ -197,6 +200,14 @@ internal static class ReplayCommand
                 "MOM4104",
                 tagged.LogPath,
                 "--model is for plain logs, but this is a trace, which names its own MODEL",
+                "Leave the option out."
+            );
+
+        if (options.Allowed.Count > 0 && !isPlain)
+            throw new InputException(
+                "MOM4104",
+                paths.Logs[0],
+                "--allow is for plain logs, but this is a trace",
                 "Leave the option out."
             );
 

@@ -31,6 +31,7 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
             Coverage = Report.Coverage.ToDictionary(),
             Report.Unexercised,
             Report.Holding,
+            Deviations = DeviationList.Json(Report.Deviations),
             WithoutRecord = Report.Unrecorded,
             LeftOut = Report.LeftOut.Select(CommonJson.Of),
             Gaps = GapList.Json,
@@ -87,6 +88,8 @@ internal sealed record DriveSummary(DriveReport Report, string? Log, string? Sch
         yield return Report.Unexercised.Count == 0
             ? "every transition was exercised"
             : $"never exercised: {string.Join(", ", Report.Unexercised)}";
+        foreach (var line in DeviationList.Lines(Report.Deviations))
+            yield return line;
     }
 
     // These may also be why a run fails: a node acts on what the program never got.

@@ -44,6 +44,7 @@ internal sealed record ReplaySummary(ReplayReport Report, IReadOnlyList<string> 
                 Report.Trusted,
                 Report.Holding,
                 Report.Unexercised,
+                Deviations = DeviationList.Json(Report.Deviations),
                 IgnoredFields = Report.Ignored,
                 Report.SkippedLines,
                 LeftOut = Report.LeftOut.Select(CommonJson.Of),
@@ -76,6 +77,8 @@ internal sealed record ReplaySummary(ReplayReport Report, IReadOnlyList<string> 
             yield return "the program has no INVARIANT";
         if (Report.Unexercised.Count > 0)
             yield return $"never exercised: {string.Join(", ", Report.Unexercised)}";
+        foreach (var line in DeviationList.Lines(Report.Deviations))
+            yield return line;
         if (Report.SkippedLines > 0)
             yield return $"skipped {Words.Count(Report.SkippedLines, "line")} without an event";
         if (Report.Ignored.Count > 0)

@@ -32,7 +32,7 @@ internal sealed record JudgedRun(Recording Run, ReplayReport? Replay)
 
 /// <summary>Validates the logs of runs, exactly as <c>replay</c> does.</summary>
 /// <param name="program">The program.</param>
-/// <param name="drive">The log's path, the limit of states and the stated gaps.</param>
+/// <param name="drive">The log's path, the limit of states, the stated gaps and the known deviations.</param>
 /// <param name="cancel">Ends a validation.</param>
 internal sealed class Judge(SourceText program, DriveOptions drive, CancellationToken cancel)
 {
@@ -45,6 +45,7 @@ internal sealed class Judge(SourceText program, DriveOptions drive, Cancellation
             ChecksInvariants = checksInvariants,
             MaxStates = drive.MaxStates,
             StatedGaps = drive.Stated.Keys,
+            Allowed = drive.Allowed,
             StepsShown = stepsShown,
             Progress = (_, _, _) => cancel.ThrowIfCancellationRequested(),
         };

@@ -1,0 +1,68 @@
+/// Finds the quorums that a concurrent log could not show to be short.
+///
+/// Such a log may show a firing long after it happened. Unless the node reports a variable that the firing changes, the search puts it
+/// off until a send needs it, and by then the missing votes may have arrived.
+module internal Mommie.Checking.Logs.HiddenQuorums
+
+open Mommie.Core.Text
+open Mommie.Core.Model
+open Mommie.Core.Model.Tree
+open Mommie.Checking.Logs.Allowances
+open Mommie.Checking.Logs.NodeMachine
+
+/// What the node has to report for a firing of the transition to show. None if it does.
+let private lacking (machine: NodeMachine) (variables: Set<string>, outputs: Set<string>) (t: Transition) : string option =
+    let node = machine.Instance.Plan.Node
+
+    let isReportable (name: string) : bool =
+        node.Variables |> List.exists (fun v -> v.Name = name && not v.Ghost)
+        && (Deadlines.tryFind machine.Shared.Started.World.Program node.Role name).IsNone
+
+    let isExact (name: string) : bool =
+        machine.Shared.Allowed
+        |> List.forall (fun a -> a.Transition <> t.Name || a.Subject <> Subject.Variable name)
+
+    let assigned = assignedIn (Walk.statements t.Body) |> List.filter isReportable
+
+    let always =
+        assignedIn t.Body |> List.filter (fun name -> isReportable name && isExact name)
+
+    let emitted =
+        [
+            for s in Walk.statements t.Body do
+                match s.Node with
+                | Emit(name, _) when name <> falseConjunct -> name
+                | _ -> ()
+        ]
+
+    match assigned |> List.filter (variables.Contains >> not) with
+    | _ when List.exists variables.Contains always -> None
+    | _ :: _ as missing -> Some(String.concat " and " (if always.IsEmpty then missing else [ always.Head ]) + " in its state")
+    | [] when assigned.IsEmpty && (Walk.publishesIn t.Body).IsEmpty && not (List.exists outputs.Contains emitted) ->
+        List.tryHead emitted |> Option.map (fun name -> $"the OUTPUT {name}")
+    | [] -> None
+
+let private ofNode (machine: NodeMachine) : RunGaps.Gap list =
+    let entries = machine.Events |> Seq.map _.Entry
+
+    let reported =
+        entries |> Seq.collect _.State |> Seq.map fst |> Seq.distinctBy _.Name |> Seq.map _.Reads |> Set.unionMany,
+        entries |> Seq.collect _.Outputs |> Seq.map fst |> Set.ofSeq
+
+    [
+        for t in machine.Instance.Plan.Node.Transitions do
+            if hasQuorum t && not (Seq.isEmpty entries) then
+                for what in Option.toList (lacking machine reported t) ->
+                    {
+                        Key = $"quorum {t.Name}"
+                        Warning =
+                            Diagnostic.warning
+                                "MOM4107"
+                                t.Span
+                                $"the log of {machine.Instance.Principal.Text} does not show when {t.Name} fires, so a short quorum could go unnoticed"
+                            |> Diagnostic.withMend $"Have each node report {what}."
+                    }
+    ]
+
+let gaps (machines: NodeMachine list) : RunGaps.Gap list =
+    List.collect ofNode machines |> List.distinctBy _.Key
