@@ -137,6 +137,7 @@ type private Validation(program: Program, index: Index, options: Options, allowe
             let logs: LogClaims.Validated =
                 {
                     World = world
+                    Started = prepared.Started
                     Start = prepared.Initial
                     Searches =
                         Map

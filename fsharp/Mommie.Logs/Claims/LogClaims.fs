@@ -19,6 +19,7 @@ open Mommie.Checking.Logs.FoundRun
 type Validated =
     {
         World: World
+        Started: Start.Started
         Start: State
         /// by instance: its search, and the number of its events
         Searches: Map<int, NodeSearch * int>
@@ -221,8 +222,19 @@ let private changesOf (logs: Validated) (claim: Claim) : Cuts.Change<View>[][] =
 
             List [ start ])
 
+    // Each node's log has its own copy of an entry. Claims compare collections across nodes, which is far quicker with shared elements.
+    let elements = Dictionary<Value, Value>()
+
+    let shared (old: Value) (v: Value) : Value =
+        let one (item: Value) : Value =
+            if elements.TryAdd(item, item) then item else elements[item]
+
+        if old.Hash = v.Hash then old
+        elif v.Kind = Kind.Seq || v.Kind = Kind.Map then Value(v.Kind, v.Number, v.Text, Array.map one v.Items)
+        else v
+
     let after (index: int) (before: View) (step: RunStep) : View =
-        let variables = read[index] |> Array.map (Array.get step.Values)
+        let variables = Array.map2 (fun old k -> shared old step.Values[k]) before.Variables read[index]
 
         let statements =
             match step.Cause with
@@ -276,6 +288,7 @@ let private changesOf (logs: Validated) (claim: Claim) : Cuts.Change<View>[][] =
 type private Judge(logs: Validated, claim: Claim) =
     let changes = changesOf logs claim
     let judged = HashSet<uint64>()
+    let isKnownToHold: State -> bool = Instances.knownToHold logs.Started claim.Property
     let leftOut = List<Shortfall>()
     let mutable transient: int option = None
 
@@ -332,7 +345,8 @@ type private Judge(logs: Validated, claim: Claim) =
             parts
             |> List.fold (fun h part -> (h ^^^ (h >>> 29)) * 0x9e3779b97f4a7c15UL + part) 1UL
         )
-        && not (claim.Holds(earlierOf (cut, mover), stateAt cut))
+        && (let state = stateAt cut
+            not (isKnownToHold state || claim.Holds(earlierOf (cut, mover), state)))
 
     let placeOf (cut: int[]) : Place =
         {

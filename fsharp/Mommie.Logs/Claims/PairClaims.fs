@@ -6,12 +6,12 @@ open Mommie.Core.Syntax.Tree
 open Mommie.Core.Model
 open Mommie.Core.Model.Tree
 
-let private readsNodes (program: Program) (e: Expr) : bool =
+let readsNodes (program: Program) (e: Expr) : bool =
     Reads.inProgram program [ e ]
     |> Set.exists (fun source -> source.IsNodeVariable || source.IsPublished)
 
 /// How many nodes the formula reads, if each is a constant or one of the `chosen` names. Any node may have published a statement.
-let private nodesIn (program: Program) (chosen: Set<string>) (formula: Expr) : int option =
+let nodesIn (program: Program) (chosen: Set<string>) (formula: Expr) : int option =
     let subjects: string option list =
         [
             for e in Walk.all formula do

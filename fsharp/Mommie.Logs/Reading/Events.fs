@@ -410,10 +410,6 @@ let private ticketing (world: World) (node: Value) : Entry -> Entry =
                 Sends = Array.map departing entry.Sends
             }
 
-let private loggedIn (states: (Observable * Value) seq) : Map<string, Value list> =
-    states
-    |> Seq.fold (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all) Map.empty
-
 let private counted (emitted: Map<string, int>) (entry: Entry) : Map<string, int> =
     entry.Outputs
     |> Array.fold (fun counts (name, _) -> counts.Add(name, defaultArg (counts.TryFind name) 0 + 1)) emitted
@@ -457,7 +453,12 @@ let private segmentOf (number: int) (entries: List<Entry>) (next: Entry option) 
             |> fst
             |> Seq.concat
             |> Array.ofSeq
-        Logged = loggedIn (entries |> Seq.collect _.State)
+        Logged =
+            entries
+            |> Seq.collect _.State
+            |> Seq.fold
+                (fun all (o, v) -> Map.change o.Name (fun earlier -> Some(v :: defaultArg earlier [])) all)
+                Map.empty
         Next = next |> Option.map _.Line
         IsAbrupt = next |> Option.forall (fun entry -> entry.Inputs[0].IsRestart)
     }
@@ -487,6 +488,19 @@ let private overlapping (entries: Entry[]) : Event[] =
     let latestFrom = Dictionary<Value, Input[]>()
     let events = List<Event>()
 
+    // An event that leaves a variable out gets its previous and next values, as what a known deviation may have made of it.
+    let update (known: Map<string, Value>) (entry: Entry) : Map<string, Value> =
+        entry.State |> List.fold (fun all (o, v) -> all.Add(o.Name, v)) known
+
+    let previous, following =
+        Array.scan update Map.empty entries, Array.scanBack (fun entry known -> update known entry) entries Map.empty
+
+    let loggedAround (ordinal: int) : Map<string, Value list> =
+        following[ordinal]
+        |> Map.fold
+            (fun all name v -> Map.change name (fun known -> Some(v :: List.filter ((<>) v) (defaultArg known []))) all)
+            (previous[ordinal + 1] |> Map.map (fun _ v -> [ v ]))
+
     for number, life in Seq.indexed lives do
         let mutable emitted: Map<string, int> = Map.empty
         let mutable latest: Input[] = [||]
@@ -508,10 +522,12 @@ let private overlapping (entries: Entry[]) : Event[] =
                 | [||] -> latest
                 | sends -> Array.distinct (Array.append latest (latestFrom.GetValueOrDefault(sends[0].To, [||])))
 
+            let logged = loggedAround ordinal
+
             let seen (segment: Segment) : Segment =
                 { segment with
                     Opening = opening
-                    Logged = loggedIn entry.State
+                    Logged = logged
                     Overlap =
                         Some
                             {

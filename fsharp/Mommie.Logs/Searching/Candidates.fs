@@ -113,6 +113,8 @@ type Candidate =
         PublishedHash: uint64
         /// by name: how often each known deviation has occurred
         Deviations: Map<string, int>
+        /// the receipts of a concurrent log that have yet to take effect, oldest first, each with its event's ordinal and its statement
+        Deferred: (int * Input * Value) list
         /// how many firings of the current event only a concurrent log's state has shown
         Unshown: int
         /// by OUTPUT: how many of the current segment's it has emitted
@@ -171,6 +173,7 @@ let initial (instance: Instance) (state: State) : Candidate =
         Loose = ImmutableDictionary<Value, (Value * Firing) list>.Empty
         PublishedHash = 0UL
         Deviations = Map.empty
+        Deferred = []
         Unshown = 0
         Emitted = Map.empty
         Posted = ImmutableDictionary<Value, int>.Empty

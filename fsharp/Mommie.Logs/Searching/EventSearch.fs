@@ -111,6 +111,10 @@ let gaps (machine: NodeMachine) (event: Event) (notes: Notes) (c: Candidate) : G
 /// In the order of the search, one gap weighs as much as this many firings.
 let private gapWeight: int = 8
 
+/// In a concurrent log, so many receipts may wait for so many events before they count against an UNLESS or for a KNOWN. Without a limit,
+/// the node could always claim that it has not handled the statement yet.
+let private mostDeferred, longestDeferral = 3, 20
+
 /// How many elements have to be removed from a collection and added to it. Overlapping calls may take effect in any order, and without
 /// this no single one would bring the search closer to the logged sequence.
 let private remoteness (c: Candidate) (gap: Gap) : int =
@@ -234,6 +238,29 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
             EndsSilently = attempt.Due.IsEmpty
         }
 
+    /// The candidates after the deferred receipt at this position has taken effect.
+    let resume (c: Candidate) (i: int) : Candidate list =
+        let _, input, held = c.Deferred[i]
+        machine.Take(event, { c with Deferred = List.removeAt i c.Deferred }, input, held)
+
+    let rec withoutOverdue (c: Candidate) : Candidate =
+        match c.Deferred with
+        | (ordinal, _, _) :: _ when ordinal + longestDeferral < event.Ordinal -> withoutOverdue (resume c 0).Head
+        | _ -> c
+
+    /// Most receipts only enable firings, so there is no need to defer them. Nor does a search that keeps one candidate try that.
+    let deferring (c: Candidate) (phase: int) : Candidate list =
+        match inputs[phase] with
+        | Input.Receive r as input when
+            isConcurrent
+            && settings.Patience > 0
+            && c.Deferred.Length < mostDeferred
+            && notes.Delivered[phase].Kind <> Kind.Nil
+            && not (machine.Holdings.Commutes r.Received.Text)
+            ->
+            [ { c with Deferred = c.Deferred @ [ event.Ordinal, input, notes.Delivered[phase] ] } ]
+        | _ -> []
+
     let advance (p: Position) : unit =
         if p.Phase < inputs.Length then
             let c =
@@ -242,7 +269,7 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 else
                     p.Candidate
 
-            for next in machine.Take(event, c, inputs[p.Phase], notes.Delivered[p.Phase]) do
+            for next in machine.Take(event, c, inputs[p.Phase], notes.Delivered[p.Phase]) @ deferring c p.Phase do
                 reach
                     { p with
                         Phase = p.Phase + 1
@@ -364,11 +391,14 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         tried <- tried + 1
         Seq.iter reach found
 
+        for next in List.collect (resume p.Candidate) [ 0 .. p.Candidate.Deferred.Length - 1 ] do
+            reach { p with Candidate = next }
+
     member _.From(candidates: Candidate list) : Outcome =
         machine.Deviates <- settings.Deviates
 
         for c in candidates do
-            let seen = machine.Holdings.Through(settings.Window, { c with Unshown = 0 })
+            let seen = machine.Holdings.Through(settings.Window, { c with Unshown = 0 }) |> withoutOverdue
 
             // Not between an input and its effects, since a refusal would show that input.
             let live =
@@ -393,7 +423,7 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         machine.Deviates <- true
 
         {
-            Explaining = [ for key in explaining -> seen[key] ] |> List.sortBy (fun c -> c.IsCut, c.DeviationCount)
+            Explaining = [ for key in explaining -> seen[key] ] |> List.sortBy (fun c -> c.IsCut, c.DeviationCount, c.Deferred.Length)
             IsComplete = queue.Count = 0 && not (isEnough ())
             Tried = tried
             Nearest = snd nearest.Value

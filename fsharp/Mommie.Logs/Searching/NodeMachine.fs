@@ -687,6 +687,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         if hasLinks then
             h <- mix (mix (mix h c.PostedHash) (ofSeq (Array.ofList c.Looping)).Hash) (ofSeq (Array.ofList c.Lies)).Hash
 
+        for ordinal, _, held in c.Deferred do
+            h <- mix (mix h held.Hash) (uint64 ordinal)
+
         mix h c.PublishedHash
 
     /// Whether some firing that is possible before the input may be impossible, or have another effect, after it.
@@ -742,6 +745,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                             Fired = noValues
                             Looping = []
                             Lies = []
+                            Deferred = []
                             IsCut = false
                         }
             ]

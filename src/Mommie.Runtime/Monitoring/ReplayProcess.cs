@@ -30,13 +30,15 @@ internal static class ReplayProcess
             arguments.AddRange("--map", MapName);
         }
 
-        var (code, report) = Run(tool, directory, [.. arguments, "--html", PageName]);
+        var (code, report) = Run(tool, directory, arguments);
         if (code == 0)
         {
             Directory.Delete(directory, recursive: true);
-            return string.Join('\n', report.Split('\n').Where(IsAboutRun));
+            return report;
         }
 
+        // Only a run that fails is worth the time for a page.
+        Run(tool, directory, [.. arguments, "--html", PageName]);
         var page = Path.Combine(directory, PageName);
         var headline = code switch
         {
@@ -49,7 +51,7 @@ internal static class ReplayProcess
                 '\n',
                 [
                     headline,
-                    .. report.Split('\n').Where(line => !line.StartsWith("wrote ", StringComparison.Ordinal)),
+                    report,
                     .. File.Exists(page) ? new[] { $"page: {new Uri(page).AbsoluteUri}" } : [],
                     $"to judge it again, in {directory}: mommie {string.Join(' ', arguments.Select(Shell))}",
                 ]
@@ -65,16 +67,13 @@ internal static class ReplayProcess
         }
     }
 
-    private static bool IsAboutRun(string line) =>
-        !line.StartsWith("wrote ", StringComparison.Ordinal) && !line.StartsWith("the page ", StringComparison.Ordinal);
-
     private static string Toml(string text) =>
         $"\"{string.Concat(text.Select(c => char.IsControl(c) || c is '"' or '\\' ? $"\\u{(int)c:x4}" : $"{c}"))}\"";
 
     private static string Shell(string word) =>
         word.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '/' or '_') ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
-    private static (int Code, string Report) Run(string tool, string directory, string[] arguments)
+    private static (int Code, string Report) Run(string tool, string directory, List<string> arguments)
     {
         var start = tool.EndsWith(".dll", StringComparison.OrdinalIgnoreCase)
             ? new ProcessStartInfo(

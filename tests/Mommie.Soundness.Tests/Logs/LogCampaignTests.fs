@@ -3,6 +3,7 @@ module Mommie.Soundness.Tests.Logs.LogCampaignTests
 
 open System
 open System.IO
+open System.Text.Json.Nodes
 open System.Text.RegularExpressions
 open Expecto
 open Mommie.Core.Text
@@ -145,6 +146,8 @@ let private losesRuns (program: Program) (lines: string list) : bool =
                 Answered = prepared.Answered
                 AtStart = prepared.AtStart
                 KeepsRuns = false
+                IsConcurrent = index.Header.IsConcurrent
+                Allowed = []
             },
             options.MaxStates,
             fun _ _ -> ()
@@ -177,6 +180,34 @@ let private altered (random: Random) (lines: string list) : string list =
             | number -> string (int number + 1)
 
         List.updateAt i (lines[i].Remove(place.Index, place.Length).Insert(place.Index, other)) lines
+
+/// The log that overlapping handlers could write for the same run: each send comes only when some node is about to receive from its issuer.
+let private withLateSends (lines: string list) : string list =
+    let parse (line: string) : JsonObject = (nonNull (JsonNode.Parse line)).AsObject()
+    let header = parse lines.Head
+    header["concurrent"] <- true
+    let waiting = ResizeArray<string * string>()
+
+    let release (isDue: string -> bool) : string list =
+        let due = [ for node, line in waiting do if isDue node then line ]
+        waiting.RemoveAll(fst >> isDue) |> ignore
+        due
+
+    [
+        header.ToJsonString()
+        for event in List.map parse lines.Tail do
+            let node, sent = (nonNull event["node"]).ToJsonString(), event["sent"]
+            event.Remove "sent" |> ignore
+            let line = event.ToJsonString()
+            yield! release (fun issuer -> line.Contains $"\"from\":{issuer}" || line.Contains "\"audit" || event.ContainsKey "restart")
+
+            if event.Count > 1 then
+                line
+
+            for statements in Option.toList (Option.ofObj sent) do
+                waiting.Add((node, $"{{\"node\":{node},\"sent\":{statements.ToJsonString()}}}"))
+        yield! release (fun _ -> true)
+    ]
 
 /// With all variables in the log, a claim is violated only if it is false in some order of the run's steps, and holds only if it is true
 /// in the order in which they happened.
@@ -301,6 +332,21 @@ let private examine
             unsound program outcome
             |> Option.iter (fun why -> fail $"{name}, altered: {why}" wrong)
 
+            let late = withLateSends lines
+            let overlapped = replay options program late
+            tally.Add(("concurrent", verdictOf overlapped), 1)
+
+            if verdictOf overlapped = "invalid" || verdictOf overlapped = "malformed" then
+                fail $"{name}, concurrent: a run of the program is refused: {describe overlapped}" late
+
+            unsound program overlapped
+            |> Option.iter (fun why -> fail $"{name}, concurrent: {why}" late)
+
+            let wrongAndLate = altered random late
+
+            unsound program (replay options program wrongAndLate)
+            |> Option.iter (fun why -> fail $"{name}, concurrent and altered: {why}" wrongAndLate)
+
         if style = named then
             let wrong, verdicts = misjudged program run lines
             verdicts |> List.iter (fun v -> tally.Add(("claims", v), 1))
@@ -386,6 +432,7 @@ let private campaign (first: int) (count: int) : unit =
                 (share * (valid + float tally[name, "undecided"]))
                 $"{name}: few logs are undecided"
 
+        Expect.isGreaterThan tally["concurrent", "valid"] (5 * tally["concurrent", "undecided"]) "few concurrent logs are undecided"
         Expect.isGreaterThan tally["altered", "invalid"] (count / 4) "altered logs are refused"
         Expect.isGreaterThan tally["claims", "violated"] 0 "some claims are violated"
 
