@@ -91,7 +91,9 @@ let private withParts (index: Index) (d: Diagnostic) : Diagnostic =
             $"""this log's parts were read in the order {String.concat ", " shown}; check that order, and that no older part is gone, since a log must begin at the node's start"""
 
 [<Sealed>]
-type private Validation(program: Program, index: Index, options: Options, allowed: Allowances.Allowance list, prepared: LogStart.Prepared) =
+type private Validation
+    (program: Program, index: Index, options: Options, allowed: Allowances.Allowance list, prepared: LogStart.Prepared)
+    =
     let world: World = prepared.Started.World
     let total: int = prepared.Logs.Values |> Seq.sumBy _.Count
 
@@ -257,12 +259,15 @@ type private Validation(program: Program, index: Index, options: Options, allowe
 
         let deviations =
             Allowances.report program allowed (fun name ->
-                merger.Searches |> List.sumBy (fun s -> defaultArg (s.Found.Deviations.TryFind name) 0))
+                merger.Searches
+                |> List.sumBy (fun s -> defaultArg (s.Found.Deviations.TryFind name) 0))
 
         let withDeviations (d: Diagnostic) : Diagnostic =
             match deviations |> List.filter (fun known -> known.Count > 0) |> List.map _.Name with
             | _ :: _ as names when Diagnostic.isError d ->
-                d |> Diagnostic.withMend $"""The nodes followed the program except in {String.concat "; " names}, so suspect that first."""
+                d
+                |> Diagnostic.withMend
+                    $"""The nodes followed the program except in {String.concat "; " names}, so suspect that first."""
             | _ -> d
 
         {
@@ -364,4 +369,5 @@ let replay (program: Program) (index: Index) (options: Options) : Result<Report,
             Allowances.resolve program options.Allowed
             |> Result.defaultWith (UnusableException >> raise)
 
-        Validation(program, index, options, allowed, LogStart.prepare (Allowances.relax allowed program) model index).Report())
+        Validation(program, index, options, allowed, LogStart.prepare (Allowances.relax allowed program) model index)
+            .Report())

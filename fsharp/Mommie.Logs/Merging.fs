@@ -48,7 +48,8 @@ type Merger(prepared: LogStart.Prepared, shared: Surroundings, limit: int, progr
 
     let logs: (int * Event seq) list =
         [
-            for KeyValue(index, lines) in prepared.Logs -> index, ofNode prepared.Started world.Instances[index] shared.IsConcurrent lines
+            for KeyValue(index, lines) in prepared.Logs ->
+                index, ofNode prepared.Started world.Instances[index] shared.IsConcurrent lines
         ]
 
     let channels: Channels.Channel list =

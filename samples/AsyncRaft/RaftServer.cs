@@ -145,7 +145,8 @@ internal sealed class RaftServer(string id, string[] peers, ITransport transport
         {
             Adopt(request.Term);
             var isAccepted =
-                request.Term == Term && (request is VoteRequest vote ? Vote(sender, vote) : Append((AppendRequest)request));
+                request.Term == Term
+                && (request is VoteRequest vote ? Vote(sender, vote) : Append((AppendRequest)request));
             reply = new(Term, isAccepted);
         }
 

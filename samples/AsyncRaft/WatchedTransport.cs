@@ -15,11 +15,13 @@ internal sealed class WatchedTransport(ITransport inner, ServerWatch watch) : IT
     }
 
     public void Listen(Func<string, Request, Task<Reply>> handler) =>
-        inner.Listen(async (sender, request) =>
-        {
-            watch.Received(new(sender), Translation.Of(request));
-            var reply = await handler(sender, request);
-            watch.Sent(new(sender), Translation.Of(request, reply));
-            return reply;
-        });
+        inner.Listen(
+            async (sender, request) =>
+            {
+                watch.Received(new(sender), Translation.Of(request));
+                var reply = await handler(sender, request);
+                watch.Sent(new(sender), Translation.Of(request, reply));
+                return reply;
+            }
+        );
 }

@@ -57,17 +57,21 @@ type AssertionEmitter =
     static member private Sources(source: SourceText) : (string * string) list =
         let paths =
             [
-                for file in source.Files -> System.IO.Path.GetFullPath(if file.Path = "" then "-" else file.Path).Split('/', '\\')
+                for file in source.Files ->
+                    System.IO.Path.GetFullPath(if file.Path = "" then "-" else file.Path).Split('/', '\\')
             ]
 
         let isShared (depth: int) : bool =
-            paths |> List.forall (fun path -> depth < path.Length - 1 && path[depth] = paths.Head[depth])
+            paths
+            |> List.forall (fun path -> depth < path.Length - 1 && path[depth] = paths.Head[depth])
 
         let root = Seq.initInfinite id |> Seq.find (isShared >> not)
 
         [
             for path, file in Seq.zip paths source.Files ->
-                String.concat "/" path[root..] |> (fun name -> if name.StartsWith '-' then "_" + name else name), file.Text
+                String.concat "/" path[root..]
+                |> (fun name -> if name.StartsWith '-' then "_" + name else name),
+                file.Text
         ]
 
     /// Emits the assertions and the monitor for one program; a null namespace is the program's name.

@@ -10,8 +10,13 @@ open Mommie.Core.Model.Tree
 open Mommie.Checking.Logs.Allowances
 open Mommie.Checking.Logs.NodeMachine
 
-/// What the node has to report for a firing of the transition to show. None if it does.
-let private lacking (machine: NodeMachine) (variables: Set<string>, outputs: Set<string>) (t: Transition) : string option =
+/// What the node has to report for it to show that this block of the transition has run. None if it does.
+let private lacking
+    (machine: NodeMachine)
+    (variables: Set<string>, outputs: Set<string>)
+    (t: Transition)
+    (block: Statement list)
+    : string option =
     let node = machine.Instance.Plan.Node
 
     let isReportable (name: string) : bool =
@@ -22,14 +27,14 @@ let private lacking (machine: NodeMachine) (variables: Set<string>, outputs: Set
         machine.Shared.Allowed
         |> List.forall (fun a -> a.Transition <> t.Name || a.Subject <> Subject.Variable name)
 
-    let assigned = assignedIn (Walk.statements t.Body) |> List.filter isReportable
+    let assigned = assignedIn (Walk.statements block) |> List.filter isReportable
 
     let always =
-        assignedIn t.Body |> List.filter (fun name -> isReportable name && isExact name)
+        assignedIn block |> List.filter (fun name -> isReportable name && isExact name)
 
     let emitted =
         [
-            for s in Walk.statements t.Body do
+            for s in Walk.statements block do
                 match s.Node with
                 | Emit(name, _) when name <> falseConjunct -> name
                 | _ -> ()
@@ -37,22 +42,36 @@ let private lacking (machine: NodeMachine) (variables: Set<string>, outputs: Set
 
     match assigned |> List.filter (variables.Contains >> not) with
     | _ when List.exists variables.Contains always -> None
-    | _ :: _ as missing -> Some(String.concat " and " (if always.IsEmpty then missing else [ always.Head ]) + " in its state")
-    | [] when assigned.IsEmpty && (Walk.publishesIn t.Body).IsEmpty && not (List.exists outputs.Contains emitted) ->
+    | _ :: _ as missing ->
+        Some(
+            String.concat " and " (if always.IsEmpty then missing else [ always.Head ])
+            + " in its state"
+        )
+    | [] when
+        assigned.IsEmpty
+        && (Walk.publishesIn block).IsEmpty
+        && not (List.exists outputs.Contains emitted)
+        ->
         List.tryHead emitted |> Option.map (fun name -> $"the OUTPUT {name}")
     | [] -> None
 
 let private ofNode (machine: NodeMachine) : RunGaps.Gap list =
+    let program, node = machine.Shared.Started.World.Program, machine.Instance.Plan.Node
     let entries = machine.Events |> Seq.map _.Entry
 
     let reported =
-        entries |> Seq.collect _.State |> Seq.map fst |> Seq.distinctBy _.Name |> Seq.map _.Reads |> Set.unionMany,
+        entries
+        |> Seq.collect _.State
+        |> Seq.map fst
+        |> Seq.distinctBy _.Name
+        |> Seq.map _.Reads
+        |> Set.unionMany,
         entries |> Seq.collect _.Outputs |> Seq.map fst |> Set.ofSeq
 
     [
-        for t in machine.Instance.Plan.Node.Transitions do
-            if hasQuorum t && not (Seq.isEmpty entries) then
-                for what in Option.toList (lacking machine reported t) ->
+        for t in node.Transitions do
+            if not (Seq.isEmpty entries) then
+                for what in List.choose (lacking machine reported t) (underQuorum program node t) ->
                     {
                         Key = $"quorum {t.Name}"
                         Warning =

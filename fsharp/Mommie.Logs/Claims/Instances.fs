@@ -18,7 +18,11 @@ let rec private split (program: Program) (e: Expr) : Generator list * Expr =
         first.Binder.Type.IsTRole && not (PairClaims.readsNodes program first.Source)
         ->
         let inner, rest =
-            split program { e with Node = Quantified(Quantifier.Forall, others, body) }
+            split
+                program
+                { e with
+                    Node = Quantified(Quantifier.Forall, others, body)
+                }
 
         first :: inner, rest
     | _ -> [], e
@@ -48,7 +52,10 @@ let knownToHold (started: Start.Started) (property: Property) : State -> bool =
 
         let read =
             [ for g in generators -> Build.local g.Binder ]
-            @ (Walk.all body |> Seq.filter _.Node.IsNodeVariable |> Seq.distinctBy (Show.expr program) |> List.ofSeq)
+            @ (Walk.all body
+               |> Seq.filter _.Node.IsNodeVariable
+               |> Seq.distinctBy (Show.expr program)
+               |> List.ofSeq)
             |> List.map compile
 
         let ctx = Start.context started

@@ -229,12 +229,16 @@ let private changesOf (logs: Validated) (claim: Claim) : Cuts.Change<View>[][] =
         let one (item: Value) : Value =
             if elements.TryAdd(item, item) then item else elements[item]
 
-        if old.Hash = v.Hash then old
-        elif v.Kind = Kind.Seq || v.Kind = Kind.Map then Value(v.Kind, v.Number, v.Text, Array.map one v.Items)
-        else v
+        if old.Hash = v.Hash then
+            old
+        elif v.Kind = Kind.Seq || v.Kind = Kind.Map then
+            Value(v.Kind, v.Number, v.Text, Array.map one v.Items)
+        else
+            v
 
     let after (index: int) (before: View) (step: RunStep) : View =
-        let variables = Array.map2 (fun old k -> shared old step.Values[k]) before.Variables read[index]
+        let variables =
+            Array.map2 (fun old k -> shared old step.Values[k]) before.Variables read[index]
 
         let statements =
             match step.Cause with

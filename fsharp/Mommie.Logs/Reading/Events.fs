@@ -327,7 +327,11 @@ type private Decoder(started: Start.Started, instance: Instance) =
         match observables |> List.tryFind (fun o -> o.Name = name) with
         | Some o ->
             latest[name] <-
-                if (o.Type.IsTSeq || o.Type.IsTMap) && isKind JsonValueKind.Object e && fst (e.TryGetProperty "$keep") then
+                if
+                    (o.Type.IsTSeq || o.Type.IsTMap)
+                    && isKind JsonValueKind.Object e
+                    && fst (e.TryGetProperty "$keep")
+                then
                     edited o.Type (if latest.ContainsKey name then Some latest[name] else None) e
                 else
                     value world o.Type e

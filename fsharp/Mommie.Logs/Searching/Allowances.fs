@@ -44,8 +44,40 @@ let internal assignedIn (statements: Statement seq) : string list =
                 | _ -> ()
         ]
 
-let internal hasQuorum (t: Transition) : bool =
-    t.When |> List.exists (fun p -> p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany)
+/// The blocks of a transition that depend on a quorum: on a pattern with one, or on a count of principals, such as a set of voters or the
+/// role in `majority()`. Where it is not clear what the count decides, each statement is such a block.
+let internal underQuorum (program: Program) (node: Node) (t: Transition) : Statement list list =
+    let rec countsBeside (isNew: string -> bool) (whole: Expr) : bool =
+        whole
+        |> Walk.exists (fun e ->
+            match e.Node with
+            | BuiltinCall(Mommie.Core.Syntax.Tree.Builtin.Count, [ { Type = TSet(TRole _ | TPrincipal) } ]) -> true
+            | CallFunction(name, _) -> isNew name && countsBeside isNew (program.FindFunction name).Body
+            | CallNodeFunction(_, name, _) -> isNew name && countsBeside isNew (node.FindFunction name).Body
+            | _ -> false)
+
+    let counts (e: Expr) : bool =
+        countsBeside (System.Collections.Generic.HashSet<string>()).Add e
+
+    let rec inside (body: Statement list) : Statement list list =
+        [
+            for i, s in List.indexed body do
+                match s.Node with
+                | If(condition, whenTrue, whenFalse) when counts condition -> yield! [ whenTrue; whenFalse ]
+                | If(_, whenTrue, whenFalse) -> yield! inside whenTrue @ inside whenFalse
+                | ForEach(_, _, inner) -> yield! inside inner
+                | LocalValue(_, e) when counts e -> yield! List.map List.singleton (List.skip i body)
+                | Assign(_, e) when counts e -> [ s ]
+                | _ -> ()
+        ]
+
+    if
+        t.When |> List.exists (fun p -> p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany)
+        || List.exists counts (Walk.triggerExprs t)
+    then
+        [ t.Body ]
+    else
+        inside t.Body
 
 let private conjunctsOf (t: Transition) : Expr list =
     List.collect Walk.conjuncts (Option.toList t.Where)
@@ -83,7 +115,10 @@ let private partsOf (program: Program) (node: Node) (t: Transition) : (string * 
     [
         yield! fields
         for v in node.Variables do
-            if not v.Ghost && (List.contains v.Name assigned || not (List.exists (fst >> (=) v.Name) fields)) then
+            if
+                not v.Ghost
+                && (List.contains v.Name assigned || not (List.exists (fst >> (=) v.Name) fields))
+            then
                 v.Name, Subject.Variable v.Name
         for conjunct in conjunctsOf t do
             match conjunct.Node with
@@ -196,7 +231,10 @@ let private unchecked (program: Program) (a: Allowance) : string =
         let bypassed =
             [
                 for t in node.Transitions do
-                    if t.Name <> a.Transition && hasQuorum t && List.contains name (assignedIn (Walk.statements t.Body)) then
+                    if
+                        t.Name <> a.Transition
+                        && List.contains name (assignedIn (Seq.collect Walk.statements (underQuorum program node t)))
+                    then
                         $", even one that needs the quorum of {t.Name}"
             ]
 

@@ -28,7 +28,12 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
             for a in allowed do
                 match a.Subject with
                 | Subject.Variable name ->
-                    name, instance.Base + List.findIndex (fun (v: Mommie.Core.Model.Tree.Variable) -> v.Name = name) instance.Plan.Node.Variables, a.Name
+                    name,
+                    instance.Base
+                    + List.findIndex
+                        (fun (v: Mommie.Core.Model.Tree.Variable) -> v.Name = name)
+                        instance.Plan.Node.Variables,
+                    a.Name
                 | _ -> ()
         ]
 
@@ -43,7 +48,8 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
             tuple [| ofString transition; ofString record.Text; yield! items |])
 
     // The receivers of the latest segment, and the same by checked part.
-    let mutable indexed: (Dictionary<Value, Value> * Dictionary<Value, Value>) option = None
+    let mutable indexed: (Dictionary<Value, Value> * Dictionary<Value, Value>) option =
+        None
 
     let byCheckedPart (receivers: Dictionary<Value, Value>) : Dictionary<Value, Value> =
         match indexed with

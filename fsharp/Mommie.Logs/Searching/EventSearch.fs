@@ -123,7 +123,8 @@ let private remoteness (c: Candidate) (gap: Gap) : int =
         let own = o.ValueIn c.State |> Option.fold (fun _ v -> v.Items) [||]
         let mutable common = 0
 
-        while common < min own.Length logged.Items.Length && Value.Same(own[common], logged.Items[common]) do
+        while common < min own.Length logged.Items.Length
+              && Value.Same(own[common], logged.Items[common]) do
             common <- common + 1
 
         own.Length + logged.Items.Length - 2 * common
@@ -163,7 +164,10 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
 
         let cost =
             gapWeight * missing
-            + (if isConcurrent then 2 * List.sumBy (remoteness p.Candidate) unmet else 0)
+            + (if isConcurrent then
+                   2 * List.sumBy (remoteness p.Candidate) unmet
+               else
+                   0)
             + p.Firings.Length
             + (if p.Candidate.IsCut then 2 * gapWeight else 0)
 
@@ -187,7 +191,10 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         elif missing = 0 then
             if explained.Add key then
                 explaining.Add key
-        elif event.Entry.Named.IsNone && not (isConcurrent && machine.HasOvershot(p.Candidate, event.Entry.State)) then
+        elif
+            event.Entry.Named.IsNone
+            && not (isConcurrent && machine.HasOvershot(p.Candidate, event.Entry.State))
+        then
             queue.Enqueue((p, true), struct (cost, tried))
 
     let arrive (p: Position) : unit =
@@ -228,7 +235,10 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 else
                     defaultArg (machine.Adopt(event.Ordinal, c, send)) c
 
-            arrive { p with Candidate = Array.fold adopt p.Candidate event.Entry.Sends }
+            arrive
+                { p with
+                    Candidate = Array.fold adopt p.Candidate event.Entry.Sends
+                }
 
     let after (p: Position) (phase: int) (attempt: Attempt) (next: Candidate) : Position =
         {
@@ -241,7 +251,15 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
     /// The candidates after the deferred receipt at this position has taken effect.
     let resume (c: Candidate) (i: int) : Candidate list =
         let _, input, held = c.Deferred[i]
-        machine.Take(event, { c with Deferred = List.removeAt i c.Deferred }, input, held)
+
+        machine.Take(
+            event,
+            { c with
+                Deferred = List.removeAt i c.Deferred
+            },
+            input,
+            held
+        )
 
     let rec withoutOverdue (c: Candidate) : Candidate =
         match c.Deferred with
@@ -258,7 +276,11 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
             && notes.Delivered[phase].Kind <> Kind.Nil
             && not (machine.Holdings.Commutes r.Received.Text)
             ->
-            [ { c with Deferred = c.Deferred @ [ event.Ordinal, input, notes.Delivered[phase] ] } ]
+            [
+                { c with
+                    Deferred = c.Deferred @ [ event.Ordinal, input, notes.Delivered[phase] ]
+                }
+            ]
         | _ -> []
 
     let advance (p: Position) : unit =
@@ -269,7 +291,9 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
                 else
                     p.Candidate
 
-            for next in machine.Take(event, c, inputs[p.Phase], notes.Delivered[p.Phase]) @ deferring c p.Phase do
+            for next in
+                machine.Take(event, c, inputs[p.Phase], notes.Delivered[p.Phase])
+                @ deferring c p.Phase do
                 reach
                     { p with
                         Phase = p.Phase + 1
@@ -322,7 +346,12 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         && (machine.IsRepeatable move || settings.Twins.IsDropped)
         && next.PublishedHash <> p.Candidate.PublishedHash
         && next.DeviationCount = p.Candidate.DeviationCount
-        && machine.Key { next with PublishedHash = p.Candidate.PublishedHash } = machine.Key p.Candidate
+        && machine.Key
+            { next with
+                PublishedHash = p.Candidate.PublishedHash
+            }
+            =
+            machine.Key p.Candidate
 
     let upcoming: Lazy<Send[]> =
         lazy
@@ -345,7 +374,9 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
 
         let segment =
             { current with
-                Overlap = current.Overlap |> Option.map (fun overlap -> { overlap with Pending = pending })
+                Overlap =
+                    current.Overlap
+                    |> Option.map (fun overlap -> { overlap with Pending = pending })
             }
 
         let key = machine.Key p.Candidate
@@ -358,7 +389,12 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
 
         let consider (move: int) (attempt: Attempt) : bool =
             match attempt.Result with
-            | Ok next when (if isConcurrent then publishesEarly p move next else commutes p move attempt next) ->
+            | Ok next when
+                (if isConcurrent then
+                     publishesEarly p move next
+                 else
+                     commutes p move attempt next)
+                ->
                 isPublishing.Value <- true
                 found.Clear()
                 found.Add(after p p.Phase attempt next)
@@ -398,7 +434,9 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         machine.Deviates <- settings.Deviates
 
         for c in candidates do
-            let seen = machine.Holdings.Through(settings.Window, { c with Unshown = 0 }) |> withoutOverdue
+            let seen =
+                machine.Holdings.Through(settings.Window, { c with Unshown = 0 })
+                |> withoutOverdue
 
             // Not between an input and its effects, since a refusal would show that input.
             let live =
@@ -423,7 +461,9 @@ type private Search(machine: NodeMachine, settings: Settings, event: Event, note
         machine.Deviates <- true
 
         {
-            Explaining = [ for key in explaining -> seen[key] ] |> List.sortBy (fun c -> c.IsCut, c.DeviationCount, c.Deferred.Length)
+            Explaining =
+                [ for key in explaining -> seen[key] ]
+                |> List.sortBy (fun c -> c.IsCut, c.DeviationCount, c.Deferred.Length)
             IsComplete = queue.Count = 0 && not (isEnough ())
             Tried = tried
             Nearest = snd nearest.Value

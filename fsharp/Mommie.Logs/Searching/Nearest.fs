@@ -64,7 +64,8 @@ let private observing (machine: NodeMachine) (values: Dictionary<Expr, Value>) :
 
     for s in Walk.nodeStatements machine.Instance.Plan.Node do
         match s.Node with
-        | If(condition, _, _) -> watched.UnionWith(Walk.all condition)
+        | If(condition, _, _)
+        | LocalValue({ Type = Types.TBool }, condition) -> watched.UnionWith(Walk.all condition)
         | _ -> ()
 
     let before = compiler.Observe
@@ -207,7 +208,15 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         let isWrong (part: Expr) : bool =
             evaluated.ContainsKey part && isTrue evaluated[part] <> wanted
 
+        let definition: Expr option =
+            Walk.nodeStatements instance.Plan.Node
+            |> Seq.tryPick (fun s ->
+                match s.Node with
+                | LocalValue(b, value) when e.Node = Local b.Name && isWrong value -> Some value
+                | _ -> None)
+
         match e.Node with
+        | Local _ when definition.IsSome -> blame definition.Value wanted
         | Binary(BinaryOp.And, a, b) when wanted -> blame (if isWrong a then a else b) wanted
         | Binary(BinaryOp.Or, a, b) when not wanted -> blame (if isWrong a then a else b) wanted
         | _ ->
@@ -273,7 +282,11 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                         if (Pool.record s).Text = send.Sent.Text then
                             // A known deviation is not the reason.
                             (Pool.record s).Items
-                            |> Array.mapi (fun i own -> if leeway.IsAllowed(send.Sent.Text, i) then send.Sent.Items[i] else own)
+                            |> Array.mapi (fun i own ->
+                                if leeway.IsAllowed(send.Sent.Text, i) then
+                                    send.Sent.Items[i]
+                                else
+                                    own)
                             |> record send.Sent.Text
                 ]
                 |> closest send.Sent (fun v ->
@@ -347,7 +360,10 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             [
                 for b in Option.toList p.Binder do
                     if b.Type.IsTRecord then
-                        b.Name, defaultArg (Viewed.all world r.Received |> List.tryFind (fun v -> v.Text = p.Record)) r.Received
+                        b.Name,
+                        defaultArg
+                            (Viewed.all world r.Received |> List.tryFind (fun v -> v.Text = p.Record))
+                            r.Received
                 match p.Issuer with
                 | OneOf(b, _) -> b.Name, r.From
                 | _ -> ()
@@ -428,6 +444,11 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             machine.Fire(event.Ordinal, segment, { c with IsCut = false }, move, given, note, picks)
             |> ignore
 
+        // The firing may be explained already, with a statement that is never sent. Another shows how that differs.
+        if isConcurrent && isAwaited && found.Count = 0 && (repeated gap given move).IsNone then
+            machine.Fire(event.Ordinal, segment, { c with Fired = noValues }, move, given, note)
+            |> ignore
+
         let distance, reason =
             match repeated gap given move with
             | _ when found.Count > 0 -> Seq.minBy fst found
@@ -460,6 +481,15 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                         $"the nearest transition is {f.Name}: it publishes that to {show (Pool.verifiers s)}, not to {send.To.Text}"))
             |> Option.defaultValue found
         | _ -> found
+
+    /// The transitions that could use the latest input come first. A concurrent log has every old receipt at hand, which says nothing.
+    let idleness (move: int) : int =
+        if machine.Awaits(move, segment.Opening) then
+            0
+        elif isConcurrent && move <> Init && not (machine.TransitionOf move).When.IsEmpty then
+            2
+        else
+            1
 
     let nearest (gap: Gap) : Distance * Reason =
         let concerns (move: int) : bool =
@@ -508,7 +538,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         | _ ->
             moves
             |> Array.map (fun move ->
-                not (machine.Awaits(move, segment.Opening)),
+                idleness move,
                 attempted
                     (if move = Init && not (concerns move) then
                          None
@@ -516,7 +546,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                          Some gap)
                     []
                     move)
-            |> Array.minBy (fun (isIdle, (distance, _)) -> isIdle, distance)
+            |> Array.minBy (fun (idle, (distance, _)) -> idle, distance)
             |> snd
             |> orMisaddressed gap
 

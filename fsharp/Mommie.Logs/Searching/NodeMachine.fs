@@ -120,7 +120,10 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let ctx: Context.Context = firing.Context
     let triggers: Trigger.Trigger[] = (firing.Triggers Trigger.Reading.Held)[node.Role]
     let restarter: Lazy<Step.Machine> = lazy (Step.Machine shared.Started)
-    let allowed: Allowances.Allowance list = shared.Allowed |> List.filter (fun a -> a.Role = node.Role)
+
+    let allowed: Allowances.Allowance list =
+        shared.Allowed |> List.filter (fun a -> a.Role = node.Role)
+
     let isExact: bool = allowed |> List.forall (_.Subject.IsVariable >> not)
     let holdings = Holdings(shared.Started, instance, isExact)
 
@@ -135,13 +138,23 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let mutable deviates: bool = true
 
     let counters: Lazy<Set<string>> =
-        lazy (if isExact then DeadInstances.neverLowered world.Program node else Set.empty)
+        lazy
+            (if isExact then
+                 DeadInstances.neverLowered world.Program node
+             else
+                 Set.empty)
 
     let mailbox = Mailbox.Mailbox(world, instance, events)
     let hasLinks: bool = not world.Program.Links.IsEmpty
 
     let solutions =
-        SolvedPicks.Solutions(shared.Started, instance, triggers, leewayOf, events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent)
+        SolvedPicks.Solutions(
+            shared.Started,
+            instance,
+            triggers,
+            leewayOf,
+            events |> Seq.collect _.Entry.Sends |> Seq.map _.Sent
+        )
 
     // Only a free term reads the history of calls, and there is none if the logs have results of every EXTERN.
     let needsHistory: bool =
@@ -180,7 +193,11 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             ]
 
     let published: Map<int, Set<string>> =
-        Map [ for move in Init .. triggers.Length - 1 -> move, Set [ for p in Walk.publishesIn (bodyOf move) -> p.RecordType ] ]
+        Map
+            [
+                for move in Init .. triggers.Length - 1 ->
+                    move, Set [ for p in Walk.publishesIn (bodyOf move) -> p.RecordType ]
+            ]
 
     let looped: Map<int, Set<string>> =
         Map [ for move in Init .. triggers.Length - 1 -> move, loopedRecords (bodyOf move) ]
@@ -306,7 +323,12 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         logged[from .. min logged.Length (from + count) - 1]
 
     /// A firing's outputs with the log's values in their allowed parts, and the deviations that this takes.
-    let asLogged (segment: Segment) (c: Candidate) (move: int) (name: string, values: Value list) : (string * Value list) * string list =
+    let asLogged
+        (segment: Segment)
+        (c: Candidate)
+        (move: int)
+        (name: string, values: Value list)
+        : (string * Value list) * string list =
         let logged = loggedOutputs segment c name values.Length
 
         let adopt (i: int) (v: Value) : Value * string list =
@@ -319,7 +341,8 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     List.except values (List.ofArray logged)
 
             others
-            |> List.tryPick (fun other -> (leewayOf move).OfOutput(name, v, other) |> Option.map (fun used -> other, used))
+            |> List.tryPick (fun other ->
+                (leewayOf move).OfOutput(name, v, other) |> Option.map (fun used -> other, used))
             |> Option.defaultValue (v, [])
 
         let adopted, used = List.unzip (List.mapi adopt values)
@@ -335,7 +358,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         : Objection list =
         [
             for name, values in emitted do
-                match firstUnlogged (unordered[move].Contains name) values (loggedOutputs segment c name values.Length) with
+                match
+                    firstUnlogged (unordered[move].Contains name) values (loggedOutputs segment c name values.Length)
+                with
                 | Some(missing, instead) -> Objection.Unlogged(name, missing, instead)
                 | None -> ()
             yield! List.map Objection.Unsent unsent
@@ -350,6 +375,22 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         | Objection.Unlogged _
         | Objection.Unanswered _
         | Objection.Fails _ -> false
+
+    let queueOf (input: string) : int option =
+        List.tryFindIndex ((=) input) instance.Plan.Inputs
+        |> Option.map (Array.get instance.Queues)
+
+    /// The calls of a concurrent log may take effect in any order, so the run has each just before the firing that takes it.
+    let withCall (ordinal: int) (move: int) (c: Candidate) : Candidate =
+        match
+            (if move = Init then
+                 None
+             else
+                 triggers[move].Plan.Transition.On)
+        with
+        | Some(input, _) when shared.IsConcurrent ->
+            noted ordinal (Cause.Input(Input.Call(input, c.State[(queueOf input).Value].Items[0]), nil)) c c
+        | _ -> c
 
     let isPrompt (segment: Segment) (move: int) (details: Firing.Details) : bool =
         segment.Opening
@@ -372,8 +413,12 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
 
         if move = Init then
             true
-        elif triggers[move].Plan.Transition.On.IsSome || not triggers[move].Plan.Transition.When.IsEmpty then
-            places |> Array.exists (fun place -> not (Value.Same(c.State[place], after[place])))
+        elif
+            triggers[move].Plan.Transition.On.IsSome
+            || not triggers[move].Plan.Transition.When.IsEmpty
+        then
+            places
+            |> Array.exists (fun place -> not (Value.Same(c.State[place], after[place])))
         else
             c.Unshown < mostUnshown && List.exists changes overlap.Observed
 
@@ -386,7 +431,10 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         : Attempt =
         let leeway = leewayOf move
         let told = firing.Details
-        let falseConjuncts, outputs = told.Emitted |> List.partition (fst >> (=) Allowances.falseConjunct)
+
+        let falseConjuncts, outputs =
+            told.Emitted |> List.partition (fst >> (=) Allowances.falseConjunct)
+
         let details = { told with Emitted = outputs }
 
         let posting =
@@ -455,7 +503,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                 computed, []
 
         let deviations =
-            [ for _, given in falseConjuncts -> given[0].Text ] @ varied @ List.concat ofOutputs
+            [ for _, given in falseConjuncts -> given[0].Text ]
+            @ varied
+            @ List.concat ofOutputs
 
         let objections =
             Option.toList (Option.map Objection.Fails failure)
@@ -473,6 +523,8 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         let isCut = not objections.IsEmpty && segment.Overlap.IsNone
 
         let next () : Candidate =
+            let c = withCall ordinal move c
+
             let absorbed =
                 if hasLinks then
                     mailbox.AfterFiring(c, fired, absorb c after)
@@ -501,13 +553,23 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                         c.Emitted
                 IsCut = isCut
                 Unshown =
-                    if isUnshown && not isCut && fired.Transition |> Option.exists (fun t -> t.On.IsNone && t.When.IsEmpty) then
+                    if
+                        isUnshown
+                        && not isCut
+                        && fired.Transition |> Option.exists (fun t -> t.On.IsNone && t.When.IsEmpty)
+                    then
                         c.Unshown + 1
                     else
                         c.Unshown
                 Exercised = c.Exercised.Add fired.Name
             }
-            |> noted ordinal (Cause.Firing { fired with Statements = List.except replaced fired.Statements }) c
+            |> noted
+                ordinal
+                (Cause.Firing
+                    { fired with
+                        Statements = List.except replaced fired.Statements
+                    })
+                c
 
         // The node may have stopped before it logged a result that it has used, unless it has logged another call instead.
         match unanswered with
@@ -530,10 +592,6 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                 | Some objection -> Error objection
                 | None -> Ok(next ())
         }
-
-    let queueOf (input: string) : int option =
-        List.tryFindIndex ((=) input) instance.Plan.Inputs
-        |> Option.map (Array.get instance.Queues)
 
     let withPlace (c: Candidate) (place: int) (v: Value) : Candidate =
         { c with
@@ -703,7 +761,10 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     /// The candidates after an input. `held` is the statement that another node's receipt delivers.
     member _.Take(event: Event, c: Candidate, input: Input, held: Value) : Candidate list =
         let after (held: Value) (next: Candidate) : Candidate =
-            noted event.Ordinal (Cause.Input(input, held)) c next
+            if shared.IsConcurrent && (input.IsCall || input.IsDrop) then
+                next
+            else
+                noted event.Ordinal (Cause.Input(input, held)) c next
 
         match input with
         | Input.Receive r when r.Arrival.IsSome ->
@@ -772,12 +833,20 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     /// The candidate once for each waiting call that the move may take, with that call first. Calls overlap in a concurrent log, so
     /// any may be next.
     member private _.WithEachCall(c: Candidate, move: int) : Candidate list =
-        match (if move = Init then None else triggers[move].Plan.Transition.On) |> Option.bind (fst >> queueOf) with
+        match
+            (if move = Init then
+                 None
+             else
+                 triggers[move].Plan.Transition.On)
+            |> Option.bind (fst >> queueOf)
+        with
         | Some queue when shared.IsConcurrent ->
             let waiting = c.State[queue].Items
 
             [
-                for i in [ max 0 (waiting.Length - c.Window) .. waiting.Length - 1 ] |> List.distinctBy (Array.get waiting) ->
+                for i in
+                    [ max 0 (waiting.Length - c.Window) .. waiting.Length - 1 ]
+                    |> List.distinctBy (Array.get waiting) ->
                     withPlace c queue (ofSeq [| waiting[i]; yield! Array.removeAt i waiting |])
             ]
         | _ -> [ c ]
@@ -795,7 +864,8 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             ?picks: SolvedPicks.Picks
         ) : bool =
         this.WithEachCall(c, move)
-        |> List.exists (fun c -> this.FireFrom(ordinal, segment, c, move, bindings, visit, defaultArg picks SolvedPicks.Picks.All))
+        |> List.exists (fun c ->
+            this.FireFrom(ordinal, segment, c, move, bindings, visit, defaultArg picks SolvedPicks.Picks.All))
 
     member private this.FireFrom
         (
@@ -816,13 +886,18 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             let outcomes =
                 if deviates && not isExact && failure.IsNone then
                     (after, []) :: (leewayOf move).Variants(segment, after)
-                elif deviates || not (ctx.Emitted.Exists(fun (struct (name, _)) -> name = Allowances.falseConjunct)) then
+                elif
+                    deviates
+                    || not (ctx.Emitted.Exists(fun (struct (name, _)) -> name = Allowances.falseConjunct))
+                then
                     [ after, [] ]
                 else
                     []
 
             let made =
-                [ for outcome in outcomes -> attempt (ordinal, segment, c) (move, key) outcome failure ]
+                [
+                    for outcome in outcomes -> attempt (ordinal, segment, c) (move, key) outcome failure
+                ]
 
             calls.Clear()
             unanswered <- None

@@ -146,7 +146,9 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         Map
             [
                 for move in machine.Moves ->
-                    move, Allowances.assignedIn (Walk.statements (machine.BodyOf move)) |> List.filter isReal
+                    move,
+                    Allowances.assignedIn (Walk.statements (machine.BodyOf move))
+                    |> List.filter isReal
             ]
 
     /// Guesses that the node has handled the event's inputs, where the log would not show it. Otherwise such firings would pile up, until some
@@ -179,7 +181,12 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
             && machine.Fire(event.Ordinal, event.Segment, c, move, [], take, Picks.Likely)
 
         // A concurrent log does not say that the handler has run yet.
-        if left > 0 && event.Entry.Named.IsNone && event.Segment.Overlap.IsNone && Array.exists fires machine.Moves then
+        if
+            left > 0
+            && event.Entry.Named.IsNone
+            && event.Segment.Overlap.IsNone
+            && Array.exists fires machine.Moves
+        then
             prompted event (left - 1) found.Value.Value
         else
             c
@@ -276,7 +283,10 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
             Ok [ prompted event (4 * event.Entry.Inputs.Length) found.Head ]
 
         let likely =
-            if machine.HasAllowances then [ conforming; narrow ] else [ narrow ]
+            if machine.HasAllowances then
+                [ conforming; narrow ]
+            else
+                [ narrow ]
             |> List.tryPick (fun settings ->
                 Some (explain machine settings event noted candidates).Explaining
                 |> Option.filter (List.isEmpty >> not))
@@ -331,7 +341,14 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         notes.Add noted
         recent.AddLast((event, candidates)) |> ignore
 
-        if recent.Count > (if event.Segment.Overlap.IsSome then longestDelay else fst (List.last retries)) + 1 then
+        if
+            recent.Count >
+                (if event.Segment.Overlap.IsSome then
+                     longestDelay
+                 else
+                     fst (List.last retries))
+                + 1
+        then
             recent.RemoveFirst()
 
         search event noted

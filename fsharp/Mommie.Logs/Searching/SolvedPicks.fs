@@ -174,7 +174,10 @@ let private likely (leeway: Deviating.Leeway) (plan: Plan.TransitionPlan) : (Tra
             let kept (i: int) (f: Expr) : Expr =
                 if leeway.IsAllowed(record, i) then Build.truth true else f
 
-            witness, { e with Node = MakeRecord(record, List.mapi kept fields) }
+            witness,
+            { e with
+                Node = MakeRecord(record, List.mapi kept fields)
+            }
         | _ -> witness, e
 
     narrowedAll
@@ -254,7 +257,14 @@ type Solved =
 
 /// Solves the triggers of one node. `allSent` has the records that its log sends anywhere.
 [<Sealed>]
-type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigger.Trigger[], leewayOf: int -> Deviating.Leeway, allSent: Value seq) =
+type Solutions
+    (
+        started: Start.Started,
+        instance: World.Instance,
+        triggers: Trigger.Trigger[],
+        leewayOf: int -> Deviating.Leeway,
+        allSent: Value seq
+    ) =
     let ofType (record: string) (sent: Value seq) : Value =
         some (set (sent |> Seq.filter (fun v -> v.Text = record)))
 
@@ -316,7 +326,8 @@ type Solutions(started: Start.Started, instance: World.Instance, triggers: Trigg
                  }))
 
     let forLikely: Lazy<Solved option>[] =
-        triggers |> Array.mapi (fun move -> compile Picks.Likely (likely (leewayOf move)))
+        triggers
+        |> Array.mapi (fun move -> compile Picks.Likely (likely (leewayOf move)))
 
     let forNeeded: Lazy<Solved option>[] =
         Array.map (compile Picks.Needed (lossless isToOthers instance.Plan.Node)) triggers

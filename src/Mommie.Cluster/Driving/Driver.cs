@@ -193,7 +193,11 @@ internal sealed class Driver(
         var first = failed.Run;
         var second = Follow(first.Schedule);
         var differing = EventLog.FirstDifference(first.Log, second.Log);
-        if (failed.Error is { } error && error.Span.File == options.LogPath && !(differing?.Line <= error.Span.StartLine))
+        if (
+            failed.Error is { } error
+            && error.Span.File == options.LogPath
+            && !(differing?.Line <= error.Span.StartLine)
+        )
             return true;
         if (differing is null && first.Mishap?.Cause.Kind == second.Mishap?.Cause.Kind)
             return true;

@@ -79,7 +79,10 @@ public abstract class ClusterMonitor : IDisposable, IAsyncDisposable
         foreach (var name in names)
         {
             if (!program.Deviations.Select(Unspaced).Contains(Unspaced(name)))
-                throw new ArgumentException($"'{name}' names no field, variable or conjunct of a transition. {Choices(name)}", nameof(names));
+                throw new ArgumentException(
+                    $"'{name}' names no field, variable or conjunct of a transition. {Choices(name)}",
+                    nameof(names)
+                );
             lock (Log.Gate)
                 allowed.Add(name);
         }

@@ -34,7 +34,9 @@ internal sealed partial class PlainValues
             " ",
             [
                 "MODEL monitored_run {",
-                .. program.Roles.Select(role => $"{role.Set} = {{ {string.Join(", ", role.Members.Select(NameOf))} }};"),
+                .. program.Roles.Select(role =>
+                    $"{role.Set} = {{ {string.Join(", ", role.Members.Select(NameOf))} }};"
+                ),
                 .. program.Types.Select(type => $"{type} = {{ any_{type} }};"),
                 .. program.Constants.Select(constant =>
                     $"{constant.Name} = {Show.Named(constant.Value, own => own is Principal p ? NameOf(p) : $"{own}")};"
@@ -64,7 +66,10 @@ internal sealed partial class PlainValues
             [
                 .. map.Boxed.OrderBy(entry => (long)entry.Key!).Select(entry => (object?)entry),
             ],
-            IValueCollection items when value.GetType().GetGenericTypeDefinition() == typeof(ValueSeq<>) => [.. items.Boxed],
+            IValueCollection items when value.GetType().GetGenericTypeDefinition() == typeof(ValueSeq<>) =>
+            [
+                .. items.Boxed,
+            ],
             _ => null,
         };
 
@@ -76,7 +81,9 @@ internal sealed partial class PlainValues
             long number => number.ToString(CultureInfo.InvariantCulture),
             string text => Quoted(text),
             Principal principal => Quoted(NameOf(principal)),
-            Enum member => Quoted(program.Parts[member.GetType()][Convert.ToInt32(member, CultureInfo.InvariantCulture)]),
+            Enum member => Quoted(
+                program.Parts[member.GetType()][Convert.ToInt32(member, CultureInfo.InvariantCulture)]
+            ),
             IDigest => Quoted($"{value}"[IDigest.Prefix.Length..^1]),
             IOption { IsSome: false } => "null",
             IOption { Boxed: IOption inner } => Array([Json(inner)]),

@@ -23,7 +23,13 @@ internal static class ReplayProcess
         Write(LogName, log);
         foreach (var (path, lines) in program.Files)
             Write(path, lines);
-        List<string> arguments = ["replay", program.Files[0].Path, LogName, .. allowed.SelectMany(name => new[] { "--allow", name })];
+        List<string> arguments =
+        [
+            "replay",
+            program.Files[0].Path,
+            LogName,
+            .. allowed.SelectMany(name => new[] { "--allow", name }),
+        ];
         if (gaps.Count > 0)
         {
             Write(MapName, ["[unchecked]", .. gaps.Select(gap => $"{Toml(gap.Key)} = {Toml(gap.Value)}")]);
@@ -71,7 +77,9 @@ internal static class ReplayProcess
         $"\"{string.Concat(text.Select(c => char.IsControl(c) || c is '"' or '\\' ? $"\\u{(int)c:x4}" : $"{c}"))}\"";
 
     private static string Shell(string word) =>
-        word.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '/' or '_') ? word : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
+        word.All(c => char.IsAsciiLetterOrDigit(c) || c is '.' or '-' or '/' or '_')
+            ? word
+            : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";
 
     private static (int Code, string Report) Run(string tool, string directory, List<string> arguments)
     {
@@ -85,7 +93,10 @@ internal static class ReplayProcess
         try
         {
             var ended = Process.RunAndCaptureText(start);
-            return (ended.ExitStatus.ExitCode, (ended.StandardError + ended.StandardOutput).ReplaceLineEndings("\n").Trim());
+            return (
+                ended.ExitStatus.ExitCode,
+                (ended.StandardError + ended.StandardOutput).ReplaceLineEndings("\n").Trim()
+            );
         }
         catch (Win32Exception e)
         {

@@ -14,7 +14,10 @@ internal sealed class StateHistory(PlainValues values, bool mayTear)
     private readonly Dictionary<string, (object Value, string Unchanged)> latest = [];
 
     // Consecutive snapshots that are equal form a stage. This has the variables that changed at the start of each.
-    private readonly List<HashSet<string>> stages = [[]];
+    private readonly List<HashSet<string>> stages =
+    [
+        [],
+    ];
 
     /// <summary>The number of the latest stage.</summary>
     internal int Stage => stages.Count - 1;
@@ -23,7 +26,10 @@ internal sealed class StateHistory(PlainValues values, bool mayTear)
     internal Reading[] Add(IEnumerable<(string Name, object? Value)> snapshot)
     {
         // Nothing is stored until all is written, since a value may be refused.
-        var read = snapshot.Where(v => v.Value is not null).Select(v => (v.Value, Read: Read(v.Name, v.Value!))).ToList();
+        var read = snapshot
+            .Where(v => v.Value is not null)
+            .Select(v => (v.Value, Read: Read(v.Name, v.Value!)))
+            .ToList();
         foreach (var (value, (reading, unchanged)) in read)
             latest[reading.Name] = (value!, unchanged);
         Reading[] readings = [.. read.Select(v => v.Read.Reading)];
@@ -67,6 +73,9 @@ internal sealed class StateHistory(PlainValues values, bool mayTear)
         var earlier = (isKnown ? PlainValues.InOrder(before.Value) : null) ?? [];
         var kept = earlier.Zip(items).TakeWhile(pair => Equals(pair.First, pair.Second)).Count();
         var added = PlainValues.Array(items[kept..].Select(values.Json));
-        return (new(name, $$"""{"$keep":{{kept}},"$append":{{added}}}""", IsNew: true), $$"""{"$keep":{{items.Length}}}""");
+        return (
+            new(name, $$"""{"$keep":{{kept}},"$append":{{added}}}""", IsNew: true),
+            $$"""{"$keep":{{items.Length}}}"""
+        );
     }
 }

@@ -99,6 +99,38 @@ public sealed class DriverTests
     }
 
     [Fact]
+    public void A_failure_is_shrunk_although_later_moves_do_not_repeat()
+    {
+        var started = 0;
+        var report = Drive(
+            Terms,
+            () =>
+            {
+                var (peer, id, steps) = (Peer(votesTwice: true), ++started, 0);
+                return line => ++steps < 80 ? peer(line) : [Done($",'state':{{'term':{id}000}},'timers':['patience']")];
+            },
+            Short with
+            {
+                Moves = 300,
+            }
+        );
+        Assert.Equal("MOM4102", Assert.Single(report.Diagnostics).Code);
+        Assert.InRange(report.Shown!.Run.Schedule.Moves.Count, 3, 6);
+    }
+
+    [Fact]
+    public void A_known_deviation_is_counted_over_the_runs()
+    {
+        var options = Short with { Allowed = ["Grant.a.term > term", "Stand.led"] };
+        var report = Drive(Terms.Replace("=> a == b", "=> TRUE"), () => Peer(votesTwice: true), options);
+        Assert.Equal(ExitCode.Ok, report.Code);
+        Assert.Equal([true, false], report.Deviations.Select(d => d.Count > Short.Runs));
+        Assert.Contains(new DriveSummary(report, null, null, null).Lines, line =>
+            line.StartsWith("allowed Stand.led: never occurred", StringComparison.Ordinal)
+        );
+    }
+
+    [Fact]
     public void A_failure_that_does_not_repeat_is_kept_as_it_was_found()
     {
         var started = 0;

@@ -183,13 +183,21 @@ let private altered (random: Random) (lines: string list) : string list =
 
 /// The log that overlapping handlers could write for the same run: each send comes only when some node is about to receive from its issuer.
 let private withLateSends (lines: string list) : string list =
-    let parse (line: string) : JsonObject = (nonNull (JsonNode.Parse line)).AsObject()
+    let parse (line: string) : JsonObject =
+        (nonNull (JsonNode.Parse line)).AsObject()
+
     let header = parse lines.Head
     header["concurrent"] <- true
     let waiting = ResizeArray<string * string>()
 
     let release (isDue: string -> bool) : string list =
-        let due = [ for node, line in waiting do if isDue node then line ]
+        let due =
+            [
+                for node, line in waiting do
+                    if isDue node then
+                        line
+            ]
+
         waiting.RemoveAll(fst >> isDue) |> ignore
         due
 
@@ -199,7 +207,12 @@ let private withLateSends (lines: string list) : string list =
             let node, sent = (nonNull event["node"]).ToJsonString(), event["sent"]
             event.Remove "sent" |> ignore
             let line = event.ToJsonString()
-            yield! release (fun issuer -> line.Contains $"\"from\":{issuer}" || line.Contains "\"audit" || event.ContainsKey "restart")
+
+            yield!
+                release (fun issuer ->
+                    line.Contains $"\"from\":{issuer}"
+                    || line.Contains "\"audit"
+                    || event.ContainsKey "restart")
 
             if event.Count > 1 then
                 line
@@ -432,7 +445,11 @@ let private campaign (first: int) (count: int) : unit =
                 (share * (valid + float tally[name, "undecided"]))
                 $"{name}: few logs are undecided"
 
-        Expect.isGreaterThan tally["concurrent", "valid"] (5 * tally["concurrent", "undecided"]) "few concurrent logs are undecided"
+        Expect.isGreaterThan
+            tally["concurrent", "valid"]
+            (5 * tally["concurrent", "undecided"])
+            "few concurrent logs are undecided"
+
         Expect.isGreaterThan tally["altered", "invalid"] (count / 4) "altered logs are refused"
         Expect.isGreaterThan tally["claims", "violated"] 0 "some claims are violated"
 

@@ -85,8 +85,15 @@ let spell (program: Program) (name: string) (fields: string list) : string =
         view.Name = name
         && original.ViewedKind.Node = EnumMember(show original.ViewedKind.Type, List.last fields)
 
-    match (if name.Contains "_or_" then List.tryFind isMeant (ofProgram program) else None) with
+    match
+        (if name.Contains "_or_" then
+             List.tryFind isMeant (ofProgram program)
+         else
+             None)
+    with
     | Some(view, original) ->
-        let shared = Seq.map2 (fun (f: Binder) text -> $"{f.Name} = {text}") view.Fields (List.take (fields.Length - 1) fields)
+        let shared =
+            Seq.map2 (fun (f: Binder) text -> $"{f.Name} = {text}") view.Fields (List.take (fields.Length - 1) fields)
+
         original.Viewed + " { " + String.concat ", " shared + " }"
     | None -> name + "(" + String.concat ", " fields + ")"

@@ -21,11 +21,18 @@ type Judged =
         Observables: Node -> (string * Type) list
     }
 
-let private runtime (name: string) : string = "global::Mommie.Runtime.Monitoring." + name
-let private monitorType (cx: Context) : string = cx.TestType(pascal cx.Program.Name + "Monitor")
+let private runtime (name: string) : string =
+    "global::Mommie.Runtime.Monitoring." + name
+
+let private monitorType (cx: Context) : string =
+    cx.TestType(pascal cx.Program.Name + "Monitor")
+
 let private watchType (cx: Context) (n: Node) : string = cx.TestType(pascal n.Role + "Watch")
 let private snapshotType (cx: Context) (n: Node) : string = cx.TestType(pascal n.Role + "Snapshot")
-let private reader (cx: Context) (n: Node) : string = $"global::System.Func<{snapshotType cx n}?>?"
+
+let private reader (cx: Context) (n: Node) : string =
+    $"global::System.Func<{snapshotType cx n}?>?"
+
 let private listed (items: string seq) : string = "[" + String.concat ", " items + "]"
 
 /// One item on each line, at this depth.
@@ -43,7 +50,9 @@ let private snapshot (cx: Context) (judged: Judged) (n: Node) : CsDeclaration =
     let shown = judged.Observables n |> List.filter (fst >> isHidden >> not)
 
     {
-        Doc = simple $"Any of the variables of a NODE {n.Role}, and of its FUNCTIONs that read only those. What is null is not checked."
+        Doc =
+            simple
+                $"Any of the variables of a NODE {n.Role}, and of its FUNCTIONs that read only those. What is null is not checked."
         Head = "public sealed record " + snapshotType cx n
         Members =
             [
@@ -64,8 +73,14 @@ let private watch (cx: Context) (n: Node) : CsDeclaration =
     let names = Scope [ watchType cx n; "Called"; "Emitted"; "Observe" ]
     let principal = cx.Runtime "Principal"
 
-    let method (what: string) (result: string, prefix: string, name: string) (binders: Binder list, more: string) (call: string -> string) : CsMember =
-        let all = [ parameters cx binders; more ] |> List.filter ((<>) "") |> String.concat ", "
+    let method
+        (what: string)
+        (result: string, prefix: string, name: string)
+        (binders: Binder list, more: string)
+        (call: string -> string)
+        : CsMember =
+        let all =
+            [ parameters cx binders; more ] |> List.filter ((<>) "") |> String.concat ", "
 
         Arrow(
             simple what,
@@ -85,7 +100,8 @@ let private watch (cx: Context) (n: Node) : CsDeclaration =
                     []
                 )
                 Arrow(
-                    simple "Reports a restart, once the node has recovered and before it acts. `state` replaces the function that takes snapshots.",
+                    simple
+                        "Reports a restart, once the node has recovered and before it acts. `state` replaces the function that takes snapshots.",
                     $"public void Restarted({reader cx n} state = null)",
                     Word "base.Restarted(state is null ? null : () => state()?.Values())"
                 )
@@ -130,12 +146,15 @@ let private described (cx: Context) (judged: Judged) : string =
     let files =
         [
             for path, text in judged.Sources ->
-                $"""({quote path}, {text.ReplaceLineEndings("\n").TrimEnd('\n').Split '\n' |> Seq.map quote |> stacked 4 "[]"})"""
+                $"""({quote path}, {text.ReplaceLineEndings("\n").TrimEnd('\n').Split '\n'
+                                    |> Seq.map quote
+                                    |> stacked 4 "[]"})"""
         ]
 
     let parts =
         [
-            for r in p.Records |> List.filter _.Origin.IsDeclared -> r.Name, List.map (fun (f: Binder) -> f.Name) r.Fields
+            for r in p.Records |> List.filter _.Origin.IsDeclared ->
+                r.Name, List.map (fun (f: Binder) -> f.Name) r.Fields
             for e in p.Enums -> e.Name, e.Members
         ]
         |> List.map (fun (name, own) -> $"[typeof({cx.TypeName name})] = {quoted own}")
@@ -152,9 +171,14 @@ let private described (cx: Context) (judged: Judged) : string =
         "{}"
         [
             "Roles = " + listed roles
-            "Constants = " + listed [ for c in p.Constants -> $"({quote c.Name}, constants.{cx.ConstantName c.Name})" ]
+            "Constants = "
+            + listed
+                [
+                    for c in p.Constants -> $"({quote c.Name}, constants.{cx.ConstantName c.Name})"
+                ]
             "Types = " + quoted p.OpaqueTypes
-            "Parts = new global::System.Collections.Generic.Dictionary<global::System.Type, string[]> " + stacked 3 "{}" parts
+            "Parts = new global::System.Collections.Generic.Dictionary<global::System.Type, string[]> "
+            + stacked 3 "{}" parts
             "Deviations = " + stacked 3 "[]" (List.map quote judged.Deviations)
             "Files = " + stacked 3 "[]" files
         ]
@@ -164,7 +188,17 @@ let private monitor (cx: Context) (judged: Judged) : CsDeclaration =
 
     let names =
         Scope(
-            [ own; "Allow"; "Unchecked"; "AssertConforms"; "Tool"; "Dispose"; "DisposeAsync"; "AddAllowed"; "AddGap" ]
+            [
+                own
+                "Allow"
+                "Unchecked"
+                "AssertConforms"
+                "Tool"
+                "Dispose"
+                "DisposeAsync"
+                "AddAllowed"
+                "AddGap"
+            ]
             @ objectMembers
         )
 
@@ -179,7 +213,8 @@ let private monitor (cx: Context) (judged: Judged) : CsDeclaration =
                     []
                 )
                 Method(
-                    simple "Allows known deviations, each named Transition.part: a field, a variable or a conjunct. Throws if there is no such part.",
+                    simple
+                        "Allows known deviations, each named Transition.part: a field, a variable or a conjunct. Throws if there is no such part.",
                     $"public {own} Allow(params string[] deviations)",
                     [ Do(Word "AddAllowed(deviations)"); Return(Word "this") ]
                 )

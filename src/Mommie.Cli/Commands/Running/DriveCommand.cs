@@ -192,10 +192,13 @@ internal sealed class DriveCommand
 
     private string RepeatCommand(ParseResult parse, string moves)
     {
-        var kept = new Option[] { model, setting, map, allow, fifo, stepTimeout, maxStates, output }.SelectMany(option =>
-            parse.GetResult(option) is { Implicit: false } given
-                ? given.Tokens.Count == 0 ? [option.Name] : given.Tokens.SelectMany(token => new[] { option.Name, token.Value })
-                : []
+        var kept = new Option[] { model, setting, map, allow, fifo, stepTimeout, maxStates, output }.SelectMany(
+            option =>
+                parse.GetResult(option) is { Implicit: false } given
+                    ? given.Tokens.Count == 0
+                        ? [option.Name]
+                        : given.Tokens.SelectMany(token => new[] { option.Name, token.Value })
+                    : []
         );
         string[] command =
         [
