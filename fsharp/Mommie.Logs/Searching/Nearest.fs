@@ -613,7 +613,14 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                 |> List.tryFind (fun g -> Walk.statements (machine.BodyOf move) |> Seq.exists (closes g))
 
             diagnosis (gap |> Option.fold (fun _ -> claimOf) $"{me} fires {name}") (snd (attempted gap bindings move))
-        | None, _, missing ->
+        | None, _, all ->
+            // A send of a concurrent log comes with the state that led to it, so a wrong state is the cause.
+            let missing =
+                if isConcurrent && List.exists (fun (gap: Gap) -> gap.IsState) all then
+                    all |> List.filter _.IsState
+                else
+                    all
+
             // A wrong field often follows from a variable that the program could not have changed, so a false condition comes first.
             let reasons =
                 [
