@@ -6,6 +6,8 @@ namespace Mommie.Runtime.Monitoring;
 /// </summary>
 public abstract class ClusterMonitor : IDisposable, IAsyncDisposable
 {
+    private const string BlindGap = "snapshots";
+
     private readonly MonitoredProgram program;
     private readonly Dictionary<Principal, NodeWatch> watches = [];
     private readonly List<string> allowed = [];
@@ -39,14 +41,26 @@ public abstract class ClusterMonitor : IDisposable, IAsyncDisposable
             watch.Observe();
 
         (List<string> Lines, string[] Allowed, Dictionary<string, string> Gaps) run;
+        int blind;
         lock (Log.Gate)
         {
             if (Log.Fault is { } fault)
                 throw new ConformanceException($"The run could not be recorded: {fault.Message}", cause: fault);
             run = (Log.Text(), [.. allowed], new(gaps));
+            blind = all.Sum(watch => watch.BlindReceipts);
         }
 
-        return ReplayProcess.Judge(Tool, program, run.Lines, run.Allowed, run.Gaps);
+        // The log omits unchanged states, so only the monitor can tell that a snapshot is missing.
+        var isStated = run.Gaps.Remove(BlindGap);
+        var report = ReplayProcess.Judge(Tool, program, run.Lines, run.Allowed, run.Gaps);
+        if (blind == 0)
+            return report;
+        var gap = $"the state was null at {blind} of the receipts, so a short quorum could go unnoticed";
+        return isStated
+            ? $"{report}\nunchecked, as stated: {gap}"
+            : throw new ConformanceException(
+                $"It is undecided whether the run follows the program: {gap}. Read the state without the lock and set mayTear, or pass \"{BlindGap}\" to Unchecked."
+            );
     }
 
     /// <summary>Calls <see cref="AssertConforms"/>, unless that has been done, so that a test cannot forget it.</summary>

@@ -6,6 +6,6 @@ public sealed class ConformanceException : Exception
     internal ConformanceException(string message, string? directory = null, Exception? cause = null)
         : base(message, cause) => Directory = directory;
 
-    /// <summary>The directory with the run's log, its page and the program; null if the run was not judged.</summary>
+    /// <summary>The directory with the run's log, its page and the program; null if there is nothing to see in them.</summary>
     public string? Directory { get; }
 }

@@ -15,8 +15,8 @@ public sealed class MonitoredProgram
     /// <summary>The names of each record's fields, and of each enumeration's members.</summary>
     public required IReadOnlyDictionary<Type, string[]> Parts { get; init; }
 
-    /// <summary>The names of the TYPEs.</summary>
-    public required IReadOnlyList<string> Types { get; init; }
+    /// <summary>The TYPEs, each with its class.</summary>
+    public required IReadOnlyList<(string Name, Type Class)> Types { get; init; }
 
     /// <summary>Each role's set, its members, and whether the role has a NODE.</summary>
     public required IReadOnlyList<(string Set, ValueSet<Principal> Members, bool HasNode)> Roles { get; init; }

@@ -18,6 +18,8 @@ public abstract class NodeWatch
 
     // Counts the lines that show what the node has done.
     private long version;
+    private bool hasState;
+    private int blindReceipts;
 
     /// <summary>Starts to watch a node.</summary>
     /// <param name="monitor">The run's monitor.</param>
@@ -42,6 +44,9 @@ public abstract class NodeWatch
         Input,
         Effect,
     }
+
+    /// <summary>How many receipts have no snapshot before them, although the node gives snapshots. The caller holds the log's lock.</summary>
+    internal int BlindReceipts => hasState ? blindReceipts : 0;
 
     /// <summary>Reports a message, before the node can act on it.</summary>
     /// <param name="from">Its sender.</param>
@@ -159,6 +164,9 @@ public abstract class NodeWatch
     private RunLog.Line? Append(Kind kind, (string Name, string Json)? field, Snapshot? state)
     {
         var readings = history.Add(state ?? []);
+        hasState |= state is not null;
+        if (state is null && field?.Name == "received")
+            blindReceipts++;
         var isEffect = kind == Kind.Effect && field is not null;
         if (isEffect || readings.Any(reading => reading.IsNew))
         {

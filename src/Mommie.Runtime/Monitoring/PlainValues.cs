@@ -26,24 +26,34 @@ internal sealed partial class PlainValues
                 name += "_";
             principals[member] = name;
         }
+
+        // The values of TYPEs in constants become members of the MODEL, and the log calls them by those names.
+        List<(object Value, string Name)> named = [];
+        string[] constants = [.. program.Constants.Select(c => $"{c.Name} = {Show.Named(c.Value, Literal)};")];
+        var roles = program.Roles.Select(role => Item(role.Set, role.Members.Select(NameOf)));
+        var types = program.Types.Select(type =>
+            Item(
+                type.Name,
+                named.Where(v => type.Class.IsInstanceOfType(v.Value)).Select(v => v.Name).Append($"any_{type.Name}")
+            )
+        );
+        Model = string.Join(' ', ["MODEL monitored_run {", .. roles, .. types, .. constants, "}"]);
+
+        static string Item(string set, IEnumerable<string> members) => $"{set} = {{ {string.Join(", ", members)} }};";
+
+        string Literal(object own)
+        {
+            if (own is Principal principal)
+                return NameOf(principal);
+            var name = $"constant_{named.Count + 1}";
+            if (opaque.TryAdd(own, Quoted(name)))
+                named.Add((own, name));
+            return named.Find(v => v.Value.Equals(own)).Name;
+        }
     }
 
     /// <summary>The MODEL with this run's principals and constants.</summary>
-    internal string Model =>
-        string.Join(
-            " ",
-            [
-                "MODEL monitored_run {",
-                .. program.Roles.Select(role =>
-                    $"{role.Set} = {{ {string.Join(", ", role.Members.Select(NameOf))} }};"
-                ),
-                .. program.Types.Select(type => $"{type} = {{ any_{type} }};"),
-                .. program.Constants.Select(constant =>
-                    $"{constant.Name} = {Show.Named(constant.Value, own => own is Principal p ? NameOf(p) : $"{own}")};"
-                ),
-                "}",
-            ]
-        );
+    internal string Model { get; }
 
     [GeneratedRegex("[^A-Za-z0-9_]")]
     private static partial Regex NonWord { get; }

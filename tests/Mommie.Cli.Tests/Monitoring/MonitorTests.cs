@@ -68,6 +68,22 @@ public sealed class MonitorTests
     }
 
     [Fact]
+    public void A_vote_that_is_received_without_a_snapshot_cannot_pass_unless_that_is_stated()
+    {
+        var cluster = Monitor();
+        var state = Follower;
+        var candidate = Campaign(cluster, () => state, () => state = null);
+        candidate.Received(S[1], new Vote(1));
+        candidate.Received(S[2], new Vote(1));
+        state = Follower with { Role = Role.Leader };
+        Assert.Contains(
+            "null at 2 of the receipts",
+            Assert.Throws<ConformanceException>(cluster.AssertConforms).Message
+        );
+        Assert.Contains("all valid", cluster.Unchecked("snapshots", "none").AssertConforms());
+    }
+
+    [Fact]
     public void The_vote_of_a_node_without_a_watch_is_not_trusted()
     {
         var cluster = Monitor();
@@ -140,7 +156,7 @@ public sealed class MonitorTests
     private static EtcdRaftMonitor Monitor() => new(Scenario.Constants) { Tool = ToolPath };
 
     /// <summary>s1 asks for votes, and s2 and s3 send theirs.</summary>
-    private static ServerWatch Campaign(EtcdRaftMonitor cluster, Func<ServerSnapshot> state, Action stand)
+    private static ServerWatch Campaign(EtcdRaftMonitor cluster, Func<ServerSnapshot?> state, Action stand)
     {
         var candidate = cluster.Server(S[0], state);
         stand();

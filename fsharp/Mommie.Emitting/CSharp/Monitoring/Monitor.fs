@@ -176,7 +176,8 @@ let private described (cx: Context) (judged: Judged) : string =
                 [
                     for c in p.Constants -> $"({quote c.Name}, constants.{cx.ConstantName c.Name})"
                 ]
-            "Types = " + quoted p.OpaqueTypes
+            "Types = "
+            + listed [ for t in p.OpaqueTypes -> $"({quote t}, typeof({cx.TypeName t}))" ]
             "Parts = new global::System.Collections.Generic.Dictionary<global::System.Type, string[]> "
             + stacked 3 "{}" parts
             "Deviations = " + stacked 3 "[]" (List.map quote judged.Deviations)

@@ -93,6 +93,27 @@ public sealed class ProofFileTests : IDisposable
     }
 
     [Fact]
+    public void A_counterexample_to_induction_shows_the_records_of_the_program()
+    {
+        const string Text = """
+            PROGRAM Either
+            ROLE Peer P;
+            RECORD Aye { Int view; }
+            RECORD Nay { Int view; }
+            NODE Peer IN P {
+              VAR Int view <- 0;
+              INPUT say();
+              TRANSITION Say ON say() @@{ PUBLISH [ME, P, NOONE] Aye(1); PUBLISH [ME, P, NOONE] Nay(1); @@}
+              TRANSITION Follow WHEN [_, ME, NOONE] (Aye | Nay) m @@{ view <- m.view; @@}
+            }
+            INVARIANT Small : FORALL p IN P : p.view < 3
+            """;
+        var outcome = Tool.Run("prove", scratch.Write("Either.mommie", Text), "--no-infer", "--no-cache");
+        Expect(ExitCode.Undecided, @"Follow\(m = (Aye|Nay) \{ view = ", outcome);
+        Assert.DoesNotContain("_or_", outcome.Output + outcome.Error);
+    }
+
+    [Fact]
     [Integration]
     public void The_gate_rechecks_a_proof_file()
     {
