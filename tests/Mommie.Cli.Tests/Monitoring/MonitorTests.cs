@@ -59,6 +59,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
+    [Integration]
     public void A_state_without_the_role_cannot_pass_unless_that_is_stated()
     {
         var cluster = Monitor();
@@ -68,6 +69,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
+    [Integration]
     public void A_vote_that_is_received_without_a_snapshot_cannot_pass_unless_that_is_stated()
     {
         var cluster = Monitor();
@@ -84,6 +86,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
+    [Integration]
     public void The_vote_of_a_node_without_a_watch_is_not_trusted()
     {
         var cluster = Monitor();
@@ -94,6 +97,7 @@ public sealed class MonitorTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
+    [Integration]
     public void A_step_that_is_half_done_passes_only_if_snapshots_may_tear(bool mayTear)
     {
         var cluster = Monitor();
@@ -110,6 +114,7 @@ public sealed class MonitorTests
     }
 
     [Fact]
+    [Integration]
     public void Calls_outputs_and_restarts_are_checked_whatever_the_nodes_are_called()
     {
         Principal[] nodes = [new("localhost:1"), new("term"), new("3")];

@@ -94,11 +94,16 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 new("Nodes", "--application --log-mode --limit --room"),
                 new("Checks and reports", "--compare --log --html --trace")
             ),
+            "replay" => new(
+                "replay Counter.mommie run.ndjson --html run.html",
+                new("Logs", "--model --map --translated --parts"),
+                new("Checks and reports", "--invariants --no-invariants --allow --max-states --budget --html")
+            ),
             "drive" => new(
                 "drive Counter.mommie --model small -- python3 node.py",
                 new("Nodes", "--model --setting --map --fifo --step-timeout"),
                 new("Runs", "--seed --runs --moves --time-limit --without --shrink-runs --schedule"),
-                new("Checks and reports", "--max-states --output --html")
+                new("Checks and reports", "--allow --max-states --output --html")
             ),
             "node" => new(
                 "node Counter.mommie --keys keys --self c1 --shell",
