@@ -123,8 +123,8 @@ stop all TERM
 cd ..
 
 # The node of docs/assertions.md, as a reader makes it.
-# block LANGUAGE: the first block of this language on the page.
-block() { sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/p" "$root/docs/assertions.md" | sed '1d;/^```$/,$d'; }
+# block LANGUAGE: the first block of this language in its section.
+block() { sed -n '/^## A complete node$/,$p' "$root/docs/assertions.md" | sed -n "/^\`\`\`$1\$/,/^\`\`\`\$/p" | sed '1d;/^```$/,$d'; }
 step dotnet new console -o Sums
 cd Sums
 step dotnet add package Mommie.Build

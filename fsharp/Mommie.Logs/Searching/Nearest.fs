@@ -64,7 +64,8 @@ let private observing (machine: NodeMachine) (values: Dictionary<Expr, Value>) :
 
     for s in Walk.nodeStatements machine.Instance.Plan.Node do
         match s.Node with
-        | If(condition, _, _) -> watched.UnionWith(Walk.all condition)
+        | If(condition, _, _)
+        | LocalValue({ Type = Types.TBool }, condition) -> watched.UnionWith(Walk.all condition)
         | _ -> ()
 
     let before = compiler.Observe
@@ -102,6 +103,9 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
     // As if more events followed, so that an unlogged send is reported.
     let segment: Segment = { event.Segment with IsAbrupt = false }
 
+    // The latest receipt of a concurrent log says little about which transition is meant, so the logged value has to.
+    let isConcurrent: bool = segment.Overlap.IsSome
+
     /// An output, or a stateful call with its result.
     let output (name: string) (given: Value) : string =
         if
@@ -135,6 +139,8 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         | Gap.Output(name, _), Emit(emitted, _) -> name = emitted
         | Gap.Output(name, call), (LocalExtern(_, called, _) | CallExtern(called, _)) ->
             name = application && call.Items[0].Text = called
+        | Gap.State(o, logged), Assign(name, e) when isConcurrent && o.Name = name && isLiteral e ->
+            Show.expr program e = Show.value program logged
         | Gap.State(o, _), (Assign(name, _) | AssignAt(name, _, _)) -> o.Reads.Contains name
         | _ -> false
 
@@ -202,7 +208,15 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         let isWrong (part: Expr) : bool =
             evaluated.ContainsKey part && isTrue evaluated[part] <> wanted
 
+        let definition: Expr option =
+            Walk.nodeStatements instance.Plan.Node
+            |> Seq.tryPick (fun s ->
+                match s.Node with
+                | LocalValue(b, value) when e.Node = Local b.Name && isWrong value -> Some value
+                | _ -> None)
+
         match e.Node with
+        | Local _ when definition.IsSome -> blame definition.Value wanted
         | Binary(BinaryOp.And, a, b) when wanted -> blame (if isWrong a then a else b) wanted
         | Binary(BinaryOp.Or, a, b) when not wanted -> blame (if isWrong a then a else b) wanted
         | _ ->
@@ -259,12 +273,21 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
 
         match gap with
         | Gap.Send send ->
+            let leeway = machine.LeewayOf(machine.MoveNamed attempt.Firing.Name)
+
             match attempt.Firing.Statements |> List.filter (fun s -> Pool.record s = send.Sent) with
             | [] ->
                 [
                     for s in attempt.Firing.Statements do
                         if (Pool.record s).Text = send.Sent.Text then
-                            Pool.record s
+                            // A known deviation is not the reason.
+                            (Pool.record s).Items
+                            |> Array.mapi (fun i own ->
+                                if leeway.IsAllowed(send.Sent.Text, i) then
+                                    send.Sent.Items[i]
+                                else
+                                    own)
+                            |> record send.Sent.Text
                 ]
                 |> closest send.Sent (fun v ->
                     $"""it publishes {v.Text} with {ValueText.contrast program "" v send.Sent}""")
@@ -330,14 +353,17 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         t.When
         |> List.tryPick (fun p ->
             receipts
-            |> List.tryFind (fun r -> r.Received.Text = p.Record)
+            |> List.tryFind (fun r -> Views.matches r.Received.Text p)
             |> Option.map (fun r -> p, r))
         |> Option.toList
         |> List.collect (fun (p, r) ->
             [
                 for b in Option.toList p.Binder do
                     if b.Type.IsTRecord then
-                        b.Name, r.Received
+                        b.Name,
+                        defaultArg
+                            (Viewed.all world r.Received |> List.tryFind (fun v -> v.Text = p.Record))
+                            r.Received
                 match p.Issuer with
                 | OneOf(b, _) -> b.Name, r.From
                 | _ -> ()
@@ -418,6 +444,11 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             machine.Fire(event.Ordinal, segment, { c with IsCut = false }, move, given, note, picks)
             |> ignore
 
+        // The firing may be explained already, with a statement that is never sent. Another shows how that differs.
+        if isConcurrent && isAwaited && found.Count = 0 && (repeated gap given move).IsNone then
+            machine.Fire(event.Ordinal, segment, { c with Fired = noValues }, move, given, note)
+            |> ignore
+
         let distance, reason =
             match repeated gap given move with
             | _ when found.Count > 0 -> Seq.minBy fst found
@@ -450,6 +481,15 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                         $"the nearest transition is {f.Name}: it publishes that to {show (Pool.verifiers s)}, not to {send.To.Text}"))
             |> Option.defaultValue found
         | _ -> found
+
+    /// The transitions that could use the latest input come first. A concurrent log has every old receipt at hand, which says nothing.
+    let idleness (move: int) : int =
+        if machine.Awaits(move, segment.Opening) then
+            0
+        elif isConcurrent && move <> Init && not (machine.TransitionOf move).When.IsEmpty then
+            2
+        else
+            1
 
     let nearest (gap: Gap) : Distance * Reason =
         let concerns (move: int) : bool =
@@ -498,7 +538,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
         | _ ->
             moves
             |> Array.map (fun move ->
-                not (machine.Awaits(move, segment.Opening)),
+                idleness move,
                 attempted
                     (if move = Init && not (concerns move) then
                          None
@@ -506,7 +546,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                          Some gap)
                     []
                     move)
-            |> Array.minBy (fun (isIdle, (distance, _)) -> isIdle, distance)
+            |> Array.minBy (fun (idle, (distance, _)) -> idle, distance)
             |> snd
             |> orMisaddressed gap
 
@@ -573,7 +613,14 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                 |> List.tryFind (fun g -> Walk.statements (machine.BodyOf move) |> Seq.exists (closes g))
 
             diagnosis (gap |> Option.fold (fun _ -> claimOf) $"{me} fires {name}") (snd (attempted gap bindings move))
-        | None, _, missing ->
+        | None, _, all ->
+            // A send of a concurrent log comes with the state that led to it, so a wrong state is the cause.
+            let missing =
+                if isConcurrent && List.exists (fun (gap: Gap) -> gap.IsState) all then
+                    all |> List.filter _.IsState
+                else
+                    all
+
             // A wrong field often follows from a variable that the program could not have changed, so a false condition comes first.
             let reasons =
                 [
