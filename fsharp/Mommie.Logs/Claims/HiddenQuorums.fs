@@ -27,10 +27,14 @@ let private lacking
         machine.Shared.Allowed
         |> List.forall (fun a -> a.Transition <> t.Name || a.Subject <> Subject.Variable name)
 
-    let assigned = assignedIn (Walk.statements block) |> List.filter isReportable
+    let assigned = Walk.assignedIn block |> Set.toList |> List.filter isReportable
 
     let always =
-        assignedIn block |> List.filter (fun name -> isReportable name && isExact name)
+        block
+        |> List.filter (fun s -> s.Node.IsAssign || s.Node.IsAssignAt)
+        |> Walk.assignedIn
+        |> Set.toList
+        |> List.filter (fun name -> isReportable name && isExact name)
 
     let emitted =
         [

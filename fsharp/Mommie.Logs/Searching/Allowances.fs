@@ -33,17 +33,6 @@ type Deviation =
         Unchecked: string
     }
 
-/// The variables that statements assign, in any branch.
-let internal assignedIn (statements: Statement seq) : string list =
-    List.distinct
-        [
-            for s in statements do
-                match s.Node with
-                | Assign(name, _)
-                | AssignAt(name, _, _) -> name
-                | _ -> ()
-        ]
-
 /// The blocks of a transition that depend on a quorum: on a pattern with one, or on a count of principals, such as a set of voters or the
 /// role in `majority()`. Where it is not clear what the count decides, each statement is such a block.
 let internal underQuorum (program: Program) (node: Node) (t: Transition) : Statement list list =
@@ -110,14 +99,14 @@ let private fieldsOf (program: Program) (node: Node) (t: Transition) : (string *
 /// A field's name also stands for the variable only if the transition assigns that. Otherwise, to allow the `commit` in a heartbeat would
 /// let the heartbeat commit anything.
 let private partsOf (program: Program) (node: Node) (t: Transition) : (string * Subject) list =
-    let fields, assigned = fieldsOf program node t, assignedIn (Walk.statements t.Body)
+    let fields, assigned = fieldsOf program node t, Walk.assignedIn t.Body
 
     [
         yield! fields
         for v in node.Variables do
             if
                 not v.Ghost
-                && (List.contains v.Name assigned || not (List.exists (fst >> (=) v.Name) fields))
+                && (assigned.Contains v.Name || not (List.exists (fst >> (=) v.Name) fields))
             then
                 v.Name, Subject.Variable v.Name
         for conjunct in conjunctsOf t do
@@ -233,7 +222,7 @@ let private unchecked (program: Program) (a: Allowance) : string =
                 for t in node.Transitions do
                     if
                         t.Name <> a.Transition
-                        && List.contains name (assignedIn (Seq.collect Walk.statements (underQuorum program node t)))
+                        && Set.contains name (Walk.assignedIn (List.concat (underQuorum program node t)))
                     then
                         $", even one that needs the quorum of {t.Name}"
             ]

@@ -147,7 +147,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
             [
                 for move in machine.Moves ->
                     move,
-                    Allowances.assignedIn (Walk.statements (machine.BodyOf move))
+                    Set.toList (Walk.assignedIn (machine.BodyOf move))
                     |> List.filter isReal
             ]
 

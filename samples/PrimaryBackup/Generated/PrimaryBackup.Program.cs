@@ -94,12 +94,14 @@ public static class PrimaryBackupOutline
                     new global::Mommie.Runtime.TransitionOutline(
                         "Submit",
                         [("Request", "client"), ("Request", "stamp"), ("Request", "op")],
+                        [],
                         []
                     ),
                     new global::Mommie.Runtime.TransitionOutline(
                         "Accept",
                         [("OUTPUT done", "op"), ("OUTPUT done", "res")],
-                        ["r.m.client == ME"]
+                        ["r.m.client == ME"],
+                        []
                     )
                 ]
             ),
@@ -117,7 +119,8 @@ public static class PrimaryBackupOutline
                             ("Request", "op"),
                             ("Order", "seqNo")
                         ],
-                        ["ME == PRIMARY"]
+                        ["ME == PRIMARY"],
+                        []
                     ),
                     new global::Mommie.Runtime.TransitionOutline(
                         "Execute",
@@ -128,9 +131,10 @@ public static class PrimaryBackupOutline
                             ("Request", "op"),
                             ("Reply", "res")
                         ],
+                        [],
                         []
                     ),
-                    new global::Mommie.Runtime.TransitionOutline("Suspect", [], [])
+                    new global::Mommie.Runtime.TransitionOutline("Suspect", [], [], [])
                 ]
             )
         );

@@ -276,10 +276,11 @@ public sealed class Assertions
             return Explore(place, body, spec, static () => null);
         }
 
+        var unassigned = place.Program?.TransitionOf(place)?.Unassigned ?? [];
         Verdict? nearest = null;
         foreach (var leniency in Enum.GetValues<Leniency>())
         {
-            var verdict = Explore(place, body, spec, () => new(allowed, leniency));
+            var verdict = Explore(place, body, spec, () => new(allowed, unassigned, leniency));
             if (verdict.Differences.Count == 0)
             {
                 return verdict;

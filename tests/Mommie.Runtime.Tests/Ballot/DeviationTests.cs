@@ -20,6 +20,18 @@ public sealed class DeviationTests
     }
 
     [Fact]
+    public void An_allowed_field_excuses_no_variable_of_its_name_that_the_transition_leaves_alone()
+    {
+        var peer = new Peer("Agree.round");
+        peer.History.Receive(P2, new Ask(1, 0));
+        var seen = peer.Step(peer.State with { Round = 7 });
+        seen.Publish(P2, All, new Promise(9));
+        PeerAgree.Check(peer.Assertions, seen, P2, new Ask(1, 0));
+
+        Assert.Equal("variable round", peer.TakeDifference().Title);
+    }
+
+    [Fact]
     public void An_allowed_field_of_a_message_may_differ()
     {
         var peer = new Peer("Send.number");

@@ -137,6 +137,17 @@ let rec statements (body: Statement list) : Statement seq =
             | Annotation _ -> ()
     }
 
+/// The variables that the statements assign, in any branch.
+let assignedIn (body: Statement list) : Set<string> =
+    set
+        [
+            for s in statements body do
+                match s.Node with
+                | Assign(name, _)
+                | AssignAt(name, _, _) -> name
+                | _ -> ()
+        ]
+
 /// The generators of a citation, outermost first, and its pattern.
 let rec flatten (citation: Citation) : Generator list * Pattern =
     match citation with

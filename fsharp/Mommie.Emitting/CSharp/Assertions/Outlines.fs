@@ -40,6 +40,11 @@ let private transition (cx: Context) (n: Node) (name: string) (where: Expr optio
 
     let conjuncts = Option.toList where |> List.collect Walk.conjuncts
 
+    let unassigned =
+        Bodies.variables n
+        |> List.map _.Name
+        |> List.filter (fun v -> List.exists (snd >> (=) v) fields && not ((Walk.assignedIn body).Contains v))
+
     New(
         Named(runtime "TransitionOutline", []),
         [
@@ -49,6 +54,7 @@ let private transition (cx: Context) (n: Node) (name: string) (where: Expr optio
                     for owner, field in List.distinct fields -> TupleValue [ text owner; text field ]
                 ]
             list (conjuncts |> List.map (Requirements.nameOf cx) |> List.distinct |> List.map text)
+            list (List.map text unassigned)
         ]
     )
 

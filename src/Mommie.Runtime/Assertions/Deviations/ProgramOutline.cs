@@ -9,11 +9,16 @@ namespace Mommie.Runtime;
 /// <c>OUTPUT name</c> for a record.
 /// </param>
 /// <param name="Conjuncts">The conjuncts of its WHERE: the name of a FUNCTION that is called, or else the text.</param>
+/// <param name="Unassigned">
+/// The variables that it does not assign, and that share their name with a field. That name means only the field, or allowing the
+/// <c>commit</c> in a heartbeat would let the heartbeat commit anything.
+/// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public sealed record TransitionOutline(
     string Name,
     IReadOnlyList<(string Record, string Field)> Fields,
-    IReadOnlyList<string> Conjuncts
+    IReadOnlyList<string> Conjuncts,
+    IReadOnlyList<string> Unassigned
 )
 {
     internal IReadOnlyList<string> ParametersOf(string output) =>

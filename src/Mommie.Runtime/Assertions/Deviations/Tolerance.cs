@@ -15,8 +15,9 @@ internal enum Leniency
 
 /// <summary>Applies the known deviations of a transition to one run of its body spec, and notes those that occur.</summary>
 /// <param name="allowed">Their names.</param>
+/// <param name="unassigned">The variables that those names do not mean.</param>
 /// <param name="leniency">Which of them apply.</param>
-internal sealed class Tolerance(IReadOnlyCollection<string> allowed, Leniency leniency)
+internal sealed class Tolerance(IReadOnlyCollection<string> allowed, IReadOnlyList<string> unassigned, Leniency leniency)
 {
     private readonly HashSet<int> paired = [];
 
@@ -24,7 +25,7 @@ internal sealed class Tolerance(IReadOnlyCollection<string> allowed, Leniency le
 
     internal bool ExcusesConjunct(string name) => allowed.Contains(name) && Note([name]);
 
-    internal bool ExcusesVariable(string name) => leniency >= Leniency.Values && ExcusesConjunct(name);
+    internal bool ExcusesVariable(string name) => leniency >= Leniency.Values && !unassigned.Contains(name) && ExcusesConjunct(name);
 
     /// <summary>The value that an assignment of the body spec gives a variable.</summary>
     internal T Assigned<T>(string variable, T value, NodeRecorder body) =>

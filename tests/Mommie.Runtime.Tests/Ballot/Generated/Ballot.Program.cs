@@ -54,6 +54,7 @@ public static class BallotOutline
                             ("OUTPUT stood", "round"),
                             ("OUTPUT stood", "height")
                         ],
+                        [],
                         []
                     ),
                     new global::Mommie.Runtime.TransitionOutline(
@@ -63,15 +64,21 @@ public static class BallotOutline
                             "isFresh",
                             "a.height >= LEN(log)",
                             "!(KNOWN [ME, _, P] Promise {{ round == a.round; }})"
-                        ]
+                        ],
+                        ["round"]
                     ),
-                    new global::Mommie.Runtime.TransitionOutline("Win", [], []),
-                    new global::Mommie.Runtime.TransitionOutline("Concede", [], []),
-                    new global::Mommie.Runtime.TransitionOutline("Follow", [], ["m.round > round"]),
-                    new global::Mommie.Runtime.TransitionOutline("Append", [], ["s.entry.index == LEN(log)"]),
-                    new global::Mommie.Runtime.TransitionOutline("Send", [("Item", "number")], []),
-                    new global::Mommie.Runtime.TransitionOutline("Take", [], []),
-                    new global::Mommie.Runtime.TransitionOutline("Trim", [], [])
+                    new global::Mommie.Runtime.TransitionOutline("Win", [], [], []),
+                    new global::Mommie.Runtime.TransitionOutline("Concede", [], [], []),
+                    new global::Mommie.Runtime.TransitionOutline("Follow", [], ["m.round > round"], []),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Append",
+                        [],
+                        ["s.entry.index == LEN(log)"],
+                        []
+                    ),
+                    new global::Mommie.Runtime.TransitionOutline("Send", [("Item", "number")], [], []),
+                    new global::Mommie.Runtime.TransitionOutline("Take", [], [], []),
+                    new global::Mommie.Runtime.TransitionOutline("Trim", [], [], [])
                 ]
             )
         );

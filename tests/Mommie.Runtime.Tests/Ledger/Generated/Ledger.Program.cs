@@ -140,7 +140,7 @@ public static class LedgerOutline
                 ["total", "amounts", "log", "last", "mood", "chosen", "lock", "opened", "total'", "weights"],
                 [],
                 [
-                    new global::Mommie.Runtime.TransitionOutline("INIT", [], []),
+                    new global::Mommie.Runtime.TransitionOutline("INIT", [], [], []),
                     new global::Mommie.Runtime.TransitionOutline(
                         "Enter",
                         [
@@ -152,25 +152,34 @@ public static class LedgerOutline
                             ("OUTPUT booked", "item"),
                             ("OUTPUT booked", "total")
                         ],
-                        ["amount > 0", "valid(item)"]
+                        ["amount > 0", "valid(item)"],
+                        []
                     ),
-                    new global::Mommie.Runtime.TransitionOutline("Pick", [], ["t.items != {}"]),
-                    new global::Mommie.Runtime.TransitionOutline("Notice", [("OUTPUT noticed", "item")], []),
+                    new global::Mommie.Runtime.TransitionOutline("Pick", [], ["t.items != {}"], []),
+                    new global::Mommie.Runtime.TransitionOutline(
+                        "Notice",
+                        [("OUTPUT noticed", "item")],
+                        [],
+                        []
+                    ),
                     new global::Mommie.Runtime.TransitionOutline(
                         "Count",
                         [("Sum", "item"), ("Sum", "weight")],
-                        ["FORALL i IN q : rounds[i] >= r"]
+                        ["FORALL i IN q : rounds[i] >= r"],
+                        []
                     ),
-                    new global::Mommie.Runtime.TransitionOutline("Check", [], []),
+                    new global::Mommie.Runtime.TransitionOutline("Check", [], [], []),
                     new global::Mommie.Runtime.TransitionOutline(
                         "Close",
                         [],
-                        ["turn(total) == ME || total == 0"]
+                        ["turn(total) == ME || total == 0"],
+                        []
                     ),
                     new global::Mommie.Runtime.TransitionOutline(
                         "Rotate",
                         [("OUTPUT booked", "item"), ("OUTPUT booked", "total")],
-                        []
+                        [],
+                        ["total"]
                     )
                 ]
             ),
@@ -178,7 +187,7 @@ public static class LedgerOutline
                 "Auditor",
                 ["seen"],
                 [],
-                [new global::Mommie.Runtime.TransitionOutline("Audit", [], [])]
+                [new global::Mommie.Runtime.TransitionOutline("Audit", [], [], [])]
             )
         );
 

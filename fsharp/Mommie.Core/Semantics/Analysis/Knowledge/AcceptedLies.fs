@@ -59,7 +59,7 @@ let private mayBeLie (program: Program) (isUsable: Expr -> bool) (p: Pattern) : 
 let rec private sources (node: Node) (variables: Set<string>) : Set<string> =
     let deciding (trigger: Expr list, body: Statement list) : Expr list =
         [
-            if not (Set.intersect variables (Tested.assignedIn body)).IsEmpty then
+            if not (Set.intersect variables (Walk.assignedIn body)).IsEmpty then
                 yield! trigger
 
                 for s in Walk.statements body do
@@ -105,7 +105,7 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
                 node.Transitions
                 |> List.filter reacts
                 |> List.collect _.Body
-                |> Tested.assignedIn
+                |> Walk.assignedIn
 
             let follows (t: Transition) : bool =
                 let read =
@@ -186,7 +186,7 @@ let counting (program: Program) (learned: Type list) (most: int) (limited: Expr 
 
     let transition (written: Transition) (t: Transition) : Transition =
         match usesLie program named (learned, reacting) t with
-        | first :: others when not (Set.intersect variables (Tested.assignedIn t.Body)).IsEmpty ->
+        | first :: others when not (Set.intersect variables (Walk.assignedIn t.Body)).IsEmpty ->
             let counts =
                 test BinaryOp.And (isWithin most) (List.fold (test BinaryOp.Or) first others)
 

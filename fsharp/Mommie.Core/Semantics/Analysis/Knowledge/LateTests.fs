@@ -364,7 +364,7 @@ type private Flow
         ({ scope with
             HasCalled = List.exists _.HasCalled ends
          },
-         Tested.assignedIn [ s ])
+         Walk.assignedIn [ s ])
         ||> Set.fold (fun known name -> bind name (Set.unionMany [ for last in ends -> current last name ]) known)
 
     let rec statement (scope: Scope) (s: Statement) : Scope =

@@ -231,7 +231,7 @@ let private addTo (t: Type) (span: Span) (sets: Expr list) : Statement list =
 let private mayChange (node: Node) (body: Statement list) (e: Expr) : bool =
     let reads = Reads.atNode node [ e ]
 
-    not (Set.intersect (Reads.variables reads) (Tested.assignedIn body)).IsEmpty
+    not (Set.intersect (Reads.variables reads) (Walk.assignedIn body)).IsEmpty
     || Set.exists (fun (read: Reads.Source) -> read.IsHistory) reads
        && Walk.statements body
           |> Seq.exists (fun s -> s.Node.IsLocalExtern || s.Node.IsCallExtern)
@@ -272,7 +272,7 @@ let private recording
             Init = Option.map (closing node.Span) edited.Init
         }
 
-    let assigned = Set.unionMany (List.map Tested.assignedIn (Walk.bodies closed))
+    let assigned = Set.unionMany (List.map Walk.assignedIn (Walk.bodies closed))
 
     let stores =
         [

@@ -69,17 +69,6 @@ let private membersOf (index: Binder) (source: Expr) : Expr =
         setOf (make item (SeqAt(source, local index))) [ Generate { Binder = index; Source = indices } ]
     | _ -> source
 
-/// The variables that the statements assign.
-let assignedIn (body: Statement list) : Set<string> =
-    set
-        [
-            for s in Walk.statements body do
-                match s.Node with
-                | Assign(name, _)
-                | AssignAt(name, _, _) -> name
-                | _ -> ()
-        ]
-
 /// One symbolic execution. `isSought` selects the DIGESTs and calls. `reaches` says whether a call of a FUNCTION leads to one.
 [<Sealed>]
 type private Execution(program: Program, model: Model, node: Node, isSought: Expr -> bool, reaches: Expr -> bool) =
@@ -293,7 +282,7 @@ type private Execution(program: Program, model: Model, node: Node, isSought: Exp
             assign name (unknown name None inflow) scope
         | If(condition, yes, no) ->
             visit scope true condition
-            merge scope (assignedIn [ s ]) [ block (assume scope condition) yes; block scope no ]
+            merge scope (Walk.assignedIn [ s ]) [ block (assume scope condition) yes; block scope no ]
         | ForEach(b, source, body) -> loop scope { Binder = b; Source = source } body
         | CallExtern _
         | PublishStatement _
@@ -315,7 +304,7 @@ type private Execution(program: Program, model: Model, node: Node, isSought: Exp
             ended.Value |> Option.iter (fun last -> follow (last.Assigned.TryFind name))
 
         let during =
-            (scope, assignedIn body)
+            (scope, Walk.assignedIn body)
             ||> Set.fold (fun inner name -> assign name (unknown name None (inflow name)) inner)
 
         let last = block (generate during g) body
