@@ -66,7 +66,7 @@ let private watchMemory (s: SearchState) : unit =
 /// Reports progress, enforces the memory limit and pauses the workers when a checkpoint is due.
 let private housekeeping (s: SearchState) : unit =
     let waiting =
-        int64 (max 0 (s.Level.Length - s.Taken.Value - 1)) * int64 chunkSize
+        int64 (max 0 (s.Level.Length - s.Taken.Value - 1)) * int64 s.StatesInChunk
         + (s.Pending |> Seq.sumBy _.Count)
 
     report s waiting
@@ -122,9 +122,28 @@ let private expandAll (s: SearchState) : unit =
     ensureWorkers s wanted
     onThreads s.Common wanted (expand s)
 
+/// A narrow level of costly states would leave threads idle, so it is cut finer. A limit on states rules that out: the states that
+/// a search reaches before the limit depend on their order, and must not depend on the clock.
+let private balanced (s: SearchState) (level: Chunk[]) : Chunk[] =
+    let wanted = 32 * s.Request.Workers
+
+    if
+        s.Request.Workers > 1
+        && level.Length < wanted
+        && s.SinceGathered.ElapsedMilliseconds > 5L
+        && s.Depth > 0
+        && s.Request.MaxStates.IsNone
+        && not s.Spill.Active
+    then
+        level |> Array.collect (split s.Width (max 4 (Array.sumBy (fun (chunk: Chunk) -> chunk.Count) level / wanted)))
+    else
+        level
+
 /// Makes the pending states the current level.
 let private gather (s: SearchState) : unit =
-    s.Level <- s.Pending |> Seq.collect (fun p -> p.Take()) |> Array.ofSeq
+    s.Level <- s.Pending |> Seq.collect (fun p -> p.Take()) |> Array.ofSeq |> balanced s
+    s.StatesInChunk <- s.Level |> Array.fold (fun most chunk -> max most chunk.Count) 0
+    s.SinceGathered.Restart()
     s.Taken <- ref -1
     gatherFaults s
 

@@ -41,6 +41,9 @@ type SearchState(common: Common, spill: Spill) =
     /// The current level. Finished chunks are null.
     member val Level: Chunk[] = [||] with get, set
 
+    /// The most that a chunk of the level has.
+    member val StatesInChunk: int = chunkSize with get, set
+
     /// The index of the last chunk that a worker has claimed.
     member val Taken: int ref = ref -1 with get, set
 
@@ -50,6 +53,7 @@ type SearchState(common: Common, spill: Spill) =
     member val Depth: int = 0 with get, set
     member val Fault: Fault option = None with get, set
     member val SinceSaved: Stopwatch = Stopwatch.StartNew()
+    member val SinceGathered: Stopwatch = Stopwatch.StartNew()
     member val SinceCollected: Stopwatch = Stopwatch.StartNew()
     member val StatesWhenCollected: int64 = 0L with get, set
 

@@ -25,11 +25,21 @@ let private generate (seed: int) : string * Set<string> =
                 "LINK A; LINK B UNORDERED;", [ [ "B" ] ]
             ]
 
-    let named = [ "A"; "B" ] |> List.filter (fun _ -> random.Next 5 = 0)
+    let named = [ "A"; "B" ] |> List.filter (fun _ -> random.Next 4 = 0)
 
     let take (record: string) : string =
         if List.contains record named then
-            $"""WHEN [{pick [ "p R == 1"; "ME"; "ORDER(R)[0]" ]}, ME, NOONE] {record} m"""
+            let issuer, condition =
+                pick
+                    [
+                        "p R == 1", ""
+                        "ME", ""
+                        "ORDER(R)[0]", ""
+                        "_", "{{ WHERE ISSUER != ME; }}"
+                        "_", "{{ WHERE EXISTS r IN R : r == ISSUER && r > ME; }}"
+                    ]
+
+            $"WHEN [{issuer}, ME, NOONE] {record} m {condition}"
         else
             $"WHEN [_, ME, NOONE] {record} m"
 
@@ -187,6 +197,11 @@ let tests: Test =
                     (List.map idle [ "R MINUS { ME }"; "first()"; "varying()"; "q"; "ORDER(R)[3]" ])
                     [ 3; 6; 0; 0; 0 ]
                     "of nine queues"
+            }
+
+            test "a negative LINK AT MOST is an error" {
+                let result = check ((ring "q").Replace("R = { r1, r2, r3 };", "R = { r1, r2, r3 }; LINK AT MOST -1;"))
+                Expect.equal (result.Diagnostics |> List.map _.Code) [ "MOM4003" ] "its code"
             }
 
             test "LINK AT MOST counts all of a verifier's messages only PER VERIFIER" {

@@ -116,6 +116,14 @@ type Chunk(buffer: int[]) =
             numbers <- spill.Read place
             place <- -1L
 
+/// The states of a chunk that is in memory and untouched, in chunks of at most `size`.
+let split (width: int) (size: int) (chunk: Chunk) : Chunk[] =
+    [|
+        for first in 0..size .. chunk.Count - 1 do
+            let count = min size (chunk.Count - first)
+            Chunk(Array.sub chunk.Numbers (first * width) (count * width), Count = count)
+    |]
+
 /// The states that one thread has found for the next level.
 [<Sealed>]
 type Pending(width: int, spill: Spill) =
@@ -128,7 +136,7 @@ type Pending(width: int, spill: Spill) =
 
     /// Takes over the buffer of a chunk that is finished. A new one would live for a level, and the collector would copy it twice.
     member _.Reuse(finished: Chunk) : unit =
-        if spare.Count < mostSpare then
+        if spare.Count < mostSpare && finished.Numbers.Length = chunkSize * width then
             spare.Push finished.Numbers
 
     /// Adds a copy of the vector.
