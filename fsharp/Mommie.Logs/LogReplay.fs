@@ -304,7 +304,7 @@ type private Validation
                     for verdict, leftOut in judged do
                         yield! Option.toList (RunGaps.ofClaim leftOut verdict)
                     if isValid && index.Header.IsConcurrent then
-                        yield! HiddenQuorums.gaps (merger.Searches |> List.map _.Machine)
+                        yield! HiddenQuorums.gaps merger.Searches
                 ]
             Diagnostics =
                 [

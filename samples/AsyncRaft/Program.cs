@@ -1,6 +1,6 @@
 using System.Globalization;
 using AsyncRaft;
-using AsyncRaft.Spec;
+using AsyncRaft.Spec.Monitoring;
 using Mommie.Runtime.Monitoring;
 
 // AsyncRaft [BUG [RUNS [ROUNDS]]]: runs the servers under the monitor until a run fails.

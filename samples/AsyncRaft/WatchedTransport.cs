@@ -1,4 +1,5 @@
 using AsyncRaft.Spec;
+using AsyncRaft.Spec.Monitoring;
 
 namespace AsyncRaft;
 

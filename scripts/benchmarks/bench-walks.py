@@ -4,7 +4,6 @@
 The time includes the tool's start, and shrinking and validating the counterexample. MOMMIE names another build of the tool.
 """
 import argparse
-import json
 import math
 import re
 import resource
@@ -35,7 +34,7 @@ def children_cpu() -> float:
 def seconds_to_find(path: Path, seed: int, options: argparse.Namespace) -> float:
     """Infinite if the walks miss the bug within the limit."""
     verb, walks = ("tlc", "1000000000") if options.tlc else ("verify", options.walks)
-    command = [MOMMIE, verb, str(path), "--simulate", walks, "--seed", str(seed), "--workers", "1", "--format", "json"]
+    command = [MOMMIE, verb, str(path), "--simulate", walks, "--seed", str(seed), "--workers", "1"]
     before = children_cpu()
     result = subprocess.run(
         command,
@@ -46,8 +45,7 @@ def seconds_to_find(path: Path, seed: int, options: argparse.Namespace) -> float
     )
     spent = children_cpu() - before
     if result.returncode > VIOLATED and spent < options.limit:
-        report = json.loads(result.stdout or "{}")
-        warn(f"exit code {result.returncode}: {[d['message'] for d in report.get('diagnostics', [])][:1]}")
+        warn(f"exit code {result.returncode}: {result.stdout[-300:]}")
     return spent if result.returncode == VIOLATED else math.inf
 
 

@@ -19,9 +19,10 @@ let private lacking
     : string option =
     let node = machine.Instance.Plan.Node
 
+    let tallies = Quorums.tallies node
+
     let isReportable (name: string) : bool =
-        node.Variables |> List.exists (fun v -> v.Name = name && not v.Ghost)
-        && (Deadlines.tryFind machine.Shared.Started.World.Program node.Role name).IsNone
+        Observables.isReportable machine.Shared.Started.World.Program node name && not (tallies.Contains name)
 
     let isExact (name: string) : bool =
         machine.Shared.Allowed
@@ -59,23 +60,21 @@ let private lacking
         List.tryHead emitted |> Option.map (fun name -> $"the OUTPUT {name}")
     | [] -> None
 
-let private ofNode (machine: NodeMachine) : RunGaps.Gap list =
+let private ofNode (search: NodeSearch.NodeSearch) : RunGaps.Gap list =
+    let machine = search.Machine
     let program, node = machine.Shared.Started.World.Program, machine.Instance.Plan.Node
-    let entries = machine.Events |> Seq.map _.Entry
+    let observables, outputs = machine.Reported
+    let reported = Set.unionMany (List.map (fun (o: Observables.Observable) -> o.Reads) observables), outputs
 
-    let reported =
-        entries
-        |> Seq.collect _.State
-        |> Seq.map fst
-        |> Seq.distinctBy _.Name
-        |> Seq.map _.Reads
-        |> Set.unionMany,
-        entries |> Seq.collect _.Outputs |> Seq.map fst |> Set.ofSeq
+    // The text shows what is missing in every run. Only the run shows that a reported variable has stayed as it was.
+    let missing (t: Transition) : string list =
+        List.choose (lacking machine reported t) (Quorums.blocks program node t)
+        @ [ for name in Option.toList (search.Found.Unseen.TryFind t.Name) -> $"{name} in its state" ]
 
     [
         for t in node.Transitions do
-            if not (Seq.isEmpty entries) then
-                for what in List.choose (lacking machine reported t) (underQuorum program node t) ->
+            if not (Seq.isEmpty machine.Events) then
+                for what in missing t ->
                     {
                         Key = $"quorum {t.Name}"
                         Warning =
@@ -87,5 +86,5 @@ let private ofNode (machine: NodeMachine) : RunGaps.Gap list =
                     }
     ]
 
-let gaps (machines: NodeMachine list) : RunGaps.Gap list =
-    List.collect ofNode machines |> List.distinctBy _.Key
+let gaps (searches: NodeSearch.NodeSearch list) : RunGaps.Gap list =
+    List.collect ofNode searches |> List.distinctBy _.Key

@@ -35,6 +35,11 @@ let private functionsOf (node: Node) : Function list =
     node.Functions
     |> List.filter (fun f -> f.Parameters.IsEmpty && readsOnlyVariables node f)
 
+/// Whether an implementation has this variable: ghosts and deadlines are only the program's.
+let isReportable (program: Program) (node: Node) (name: string) : bool =
+    node.Variables |> List.exists (fun v -> v.Name = name && not v.Ghost)
+    && (Deadlines.tryFind program node.Role name).IsNone
+
 let typesOf (node: Node) : (string * Type) list =
     [
         for v in node.Variables -> v.Name, v.Type

@@ -33,41 +33,6 @@ type Deviation =
         Unchecked: string
     }
 
-/// The blocks of a transition that depend on a quorum: on a pattern with one, or on a count of principals, such as a set of voters or the
-/// role in `majority()`. Where it is not clear what the count decides, each statement is such a block.
-let internal underQuorum (program: Program) (node: Node) (t: Transition) : Statement list list =
-    let rec countsBeside (isNew: string -> bool) (whole: Expr) : bool =
-        whole
-        |> Walk.exists (fun e ->
-            match e.Node with
-            | BuiltinCall(Mommie.Core.Syntax.Tree.Builtin.Count, [ { Type = TSet(TRole _ | TPrincipal) } ]) -> true
-            | CallFunction(name, _) -> isNew name && countsBeside isNew (program.FindFunction name).Body
-            | CallNodeFunction(_, name, _) -> isNew name && countsBeside isNew (node.FindFunction name).Body
-            | _ -> false)
-
-    let counts (e: Expr) : bool =
-        countsBeside (System.Collections.Generic.HashSet<string>()).Add e
-
-    let rec inside (body: Statement list) : Statement list list =
-        [
-            for i, s in List.indexed body do
-                match s.Node with
-                | If(condition, whenTrue, whenFalse) when counts condition -> yield! [ whenTrue; whenFalse ]
-                | If(_, whenTrue, whenFalse) -> yield! inside whenTrue @ inside whenFalse
-                | ForEach(_, _, inner) -> yield! inside inner
-                | LocalValue(_, e) when counts e -> yield! List.map List.singleton (List.skip i body)
-                | Assign(_, e) when counts e -> [ s ]
-                | _ -> ()
-        ]
-
-    if
-        t.When |> List.exists (fun p -> p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany)
-        || List.exists counts (Walk.triggerExprs t)
-    then
-        [ t.Body ]
-    else
-        inside t.Body
-
 let private conjunctsOf (t: Transition) : Expr list =
     List.collect Walk.conjuncts (Option.toList t.Where)
 
@@ -96,17 +61,19 @@ let private fieldsOf (program: Program) (node: Node) (t: Transition) : (string *
                         | _ -> ()
         ]
 
-/// A field's name also stands for the variable only if the transition assigns that. Otherwise, to allow the `commit` in a heartbeat would
+/// The name of a field or a conjunct also stands for the variable only if the transition assigns that. Otherwise, to allow the `commit` in a heartbeat would
 /// let the heartbeat commit anything.
 let private partsOf (program: Program) (node: Node) (t: Transition) : (string * Subject) list =
     let fields, assigned = fieldsOf program node t, Walk.assignedIn t.Body
+
+    let taken = List.map fst fields @ List.map (Show.expr program) (conjunctsOf t)
 
     [
         yield! fields
         for v in node.Variables do
             if
                 not v.Ghost
-                && (assigned.Contains v.Name || not (List.exists (fst >> (=) v.Name) fields))
+                && (assigned.Contains v.Name || not (List.contains v.Name taken))
             then
                 v.Name, Subject.Variable v.Name
         for conjunct in conjunctsOf t do
@@ -179,14 +146,15 @@ let internal relax (allowed: Allowance list) (program: Program) : Program =
                     | _ -> ()
             ]
 
-        let test (e: Expr, name: string) : Statement =
+        // A conjunct may be undefined where an earlier one is false.
+        let test (e: Expr, name: string) (later: Statement list) : Statement list =
             let told: Statement =
                 {
                     Node = Emit(falseConjunct, [ Build.make TString (StringLiteral name) ])
                     Span = e.Span
                 }
 
-            { told with Node = If(e, [], [ told ]) }
+            [ { told with Node = If(e, later, [ told ]) } ]
 
         if dropped.IsEmpty then
             t
@@ -196,7 +164,7 @@ let internal relax (allowed: Allowance list) (program: Program) : Program =
                     match List.except (List.map fst dropped) (conjunctsOf t) with
                     | [] -> None
                     | kept -> Some(List.reduce (Build.test Mommie.Core.Syntax.Tree.BinaryOp.And) kept)
-                Body = List.map test dropped @ t.Body
+                Body = List.foldBack test dropped [] @ t.Body
             }
 
     { program with
@@ -222,7 +190,8 @@ let private unchecked (program: Program) (a: Allowance) : string =
                 for t in node.Transitions do
                     if
                         t.Name <> a.Transition
-                        && Set.contains name (Walk.assignedIn (List.concat (underQuorum program node t)))
+                        && not (Quorums.awards program node |> Set.exists (fst >> (=) name))
+                        && Set.contains name (Walk.assignedIn (List.concat (Quorums.blocks program node t)))
                     then
                         $", even one that needs the quorum of {t.Name}"
             ]

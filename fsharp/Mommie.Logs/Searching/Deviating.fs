@@ -8,9 +8,9 @@ open Mommie.Core.Semantics.World
 open Mommie.Checking.Logs.Allowances
 open Mommie.Checking.Logs.Events
 
-/// `allowed` are those of the transition.
+/// `allowed` are those of the transition. `isAward` says whether only a quorum gives a variable a value.
 [<Sealed>]
-type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
+type Leeway(instance: Instance, transition: string, allowed: Allowance list, isAward: string -> Value -> bool) =
     /// By record type: the positions of its allowed fields, each with the deviation's name.
     let fields: Map<string, (int * string) list> =
         [
@@ -87,6 +87,11 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
                     name
         ]
 
+    /// The deviations by which a statement that is nearly sent differs from such a send.
+    member this.OfNearest(segment: Segment, statement: Value) : string list =
+        let computed = Pool.record statement
+        this.Between(computed, segment.Receivers.Keys |> Seq.find (fun sent -> checkedPart sent = checkedPart computed))
+
     /// The deviations that turn an OUTPUT's computed arguments into the logged ones. None if those do not suffice.
     member _.OfOutput(output: string, computed: Value, logged: Value) : string list option =
         let adopt (given: Value, used: string list) (a: Allowance) : Value * string list =
@@ -108,13 +113,14 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
         if adopted = logged then Some used else None
 
     /// The other states after a firing, in which allowed variables have values that the segment logs, each with its deviations.
-    member _.Variants(segment: Segment, after: State) : (State * string list) list =
+    /// None awards what only a quorum does, since a quorum cannot be allowed.
+    member _.Variants(segment: Segment, before: State, after: State) : (State * string list) list =
         ([ after, [] ], variables)
         ||> List.fold (fun states (variable, place, name) ->
             states
             @ [
                 for logged in List.distinct (defaultArg (segment.Logged.TryFind variable) []) do
-                    if logged <> after[place] then
+                    if logged <> after[place] && (logged = before[place] || not (isAward variable logged)) then
                         for state, used in states -> Array.updateAt place logged state, name :: used
             ])
         |> List.tail

@@ -627,9 +627,18 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
                     for gap in List.truncate mostGaps (List.distinctBy claimOf missing) -> gap, nearest gap
                 ]
 
+            // A snapshot also shows what the node has done after a short quorum, which is not the cause.
+            let lacksQuorum (_: Gap, (_: Distance, reason: Reason)) : bool =
+                instance.Plan.Node.Transitions
+                |> List.collect _.When
+                |> List.exists (fun p -> Quorums.hasThreshold p && Span.same p.Span reason.Span)
+
+            let isFalse (_: Gap, (distance: Distance, _: Reason)) : bool =
+                distance = Distance.Branch || distance = Distance.Guard
+
             let gap, (_, reason) =
-                reasons
-                |> List.tryFind (fun (_, (distance, _)) -> distance = Distance.Branch || distance = Distance.Guard)
+                List.tryFind (fun found -> isConcurrent && lacksQuorum found) reasons
+                |> Option.orElse (List.tryFind isFalse reasons)
                 |> Option.defaultValue reasons.Head
 
             diagnosis (claimOf gap) reason

@@ -127,11 +127,16 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let isExact: bool = allowed |> List.forall (_.Subject.IsVariable >> not)
     let holdings = Holdings(shared.Started, instance, isExact)
 
+    let awards: Lazy<Set<string * string>> = lazy (Quorums.awards world.Program node)
+
+    let isAward (variable: string) (v: Value) : bool =
+        v.Items.Length = 0 && awards.Value.Contains((variable, Show.value world.Program v))
+
     /// For INIT, and then for each transition.
     let leeways: Deviating.Leeway[] =
         [|
             for name in "INIT" :: [ for t in triggers -> t.Plan.Transition.Name ] ->
-                Deviating.Leeway(instance, name, allowed |> List.filter (fun a -> a.Transition = name))
+                Deviating.Leeway(instance, name, allowed |> List.filter (fun a -> a.Transition = name), isAward)
         |]
 
     let leewayOf (move: int) : Deviating.Leeway = leeways[move + 1]
@@ -216,6 +221,47 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     if not (isFixed sites || Links.isLinked world.Program record) then
                         record
             ]
+
+    /// What the node's log has anywhere: the parts of its state, and its OUTPUTs.
+    let reported: Lazy<Observables.Observable list * Set<string>> =
+        lazy
+            (let observables, outputs = Dictionary<string, Observables.Observable>(), HashSet<string>()
+
+             for event in events do
+                 for o, _ in event.Entry.State do
+                     observables[o.Name] <- o
+
+                 outputs.UnionWith(Seq.map fst event.Entry.Outputs)
+
+             List.ofSeq observables.Values, Set.ofSeq outputs)
+
+    /// By transition: the variables that a quorum decides, with their places.
+    let decided: Lazy<(string * int) list[]> =
+        lazy
+            [|
+                for t in triggers do
+                    let names =
+                        Walk.assignedIn (List.concat (Quorums.blocks world.Program node t.Plan.Transition))
+                        - Quorums.tallies node
+
+                    [
+                        for k, v in List.indexed node.Variables do
+                            if names.Contains v.Name && Observables.isReportable world.Program node v.Name then
+                                v.Name, instance.Base + k
+                    ]
+            |]
+
+    /// A variable that the firing's quorum has changed, if the log could not show when it did.
+    let unseenChange (move: int) (before: State) (after: State) : string option =
+        let changed =
+            (if shared.IsConcurrent && move <> Init then decided.Value[move] else [])
+            |> List.filter (fun (_, place) -> not (Value.Same(before[place], after[place])))
+            |> List.map fst
+
+        let shows (o: Observables.Observable) : bool =
+            List.exists o.Reads.Contains changed && o.ValueIn before <> o.ValueIn after
+
+        List.tryHead changed |> Option.filter (fun _ -> not (List.exists shows (fst reported.Value)))
 
     let mutable lacked: string option = None
     let mutable doubt: string option = None
@@ -491,7 +537,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     if isStateful name then
                         asOutput name given result
                 for name, given in fired.Details.Emitted do
-                    name, tuple given
+                    // A concurrent log has all of a node's outputs of one kind, or none.
+                    if not shared.IsConcurrent || (snd reported.Value).Contains name then
+                        name, tuple given
             ]
             |> List.groupBy fst
             |> List.map (fun (name, all) -> name, List.map snd all)
@@ -506,6 +554,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             [ for _, given in falseConjuncts -> given[0].Text ]
             @ varied
             @ List.concat ofOutputs
+            @ List.distinct (replaced |> List.collect (fun s -> leeway.OfNearest(segment, s)))
 
         let objections =
             Option.toList (Option.map Objection.Fails failure)
@@ -523,6 +572,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         let isCut = not objections.IsEmpty && segment.Overlap.IsNone
 
         let next () : Candidate =
+            let unseen = unseenChange move c.State after
             let c = withCall ordinal move c
 
             let absorbed =
@@ -562,6 +612,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     else
                         c.Unshown
                 Exercised = c.Exercised.Add fired.Name
+                Unseen = unseen |> Option.fold (fun all name -> Map.add fired.Name name all) c.Unseen
             }
             |> noted
                 ordinal
@@ -624,6 +675,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     member _.Index: int = index
     member _.Events: Event seq = events
     member _.Instance: Instance = instance
+    member _.Reported: Observables.Observable list * Set<string> = reported.Value
 
     /// Runs a search in which `mark` may change the candidate after each step. It is given the event's ordinal and the candidate before.
     member _.Watching(mark: int -> Cause -> Candidate -> Candidate -> Candidate, search: unit -> 'a) : 'a =
@@ -683,7 +735,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                             }
                     }
 
-                List.fold deviated (publish c observed) (leeway.Between(Pool.record s, send.Sent))
+                // A statement that its firing did not publish was counted then.
+                (if c.HasPublished s then leeway.Between(Pool.record s, send.Sent) else [])
+                |> List.fold deviated (publish c observed)
                 |> noted ordinal (Cause.Firing again) c))
 
     /// Whether no firings can lead from the candidate to this state, because a variable that never falls is too high already.
@@ -885,7 +939,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
 
             let outcomes =
                 if deviates && not isExact && failure.IsNone then
-                    (after, []) :: (leewayOf move).Variants(segment, after)
+                    (after, []) :: (leewayOf move).Variants(segment, c.State, after)
                 elif
                     deviates
                     || not (ctx.Emitted.Exists(fun (struct (name, _)) -> name = Allowances.falseConjunct))

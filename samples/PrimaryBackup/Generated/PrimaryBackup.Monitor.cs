@@ -9,7 +9,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Linq;
 using Mommie.Runtime;
 
-namespace PrimaryBackup;
+namespace PrimaryBackup.Monitoring;
 
 /// <summary>Checks one run of an existing implementation against PROGRAM PrimaryBackup.</summary>
 public sealed class PrimaryBackupMonitor : global::Mommie.Runtime.Monitoring.ClusterMonitor
@@ -18,7 +18,7 @@ public sealed class PrimaryBackupMonitor : global::Mommie.Runtime.Monitoring.Clu
     public PrimaryBackupMonitor(PrimaryBackupConstants constants)
         : base(new()
         {
-            Roles = [("C", constants.C, true), ("R", constants.R, true)],
+            Roles = [("C", [.. constants.InOrder(constants.C)], true), ("R", [.. constants.InOrder(constants.R)], true)],
             Constants = [("f", constants.F), ("PRIMARY", constants.PRIMARY)],
             Types = [("Op", typeof(Op)), ("Result", typeof(Result))],
             Parts = new global::System.Collections.Generic.Dictionary<global::System.Type, string[]> {

@@ -257,11 +257,7 @@ public sealed class Assertions
             history.Continuity.Enter([.. variables.Select(v => (v.Name, v.Before!))]);
             history.Continuity.Leave(place.Transition, [.. variables.Select(v => (v.Name, v.After!))]);
             verdict.Differences.InsertRange(0, history.Continuity.TakeChanges(place));
-            if (verdict.Run.MessagesTaken is { Count: > 0 } taken)
-            {
-                history.Links.Continue(taken);
-            }
-
+            verdict.Run.TakeMessage?.Invoke();
             history.Apply(verdict.Run.Retired, body.Published);
             return verdict;
         }

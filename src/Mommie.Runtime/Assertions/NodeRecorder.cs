@@ -116,8 +116,11 @@ public abstract class NodeRecorder : INode
     /// <summary>For a body spec: the statements of the history that it retires.</summary>
     internal List<Statement> Retired => field ??= [];
 
-    /// <summary>For a body spec that takes a message: the result of <see cref="LinkQueues.After"/>.</summary>
-    internal List<ValueSet<LinkedListNode<Statement>>>? MessagesTaken { get; set; }
+    /// <summary>For a body spec that takes a message: the result of <see cref="LinkQueues.Taking"/>.</summary>
+    internal Action? TakeMessage { get; set; }
+
+    /// <summary>For such a body spec: whether the message need not have been the head of its queue.</summary>
+    internal bool HasSkippedOrder { get; set; }
 
     /// <summary>For a body spec: see <see cref="Assertions.RequiresAllCitations"/>.</summary>
     internal bool RequiresAllCitations { get; set; }

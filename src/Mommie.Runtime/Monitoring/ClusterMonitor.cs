@@ -12,7 +12,9 @@ public abstract class ClusterMonitor : IDisposable, IAsyncDisposable
     private readonly Dictionary<Principal, NodeWatch> watches = [];
     private readonly List<string> allowed = [];
     private readonly Dictionary<string, string> gaps = [];
-    private volatile bool isJudged;
+
+    // The length of the log that has passed. After a failure, nothing more is worth judging.
+    private volatile int judged = -1;
 
     /// <summary>Begins a run.</summary>
     /// <param name="program">The program and its constants.</param>
@@ -33,7 +35,7 @@ public abstract class ClusterMonitor : IDisposable, IAsyncDisposable
     /// <exception cref="ConformanceException">The run does not follow the program, violates an INVARIANT, or is undecided.</exception>
     public string AssertConforms()
     {
-        isJudged = true;
+        judged = int.MaxValue;
         List<NodeWatch> all;
         lock (Log.Gate)
             all = [.. watches.Values];
@@ -42,32 +44,37 @@ public abstract class ClusterMonitor : IDisposable, IAsyncDisposable
 
         (List<string> Lines, string[] Allowed, Dictionary<string, string> Gaps) run;
         int blind;
+        int length;
         lock (Log.Gate)
         {
             if (Log.Fault is { } fault)
                 throw new ConformanceException($"The run could not be recorded: {fault.Message}", cause: fault);
             run = (Log.Text(), [.. allowed], new(gaps));
+            length = Log.Length;
             blind = all.Sum(watch => watch.BlindReceipts);
         }
 
         // The log omits unchanged states, so only the monitor can tell that a snapshot is missing.
         var isStated = run.Gaps.Remove(BlindGap);
         var report = ReplayProcess.Judge(Tool, program, run.Lines, run.Allowed, run.Gaps);
-        if (blind == 0)
-            return report;
-        var gap = $"the state was null at {blind} of the receipts, so a short quorum could go unnoticed";
-        return isStated
-            ? $"{report}\nunchecked, as stated: {gap}"
-            : throw new ConformanceException(
+        var gap =
+            $"the state or a part of it was null at {blind} of the receipts, so a short quorum could go unnoticed";
+        if (blind > 0 && !isStated)
+        {
+            throw new ConformanceException(
                 $"It is undecided whether the run follows the program: {gap}. Read the state without the lock and set mayTear, or pass \"{BlindGap}\" to Unchecked."
             );
+        }
+
+        judged = length;
+        return blind == 0 ? report : $"{report}\nunchecked, as stated: {gap}";
     }
 
-    /// <summary>Calls <see cref="AssertConforms"/>, unless that has been done, so that a test cannot forget it.</summary>
+    /// <summary>Calls <see cref="AssertConforms"/>, unless that has failed or has seen every event, so that a test cannot forget it.</summary>
     public void Dispose()
     {
         GC.SuppressFinalize(this);
-        if (!isJudged)
+        if (judged < Log.Length)
             AssertConforms();
     }
 

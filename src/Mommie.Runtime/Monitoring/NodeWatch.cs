@@ -18,8 +18,9 @@ public abstract class NodeWatch
 
     // Counts the lines that show what the node has done.
     private long version;
-    private bool hasState;
-    private int blindReceipts;
+
+    // By how many variables its snapshot had: the receipts.
+    private readonly Dictionary<int, int> receipts = [];
 
     /// <summary>Starts to watch a node.</summary>
     /// <param name="monitor">The run's monitor.</param>
@@ -45,8 +46,8 @@ public abstract class NodeWatch
         Effect,
     }
 
-    /// <summary>How many receipts have no snapshot before them, although the node gives snapshots. The caller holds the log's lock.</summary>
-    internal int BlindReceipts => hasState ? blindReceipts : 0;
+    /// <summary>How many receipts have a snapshot that lacks a variable which another has. The caller holds the log's lock.</summary>
+    internal int BlindReceipts => receipts.Where(those => those.Key < history.Variables).Sum(those => those.Value);
 
     /// <summary>Reports a message, before the node can act on it.</summary>
     /// <param name="from">Its sender.</param>
@@ -164,9 +165,8 @@ public abstract class NodeWatch
     private RunLog.Line? Append(Kind kind, (string Name, string Json)? field, Snapshot? state)
     {
         var readings = history.Add(state ?? []);
-        hasState |= state is not null;
-        if (state is null && field?.Name == "received")
-            blindReceipts++;
+        if (field?.Name == "received")
+            receipts[readings.Length] = receipts.GetValueOrDefault(readings.Length) + 1;
         var isEffect = kind == Kind.Effect && field is not null;
         if (isEffect || readings.Any(reading => reading.IsNew))
         {

@@ -32,6 +32,8 @@ internal sealed class RunLog
     /// <summary>Why the log lacks an event or a snapshot. To throw that into the implementation could hide it.</summary>
     internal Exception? Fault { get; set; }
 
+    internal int Length => lines.Count;
+
     internal Line Add(Line line)
     {
         lines.Add(line);

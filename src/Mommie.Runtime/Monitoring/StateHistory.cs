@@ -22,6 +22,9 @@ internal sealed class StateHistory(PlainValues values, bool mayTear)
     /// <summary>The number of the latest stage.</summary>
     internal int Stage => stages.Count - 1;
 
+    /// <summary>How many variables the snapshots have had.</summary>
+    internal int Variables => latest.Count;
+
     /// <summary>Takes the next snapshot, in which null stands for a variable that is left out.</summary>
     internal Reading[] Add(IEnumerable<(string Name, object? Value)> snapshot)
     {

@@ -199,11 +199,6 @@ let tests: Test =
                     "of nine queues"
             }
 
-            test "a negative LINK AT MOST is an error" {
-                let result = check ((ring "q").Replace("R = { r1, r2, r3 };", "R = { r1, r2, r3 }; LINK AT MOST -1;"))
-                Expect.equal (result.Diagnostics |> List.map _.Code) [ "MOM4003" ] "its code"
-            }
-
             test "LINK AT MOST counts all of a verifier's messages only PER VERIFIER" {
                 let states (item: string) (reductions: Set<Plan.Reduction>) : int64 =
                     let text =

@@ -1,5 +1,6 @@
 using AsyncRaft;
 using AsyncRaft.Spec;
+using AsyncRaft.Spec.Monitoring;
 using Mommie.Runtime;
 using Mommie.Runtime.Monitoring;
 using Xunit;
@@ -70,11 +71,38 @@ public sealed class MonitorTests
 
     [Fact]
     [Integration]
-    public void A_vote_that_is_received_without_a_snapshot_cannot_pass_unless_that_is_stated()
+    public void A_short_quorum_is_named_although_the_leader_has_gone_on_to_change_its_log()
+    {
+        var cluster = Monitor();
+        var state = Follower with { Log = [] };
+        var candidate = Campaign(cluster, () => state, () => state = state with { Role = Role.Candidate });
+        candidate.Received(S[1], new Vote(1));
+        state = state with { Role = Role.Leader, Log = [new(1, Option.Some<Command>(new Text("x")))] };
+        Assert.Contains("the nearest transition is Lead: WHEN", Failure(cluster));
+    }
+
+    [Fact]
+    [Integration]
+    public void Events_after_a_verdict_are_judged_on_disposal()
     {
         var cluster = Monitor();
         var state = Follower;
-        var candidate = Campaign(cluster, () => state, () => state = null);
+        var candidate = Campaign(cluster, () => state, () => state = state with { Role = Role.Candidate });
+        cluster.AssertConforms();
+        state = state with { Role = Role.Leader };
+        candidate.Received(S[1], new Vote(1));
+        Assert.Contains("s1.role is Leader", MessageOf(Assert.Throws<ConformanceException>(cluster.Dispose)));
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    [Integration]
+    public void A_vote_that_is_received_without_a_snapshot_cannot_pass_unless_that_is_stated(bool isPartial)
+    {
+        var cluster = Monitor();
+        var state = Follower;
+        var candidate = Campaign(cluster, () => state, () => state = isPartial ? new() { Commit = 0 } : null);
         candidate.Received(S[1], new Vote(1));
         candidate.Received(S[2], new Vote(1));
         state = Follower with { Role = Role.Leader };

@@ -131,6 +131,23 @@ public sealed class TriggerTests
     }
 
     [Fact]
+    public void Equal_messages_of_many_issuers_are_still_counted()
+    {
+        foreach (var issuer in Enumerable.Range(1, 11))
+        {
+            peer.History.Receive(new($"w{issuer}"), new Item(1));
+            peer.History.Receive(new($"w{issuer}"), new Item(issuer + 1));
+        }
+
+        foreach (var number in Enumerable.Repeat(1, 11).Concat(Enumerable.Range(2, 11)))
+            peer.Take(number);
+        Assert.Empty(peer.Reports);
+        peer.Take(1);
+        Assert.Equal("no waiting message matches", peer.TakeDifference().Actual);
+        Assert.Contains("the order of the messages that Peer.Take took", peer.Assertions.Summary());
+    }
+
+    [Fact]
     public void A_change_between_firings_is_reported_once()
     {
         peer.Stand();

@@ -130,14 +130,13 @@ let placementTest (started: Started) : Result<Value * Value -> bool, Diagnostic>
     | Some _ -> Start.placements started |> Result.map isAmong
     | None -> Ok isAllowed
 
-/// An error for each negative AT MOST of FAULTS or the MODEL: it would rule out every run, or every call, without a word.
+/// An error for each negative AT MOST of FAULTS or INPUT: it would rule out every run, or every call, without a word.
 let private negativeBounds (started: Started) : Diagnostic list =
     let world = started.World
 
     (world.Program.Faults @ world.Program.Restarts |> List.choose _.AtMost)
     @ (world.Program.Faults |> List.choose _.ByWeight |> List.map _.Most)
     @ List.ofSeq world.Model.Budgets.Values
-    @ (Mommie.Core.Model.Links.limitIn world.Model |> Option.toList |> List.map snd)
     @ (world.Model.Inputs |> List.map (fun (_, _, most) -> most))
     @ (world.Model.InputsOf |> List.map (fun (_, _, most) -> most))
     |> List.distinctBy (fun e -> e.Span.File, e.Span.StartLine, e.Span.StartColumn)

@@ -40,10 +40,12 @@ let private transition (cx: Context) (n: Node) (name: string) (where: Expr optio
 
     let conjuncts = Option.toList where |> List.collect Walk.conjuncts
 
+    let taken = List.map snd fields @ List.map (Requirements.nameOf cx) conjuncts
+
     let unassigned =
         Bodies.variables n
         |> List.map _.Name
-        |> List.filter (fun v -> List.exists (snd >> (=) v) fields && not ((Walk.assignedIn body).Contains v))
+        |> List.filter (fun v -> List.contains v taken && not ((Walk.assignedIn body).Contains v))
 
     New(
         Named(runtime "TransitionOutline", []),

@@ -162,7 +162,7 @@ let private described (cx: Context) (judged: Judged) : string =
     let roles =
         [
             for r in p.Roles ->
-                $"""({quote r.Set}, constants.{cx.RoleSetName r.Name}, {if (p.TryFindNode r.Name).IsSome then "true" else "false"})"""
+                $"""({quote r.Set}, [.. constants.InOrder(constants.{cx.RoleSetName r.Name})], {if (p.TryFindNode r.Name).IsSome then "true" else "false"})"""
         ]
 
     "new()\n        "
@@ -256,7 +256,8 @@ let file (options: Emit.Options) (judged: Judged) (others: string list) (p: Prog
         {
             Name = name
             Verb = "emit-asserts"
-            Namespace = options.Namespace
+            // Users write their bodies in the program's namespace, and may well have a ServerSnapshot of their own.
+            Namespace = options.Namespace + ".Monitoring"
             Usings = []
             Declarations =
                 [

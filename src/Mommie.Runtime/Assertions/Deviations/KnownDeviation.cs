@@ -44,7 +44,9 @@ internal sealed record KnownDeviation(ProgramOutline Program, string Transition,
             .. t
                 .Fields.GroupBy(f => f.Field, f => f.Record)
                 .Select(f => (f.Key, $"the field {f.Key} of {string.Join(" and ", f)} in {t.Name}")),
-            .. node.Variables.Except(t.Unassigned).Select(variable => (variable, $"the value of {variable} after {t.Name}")),
+            .. node
+                .Variables.Except(t.Unassigned)
+                .Select(variable => (variable, $"the value of {variable} after {t.Name}")),
             .. t.Conjuncts.Select(conjunct => (conjunct, $"whether {conjunct} holds when {t.Name} fires")),
         ];
 

@@ -10,7 +10,7 @@ namespace Mommie.Runtime;
 /// </param>
 /// <param name="Conjuncts">The conjuncts of its WHERE: the name of a FUNCTION that is called, or else the text.</param>
 /// <param name="Unassigned">
-/// The variables that it does not assign, and that share their name with a field. That name means only the field, or allowing the
+/// The variables that it does not assign, and that share their name with a field or a conjunct. The name does not mean them, or allowing the
 /// <c>commit</c> in a heartbeat would let the heartbeat commit anything.
 /// </param>
 [EditorBrowsable(EditorBrowsableState.Never)]

@@ -17,7 +17,11 @@ internal enum Leniency
 /// <param name="allowed">Their names.</param>
 /// <param name="unassigned">The variables that those names do not mean.</param>
 /// <param name="leniency">Which of them apply.</param>
-internal sealed class Tolerance(IReadOnlyCollection<string> allowed, IReadOnlyList<string> unassigned, Leniency leniency)
+internal sealed class Tolerance(
+    IReadOnlyCollection<string> allowed,
+    IReadOnlyList<string> unassigned,
+    Leniency leniency
+)
 {
     private readonly HashSet<int> paired = [];
 
@@ -25,7 +29,8 @@ internal sealed class Tolerance(IReadOnlyCollection<string> allowed, IReadOnlyLi
 
     internal bool ExcusesConjunct(string name) => allowed.Contains(name) && Note([name]);
 
-    internal bool ExcusesVariable(string name) => leniency >= Leniency.Values && !unassigned.Contains(name) && ExcusesConjunct(name);
+    internal bool ExcusesVariable(string name) =>
+        leniency >= Leniency.Values && !unassigned.Contains(name) && ExcusesConjunct(name);
 
     /// <summary>The value that an assignment of the body spec gives a variable.</summary>
     internal T Assigned<T>(string variable, T value, NodeRecorder body) =>

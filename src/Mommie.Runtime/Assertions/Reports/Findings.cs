@@ -9,6 +9,7 @@ internal sealed class Findings(IReadOnlyList<KnownDeviation> deviations)
     private readonly Lock gate = new();
     private readonly HashSet<TransitionPlace> places = [];
     private readonly SortedSet<string> withoutTriggers = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> withoutOrder = new(StringComparer.Ordinal);
     private readonly SortedSet<string> withoutContinuity = new(StringComparer.Ordinal);
     private readonly Dictionary<KnownDeviation, long> occurrences = [];
     private readonly OrderedDictionary<(string Transition, string Title, SourceLine Line), Kind> kinds = [];
@@ -25,6 +26,11 @@ internal sealed class Findings(IReadOnlyList<KnownDeviation> deviations)
             if (run.HasSkippedTrigger)
             {
                 withoutTriggers.Add(place.FullName);
+            }
+
+            if (run.HasSkippedOrder)
+            {
+                withoutOrder.Add(place.FullName);
             }
 
             if (!isContinuous)
@@ -110,6 +116,11 @@ internal sealed class Findings(IReadOnlyList<KnownDeviation> deviations)
         if (withoutContinuity.Count > 0)
         {
             yield return $"whether the variables of {string.Join(", ", withoutContinuity)} changed between firings";
+        }
+
+        if (withoutOrder.Count > 0)
+        {
+            yield return $"the order of the messages that {string.Join(", ", withoutOrder)} took, since their issuers are unnamed";
         }
 
         if (withoutTriggers.Count + withoutContinuity.Count > 0)

@@ -163,17 +163,18 @@ public sealed class PatternCheck<TRecord>(NodeRecorder node)
 
     private void TakeMessage(string text, Func<Said<TRecord>, bool> condition)
     {
-        if (node.Before?.History.Links is not { HasGivenUp: false } links)
+        if (node.Before?.History.Links is not { } links)
         {
             node.HasSkippedTrigger = true;
             return;
         }
 
-        node.MessagesTaken = links.After(IsMatch, mayOvertake: false);
-        if (node.MessagesTaken.Count == 0)
+        node.HasSkippedOrder = links.IgnoresOrder;
+        node.TakeMessage = links.Taking(IsMatch, mayOvertake: false);
+        if (node.TakeMessage is null)
         {
             // A message that was taken too early is gone all the same, so that one mistake gives one report.
-            node.MessagesTaken = links.After(IsMatch, mayOvertake: true);
+            node.TakeMessage = links.Taking(IsMatch, mayOvertake: true);
             node.NotEnabled(
                 text,
                 links.HeadBefore(IsMatch) is { } head

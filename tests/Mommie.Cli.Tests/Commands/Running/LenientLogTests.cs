@@ -107,7 +107,6 @@ public sealed class LenientLogTests
                 [Got("Aye", 4), State("'round':9"), News(9, ""), Got("Aye", 5), State("'round':9")],
                 "1 time"
             },
-            { "Follow.won", [Got("Aye", 4), State("'round':4,'won':true")], "even one that needs the quorum of Win" },
         };
 
     [Theory]
@@ -129,6 +128,16 @@ public sealed class LenientLogTests
         "[P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
         "[_, ME, NOONE] Aye a @@{ round <- a.round; IF (round > COUNT(P) / 2) { won <- TRUE; }"
     )]
+    [InlineData("WHEN [P >= 2, ME, NOONE] Aye a", "WHERE KNOWN [P >= 2, ME, NOONE] Aye")]
+    [InlineData("WHEN [P >= 2, ME, NOONE] Aye a", "WHEN [_, ME, NOONE] Aye a ANDWHEN [_, ME, NOONE] Nay n")]
+    [InlineData(
+        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
+        "VAR SET<Peer> ayes <- {}; TRANSITION Win WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes <- ayes UNION { p }; IF (ayes == P) { won <- TRUE; }"
+    )]
+    [InlineData(
+        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
+        "VAR Int ayes <- 0; TRANSITION Win WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes <- ayes + 1; won <- ayes >= 2;"
+    )]
     public void A_quorum_that_a_concurrent_log_cannot_show_is_a_gap(string old, string changed)
     {
         var program = old == "" ? Program : Program.Replace(old, changed);
@@ -138,6 +147,42 @@ public sealed class LenientLogTests
             ReplayOf(program, [Concurrent, State("'round':0")], [])
         );
         AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, [Concurrent, Lost], []));
+    }
+
+    [Fact]
+    public void So_is_one_that_leaves_the_reported_variable_as_it_was()
+    {
+        var program = Program
+            .Replace("@@{ won <- TRUE;", "@@{ won <- TRUE; round <- a.round;")
+            .Replace("TRANSITION Tell EVERY", "TRANSITION Tell WHERE won EVERY");
+        string[] events = [Concurrent, State("'round':0"), Got("Aye", 0), Got("Aye", 0, "p3"), News(0, "")];
+        AssertEnds(ExitCode.Undecided, "Have each node report won", ReplayOf(program, events, []));
+    }
+
+    [Fact]
+    public void A_concurrent_log_may_have_none_of_the_outputs_of_a_loop()
+    {
+        var program = Program.Replace(
+            "TRANSITION Win",
+            "VAR Int done <- 0; TRANSITION Apply WHERE done < round REPEATS @@{ done <- done + 1; EMIT added(0, done); @@} TRANSITION Win"
+        );
+        string[] events = [Concurrent, Lost, Got("Aye", 3), State("'round':3,'done':3")];
+        AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, events, []));
+    }
+
+    [Fact]
+    public void A_deviation_is_counted_even_if_repeated_firings_stand_in_for_it()
+    {
+        const string skips = "{'sent':{'to':'p2','record':'Nay','value':{'round':2}},'state':{'round':2}}";
+        Assert.DoesNotContain("never occurred", Replay([Sequential, skips], "Begin.round").Output);
+    }
+
+    [Fact]
+    public void An_allowed_conjunct_is_not_evaluated_after_one_that_is_false()
+    {
+        var program = Program.Replace("isSmall(item) && item != 0", "item != 0 && 1 / item == 0");
+        string[] events = [Sequential, Add(0), Added(0, 1)];
+        AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, events, ["Add.item != 0", "Add.1 / item == 0"]));
     }
 
     [Theory]
@@ -162,6 +207,21 @@ public sealed class LenientLogTests
             Replay([Sequential, News(3, "7")], "Tell.items")
         );
         AssertEnds(ExitCode.Refuted, "item != 0", Replay([Sequential, Add(0), Added(0, 1)], "Add.isSmall"));
+
+        // Only a quorum wins, and a conjunct does not stand for the variable that it reads.
+        AssertEnds(
+            ExitCode.Refuted,
+            "p1.won",
+            Replay([Sequential, Got("Aye", 4), State("'round':4,'won':true")], "Follow.won")
+        );
+        var guarded = Program
+            .Replace("VAR Bool won", "VAR Bool open <- TRUE; VAR Bool won")
+            .Replace("Tell EVERY", "Tell WHERE open EVERY");
+        AssertEnds(
+            ExitCode.Refuted,
+            "p1.open",
+            ReplayOf(guarded, [Sequential, News(0, ""), State("'open':false")], ["Tell.open"])
+        );
 
         // Tell does not assign the variable that has this field's name.
         AssertEnds(

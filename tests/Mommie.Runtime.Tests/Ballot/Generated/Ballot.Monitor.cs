@@ -9,7 +9,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Linq;
 using Mommie.Runtime;
 
-namespace Mommie.Runtime.Tests.Ballot;
+namespace Mommie.Runtime.Tests.Ballot.Monitoring;
 
 /// <summary>Checks one run of an existing implementation against PROGRAM Ballot.</summary>
 public sealed class BallotMonitor : global::Mommie.Runtime.Monitoring.ClusterMonitor
@@ -18,7 +18,7 @@ public sealed class BallotMonitor : global::Mommie.Runtime.Monitoring.ClusterMon
     public BallotMonitor(BallotConstants constants)
         : base(new()
         {
-            Roles = [("P", constants.P, true)],
+            Roles = [("P", [.. constants.InOrder(constants.P)], true)],
             Constants = [],
             Types = [("Value", typeof(Value))],
             Parts = new global::System.Collections.Generic.Dictionary<global::System.Type, string[]> {

@@ -9,7 +9,7 @@ using System.Diagnostics.CodeAnalysis;
 using System.Linq;
 using Mommie.Runtime;
 
-namespace Mommie.Runtime.Tests.Ledger;
+namespace Mommie.Runtime.Tests.Ledger.Monitoring;
 
 /// <summary>Checks one run of an existing implementation against PROGRAM Ledger.</summary>
 public sealed class LedgerMonitor : global::Mommie.Runtime.Monitoring.ClusterMonitor
@@ -18,7 +18,7 @@ public sealed class LedgerMonitor : global::Mommie.Runtime.Monitoring.ClusterMon
     public LedgerMonitor(LedgerConstants constants)
         : base(new()
         {
-            Roles = [("S", constants.S, true), ("A", constants.A, true)],
+            Roles = [("S", [.. constants.InOrder(constants.S)], true), ("A", [.. constants.InOrder(constants.A)], true)],
             Constants = [("f", constants.F), ("HEAD", constants.HEAD)],
             Types = [("Item", typeof(Item)), ("Receipt", typeof(Receipt)), ("Books", typeof(Books))],
             Parts = new global::System.Collections.Generic.Dictionary<global::System.Type, string[]> {
