@@ -154,7 +154,10 @@ let internal relax (allowed: Allowance list) (program: Program) : Program =
                     Span = e.Span
                 }
 
-            [ { told with Node = If(e, later, [ told ]) } ]
+            if dropped |> List.forall (fst >> Totality.total) then
+                { told with Node = If(e, [], [ told ]) } :: later
+            else
+                [ { told with Node = If(e, later, [ told ]) } ]
 
         if dropped.IsEmpty then
             t
@@ -190,8 +193,8 @@ let private unchecked (program: Program) (a: Allowance) : string =
                 for t in node.Transitions do
                     if
                         t.Name <> a.Transition
-                        && not (Quorums.awards program node |> Set.exists (fst >> (=) name))
-                        && Set.contains name (Walk.assignedIn (List.concat (Quorums.blocks program node t)))
+                        && not ((Quorums.freeValues program node).ContainsKey name)
+                        && Set.contains name (Walk.assignedIn (List.concat (Quorums.blocks node t)))
                     then
                         $", even one that needs the quorum of {t.Name}"
             ]

@@ -127,10 +127,11 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let isExact: bool = allowed |> List.forall (_.Subject.IsVariable >> not)
     let holdings = Holdings(shared.Started, instance, isExact)
 
-    let awards: Lazy<Set<string * string>> = lazy (Quorums.awards world.Program node)
+    let freeValues: Lazy<Map<string, Set<string>>> = lazy (Quorums.freeValues world.Program node)
 
     let isAward (variable: string) (v: Value) : bool =
-        v.Items.Length = 0 && awards.Value.Contains((variable, Show.value world.Program v))
+        freeValues.Value.TryFind variable
+        |> Option.exists (fun free -> not (free.Contains(Show.value world.Program v)))
 
     /// For INIT, and then for each transition.
     let leeways: Deviating.Leeway[] =
@@ -241,8 +242,8 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             [|
                 for t in triggers do
                     let names =
-                        Walk.assignedIn (List.concat (Quorums.blocks world.Program node t.Plan.Transition))
-                        - Quorums.tallies node
+                        Walk.assignedIn (List.concat (Quorums.blocks node t.Plan.Transition))
+                        - Quorums.voters node
 
                     [
                         for k, v in List.indexed node.Variables do
@@ -454,7 +455,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     /// Whether a firing of a concurrent log counts although the log lacks all that it sends or emits: the node may have given up before
     /// it got to that. Each such firing is one of the program, so the rule only keeps the search finite. A receipt or a call can cause
     /// few of them, but a timer could cause any number.
-    let mayGoUnsent (overlap: Overlap) (c: Candidate) (move: int) (after: State) : bool =
+    let mayGoUnsent (overlap: Overlap) (c: Candidate) (move: int) (after: State, due: Value list) : bool =
         let changes (o: Observables.Observable, _: Value) : bool = o.ValueIn c.State <> o.ValueIn after
 
         if move = Init then
@@ -466,7 +467,9 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             places
             |> Array.exists (fun place -> not (Value.Same(c.State[place], after[place])))
         else
-            c.Unshown < mostUnshown && List.exists changes overlap.Observed
+            // A loop that only emits ends by its guard.
+            (c.Unshown < mostUnshown || due.IsEmpty && triggers[move].Plan.Transition.Delay.IsNone)
+            && List.exists changes overlap.Observed
 
     /// `varied` are the deviations that have led to `after`, besides those of the guard.
     let attempt
@@ -566,7 +569,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
 
         let isExcused =
             match segment.Overlap with
-            | Some overlap -> not isUnshown || mayGoUnsent overlap c move after
+            | Some overlap -> not isUnshown || mayGoUnsent overlap c move (after, due)
             | None -> segment.IsAbrupt
 
         let isCut = not objections.IsEmpty && segment.Overlap.IsNone

@@ -118,8 +118,12 @@ let private deciding: Test list =
                 "", "P BYZANTINE AT MOST 1;", "", [ Feature.Byzantine ], []
                 "", "P CRASH AT MOST 1;", "LOSSES AT MOST 1;", [], []
                 "", "P RESTART;", "RESTARTS AT MOST 0;", [], []
-                "", "P RESTART;", "", [ Feature.PerRun Tree.RunBudget.Restarts ], [ "placements"; "lazy" ]
-                "", "", "DUPLICATES AT MOST 1;", [ Feature.PerRun Tree.RunBudget.Duplicates ], [ "placements"; "lazy" ]
+                "", "P RESTART;", "", [ Feature.PerRun Tree.RunBudget.Restarts ], [ "placements"; "lazy"; "bags" ]
+                "",
+                "",
+                "DUPLICATES AT MOST 1;",
+                [ Feature.PerRun Tree.RunBudget.Duplicates ],
+                [ "placements"; "lazy"; "bags" ]
                 "", "", "LIES AT MOST 1;", [], []
                 "",
                 "P BYZANTINE AT MOST 1;",

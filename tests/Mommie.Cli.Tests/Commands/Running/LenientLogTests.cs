@@ -125,8 +125,12 @@ public sealed class LenientLogTests
     [Theory]
     [InlineData("", "")]
     [InlineData(
-        "[P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
-        "[_, ME, NOONE] Aye a @@{ round <- a.round; IF (round > COUNT(P) / 2) { won <- TRUE; }"
+        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
+        "VAR SET<Peer> ayes <- {}; TRANSITION Count WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes <- ayes UNION { p }; @@} TRANSITION Win WHERE FORALL q IN P : q IN ayes @@{ won <- TRUE;"
+    )]
+    [InlineData(
+        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
+        "VAR MAP<Int, Int> ayes <- MAP{}; TRANSITION Win WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes[a.round] <- GET(ayes, a.round, 2) - 1; IF (ayes[a.round] == 0) { won <- TRUE; }"
     )]
     [InlineData("WHEN [P >= 2, ME, NOONE] Aye a", "WHERE KNOWN [P >= 2, ME, NOONE] Aye")]
     [InlineData("WHEN [P >= 2, ME, NOONE] Aye a", "WHEN [_, ME, NOONE] Aye a ANDWHEN [_, ME, NOONE] Nay n")]
@@ -149,6 +153,41 @@ public sealed class LenientLogTests
         AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, [Concurrent, Lost], []));
     }
 
+    [Theory]
+    [InlineData("round <- round + 1;", "report round")]
+    [InlineData("PUBLISH [ME, ME, NOONE] Idle();", "that you add to the transition")]
+    public void So_is_one_that_only_counts_up_or_tells_its_own_node(string body, string expected) =>
+        AssertEnds(
+            ExitCode.Undecided,
+            expected,
+            ReplayOf(Program.Replace("won <- TRUE;", body), [Concurrent, Lost], [])
+        );
+
+    [Theory]
+    [InlineData("won <- TRUE;")]
+    [InlineData("won <- a.round >= 0;")]
+    [InlineData("sure <- TRUE; @@} VAR Bool sure <- FALSE; TRANSITION Lead WHERE sure @@{ won <- TRUE;")]
+    public void No_deviation_gives_what_a_quorum_decides(string body)
+    {
+        string[] events = [Sequential, Got("Aye", 4), State("'round':4,'won':true")];
+        AssertEnds(ExitCode.Refuted, "p1.won", ReplayOf(Program.Replace("won <- TRUE;", body), events, ["Follow.won"]));
+    }
+
+    [Fact]
+    public void So_is_an_invariant_about_a_variable_that_is_never_reported()
+    {
+        var program = Program.Replace("MODEL", "INVARIANT Low : FORALL p IN P : p.round < 3\nMODEL");
+        const string every =
+            "{'format':'mommie-trace','version':1,'plain':true,'nodes':['p1','p2','p3'],'concurrent':true}";
+        string[] events = [every, .. "123".Select(n => $"{{'node':'p{n}','state':{{'won':false}}}}")];
+        AssertEnds(ExitCode.Undecided, "Have each node report round", ReplayOf(program, events, []));
+        AssertEnds(
+            ExitCode.Ok,
+            "Low",
+            ReplayOf(program, [.. events.Select(e => e.Replace("false", "false,'round':0"))], [])
+        );
+    }
+
     [Fact]
     public void So_is_one_that_leaves_the_reported_variable_as_it_was()
     {
@@ -167,6 +206,10 @@ public sealed class LenientLogTests
             "VAR Int done <- 0; TRANSITION Apply WHERE done < round REPEATS @@{ done <- done + 1; EMIT added(0, done); @@} TRANSITION Win"
         );
         string[] events = [Concurrent, Lost, Got("Aye", 3), State("'round':3,'done':3")];
+        AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, events, []));
+
+        // Or only the first.
+        events = [Concurrent, Lost, Got("Aye", 5), State("'round':5,'done':5"), Added(0, 1)];
         AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, events, []));
     }
 
@@ -208,12 +251,7 @@ public sealed class LenientLogTests
         );
         AssertEnds(ExitCode.Refuted, "item != 0", Replay([Sequential, Add(0), Added(0, 1)], "Add.isSmall"));
 
-        // Only a quorum wins, and a conjunct does not stand for the variable that it reads.
-        AssertEnds(
-            ExitCode.Refuted,
-            "p1.won",
-            Replay([Sequential, Got("Aye", 4), State("'round':4,'won':true")], "Follow.won")
-        );
+        // A conjunct does not stand for the variable that it reads.
         var guarded = Program
             .Replace("VAR Bool won", "VAR Bool open <- TRUE; VAR Bool won")
             .Replace("Tell EVERY", "Tell WHERE open EVERY");
