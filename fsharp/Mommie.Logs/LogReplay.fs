@@ -257,9 +257,6 @@ type private Validation
         let judged = if isValid then claims () else []
         let verdicts = List.map fst judged
 
-        let unobserved (claim: Mommie.Core.Model.Tree.Property) : RunGaps.Gap option =
-            if index.Header.IsConcurrent then Unobserved.claim merger.Searches claim else None
-
         let deviations =
             Allowances.report program allowed (fun name ->
                 merger.Searches
@@ -297,20 +294,17 @@ type private Validation
             Holding =
                 [
                     for claim, verdict in verdicts do
-                        if verdict.IsHolds && (unobserved claim).IsNone then
+                        if verdict.IsHolds then
                             claim.Name
                 ]
             Deviations = deviations
             LeftOut = if isValid then List.collect snd judged else unvalidated ()
             Gaps =
                 [
-                    for (claim, verdict), leftOut in judged do
-                        yield! Option.toList (RunGaps.ofClaim leftOut (claim, verdict))
-
-                        if verdict.IsHolds then
-                            yield! Option.toList (unobserved claim)
+                    for verdict, leftOut in judged do
+                        yield! Option.toList (RunGaps.ofClaim leftOut verdict)
                     if isValid && index.Header.IsConcurrent then
-                        yield! Unobserved.quorums merger.Searches
+                        yield! Unobserved.gaps program (merger.Searches |> List.map _.Machine)
                 ]
             Diagnostics =
                 [

@@ -36,6 +36,7 @@ internal static class Translation
                 Role = Enum.Parse<Spec.Role>(server.Role.ToString()),
                 Log = [.. server.Log.Select(Of)],
                 Commit = server.Commit,
+                Compacted = 0,
             };
     }
 

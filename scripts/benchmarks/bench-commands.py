@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
-"""Times the commands on a generated protocol of 10, 100 and 1,000 stages, and prints a Markdown table of CPU time and memory.
+"""Times the commands on a generated protocol of 10, 100 and 300 stages, and prints a Markdown table of CPU time and memory.
 
 In each stage, replicas wait for a quorum of the stage before, and then vote. A stage has a record, a variable, a
-transition and an invariant, so 1,000 stages make about 7,000 lines. The MODEL stops after three stages at every size.
+transition and an invariant, so 100 stages make about 800 lines. The MODEL stops after three stages at every size.
 `replay` has bench-replay.py, and walks have bench-walks.py. $MOMMIE is the tool (default ./mommie).
 """
 import argparse
@@ -104,7 +104,7 @@ def edit(path: Path) -> str:
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("--stages", nargs="+", type=int, default=[10, 100, 1000], metavar="N")
+    parser.add_argument("--stages", nargs="+", type=int, default=[10, 100, 300], metavar="N")
     parser.add_argument("--limit", type=float, default=120, help="seconds for one run (default: %(default)s)")
     options = parser.parse_args()
     with tempfile.TemporaryDirectory() as scratch:

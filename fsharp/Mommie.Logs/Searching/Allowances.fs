@@ -33,6 +33,9 @@ type Deviation =
         Unchecked: string
     }
 
+let internal hasThreshold (p: Pattern) : bool =
+    p.Issuer.IsAtLeast || p.Issuer.IsExactlyMany || p.Issuer.IsAllOf
+
 let private conjunctsOf (t: Transition) : Expr list =
     List.collect Walk.conjuncts (Option.toList t.Where)
 
@@ -193,8 +196,9 @@ let private unchecked (program: Program) (a: Allowance) : string =
                 for t in node.Transitions do
                     if
                         t.Name <> a.Transition
-                        && not ((Quorums.freeValues program node).ContainsKey name)
-                        && Set.contains name (Walk.assignedIn (List.concat (Quorums.blocks node t)))
+                        && List.exists hasThreshold t.When
+                        && (Walk.assignedIn t.Body).Contains name
+                        && not (node.Variables |> List.exists (fun v -> v.Name = name && (v.Type.IsTBool || v.Type.IsTEnum)))
                     then
                         $", even one that needs the quorum of {t.Name}"
             ]

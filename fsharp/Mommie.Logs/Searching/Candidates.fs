@@ -134,8 +134,6 @@ type Candidate =
         Mark: Value
         /// the transitions that have fired
         Exercised: Set<string>
-        /// of a concurrent log: the transitions whose quorum has changed a variable, and nothing that the node reports
-        Unseen: Map<string, string>
         /// latest first; empty unless the run is wanted
         Run: RunStep list
     }
@@ -186,7 +184,6 @@ let initial (instance: Instance) (state: State) : Candidate =
         Unsent = emptySet
         Mark = nil
         Exercised = Set.empty
-        Unseen = Map.empty
         Run = []
     }
 

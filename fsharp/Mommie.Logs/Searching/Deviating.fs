@@ -8,9 +8,9 @@ open Mommie.Core.Semantics.World
 open Mommie.Checking.Logs.Allowances
 open Mommie.Checking.Logs.Events
 
-/// `allowed` are those of the transition. `isAward` says whether only a quorum gives a variable a value.
+/// `allowed` are those of the transition.
 [<Sealed>]
-type Leeway(instance: Instance, transition: string, allowed: Allowance list, isAward: string -> Value -> bool) =
+type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
     /// By record type: the positions of its allowed fields, each with the deviation's name.
     let fields: Map<string, (int * string) list> =
         [
@@ -64,6 +64,15 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list, isA
             indexed <- Some(receivers, index)
             index
 
+    let mayBecome (variable: string) (v: Value) : bool =
+        let declared = instance.Plan.Node.Variables |> List.find (fun own -> own.Name = variable)
+
+        match v.Kind, declared.Initial.Node with
+        | Kind.Bool, Mommie.Core.Model.Tree.BoolLiteral initial -> isTrue v = initial
+        | Kind.Enum, Mommie.Core.Model.Tree.EnumMember(_, initial) -> v.Text = initial
+        | (Kind.Bool | Kind.Enum), _ -> false
+        | _ -> true
+
     member _.HasFields: bool = not fields.IsEmpty
 
     member _.IsAllowed(record: string, field: int) : bool =
@@ -113,14 +122,14 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list, isA
         if adopted = logged then Some used else None
 
     /// The other states after a firing, in which allowed variables have values that the segment logs, each with its deviations.
-    /// None awards what only a quorum does, since a quorum cannot be allowed.
+    /// A flag or a role may only stay as it was or go back to its initial value, or a deviation could make a leader without a quorum.
     member _.Variants(segment: Segment, before: State, after: State) : (State * string list) list =
         ([ after, [] ], variables)
         ||> List.fold (fun states (variable, place, name) ->
             states
             @ [
                 for logged in List.distinct (defaultArg (segment.Logged.TryFind variable) []) do
-                    if logged <> after[place] && (logged = before[place] || not (isAward variable logged)) then
+                    if logged <> after[place] && (logged = before[place] || mayBecome variable logged) then
                         for state, used in states -> Array.updateAt place logged state, name :: used
             ])
         |> List.tail

@@ -631,7 +631,7 @@ type private Diagnoser(original: NodeMachine, event: Event, notes: Notes, positi
             let lacksQuorum (_: Gap, (_: Distance, reason: Reason)) : bool =
                 instance.Plan.Node.Transitions
                 |> List.collect _.When
-                |> List.exists (fun p -> Quorums.hasThreshold p && Span.same p.Span reason.Span)
+                |> List.exists (fun p -> Allowances.hasThreshold p && Span.same p.Span reason.Span)
 
             let isFalse (_: Gap, (distance: Distance, _: Reason)) : bool =
                 distance = Distance.Branch || distance = Distance.Guard

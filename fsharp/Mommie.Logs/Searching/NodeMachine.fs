@@ -127,17 +127,11 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     let isExact: bool = allowed |> List.forall (_.Subject.IsVariable >> not)
     let holdings = Holdings(shared.Started, instance, isExact)
 
-    let freeValues: Lazy<Map<string, Set<string>>> = lazy (Quorums.freeValues world.Program node)
-
-    let isAward (variable: string) (v: Value) : bool =
-        freeValues.Value.TryFind variable
-        |> Option.exists (fun free -> not (free.Contains(Show.value world.Program v)))
-
     /// For INIT, and then for each transition.
     let leeways: Deviating.Leeway[] =
         [|
             for name in "INIT" :: [ for t in triggers -> t.Plan.Transition.Name ] ->
-                Deviating.Leeway(instance, name, allowed |> List.filter (fun a -> a.Transition = name), isAward)
+                Deviating.Leeway(instance, name, allowed |> List.filter (fun a -> a.Transition = name))
         |]
 
     let leewayOf (move: int) : Deviating.Leeway = leeways[move + 1]
@@ -223,46 +217,16 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                         record
             ]
 
-    /// What the node's log has anywhere: the parts of its state, and its OUTPUTs.
-    let reported: Lazy<Observables.Observable list * Set<string>> =
+    /// The names that the node's log has anywhere: in its states, and as OUTPUTs.
+    let reported: Lazy<Set<string> * Set<string>> =
         lazy
-            (let observables, outputs = Dictionary<string, Observables.Observable>(), HashSet<string>()
+            (let state, outputs = HashSet<string>(), HashSet<string>()
 
              for event in events do
-                 for o, _ in event.Entry.State do
-                     observables[o.Name] <- o
-
+                 state.UnionWith(event.Entry.State |> Seq.map (fun (o, _) -> o.Name))
                  outputs.UnionWith(Seq.map fst event.Entry.Outputs)
 
-             List.ofSeq observables.Values, Set.ofSeq outputs)
-
-    /// By transition: the variables that a quorum decides, with their places.
-    let decided: Lazy<(string * int) list[]> =
-        lazy
-            [|
-                for t in triggers do
-                    let names =
-                        Walk.assignedIn (List.concat (Quorums.blocks node t.Plan.Transition))
-                        - Quorums.voters node
-
-                    [
-                        for k, v in List.indexed node.Variables do
-                            if names.Contains v.Name && Observables.isReportable world.Program node v.Name then
-                                v.Name, instance.Base + k
-                    ]
-            |]
-
-    /// A variable that the firing's quorum has changed, if the log could not show when it did.
-    let unseenChange (move: int) (before: State) (after: State) : string option =
-        let changed =
-            (if shared.IsConcurrent && move <> Init then decided.Value[move] else [])
-            |> List.filter (fun (_, place) -> not (Value.Same(before[place], after[place])))
-            |> List.map fst
-
-        let shows (o: Observables.Observable) : bool =
-            List.exists o.Reads.Contains changed && o.ValueIn before <> o.ValueIn after
-
-        List.tryHead changed |> Option.filter (fun _ -> not (List.exists shows (fst reported.Value)))
+             Set.ofSeq state, Set.ofSeq outputs)
 
     let mutable lacked: string option = None
     let mutable doubt: string option = None
@@ -575,7 +539,6 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
         let isCut = not objections.IsEmpty && segment.Overlap.IsNone
 
         let next () : Candidate =
-            let unseen = unseenChange move c.State after
             let c = withCall ordinal move c
 
             let absorbed =
@@ -615,7 +578,6 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     else
                         c.Unshown
                 Exercised = c.Exercised.Add fired.Name
-                Unseen = unseen |> Option.fold (fun all name -> Map.add fired.Name name all) c.Unseen
             }
             |> noted
                 ordinal
@@ -678,7 +640,7 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
     member _.Index: int = index
     member _.Events: Event seq = events
     member _.Instance: Instance = instance
-    member _.Reported: Observables.Observable list * Set<string> = reported.Value
+    member _.Reported: Set<string> * Set<string> = reported.Value
 
     /// Runs a search in which `mark` may change the candidate after each step. It is given the event's ordinal and the candidate before.
     member _.Watching(mark: int -> Cause -> Candidate -> Candidate -> Candidate, search: unit -> 'a) : 'a =

@@ -63,10 +63,10 @@ public sealed class MonitorTests
     [Integration]
     public void A_state_without_the_role_cannot_pass_unless_that_is_stated()
     {
-        var cluster = WithoutClaims(Monitor());
+        var cluster = Partial(Monitor());
         Campaign(cluster, () => new() { Commit = 0 }, () => { });
-        Assert.Matches("(?s)^It is undecided.*does not show when Lead fires", Failure(cluster));
-        Assert.Contains("quorum Lead", cluster.Unchecked("quorum Lead", "a \"reason\"").AssertConforms());
+        Assert.Matches("(?s)^It is undecided.*never shows role", Failure(cluster));
+        Assert.Contains("variable role", cluster.Unchecked("variable role", "a \"reason\"").AssertConforms());
     }
 
     [Fact]
@@ -85,7 +85,7 @@ public sealed class MonitorTests
     [Integration]
     public void Events_after_a_verdict_are_judged_on_disposal()
     {
-        var cluster = WithoutClaims(Monitor());
+        var cluster = Partial(Monitor());
         var state = Follower;
         var candidate = Campaign(cluster, () => state, () => state = state with { Role = Role.Candidate });
         cluster.AssertConforms();
@@ -100,7 +100,7 @@ public sealed class MonitorTests
     [Integration]
     public void A_vote_that_is_received_without_a_snapshot_cannot_pass_unless_that_is_stated(bool isPartial)
     {
-        var cluster = WithoutClaims(Monitor());
+        var cluster = Partial(Monitor());
         var state = Follower;
         var candidate = Campaign(cluster, () => state, () => state = isPartial ? new() { Commit = 0 } : null);
         candidate.Received(S[1], new Vote(1));
@@ -128,7 +128,7 @@ public sealed class MonitorTests
     [Integration]
     public void A_step_that_is_half_done_passes_only_if_snapshots_may_tear(bool mayTear)
     {
-        var cluster = WithoutClaims(Monitor());
+        var cluster = Partial(Monitor());
         var state = Follower with { Term = 0 };
         var watch = cluster.Server(S[0], () => state, mayTear);
         watch.Observe();
@@ -146,7 +146,7 @@ public sealed class MonitorTests
     public void Calls_outputs_and_restarts_are_checked_whatever_the_nodes_are_called()
     {
         Principal[] nodes = [new("localhost:1"), new("term"), new("3")];
-        using var cluster = WithoutClaims(new(new() { S = [.. nodes], Batch = 2 }) { Tool = ToolPath });
+        using var cluster = Partial(new(new() { S = [.. nodes], Batch = 2 }) { Tool = ToolPath });
         var state = Follower;
         var (leader, voter) = (cluster.Server(nodes[0], () => state), cluster.Server(nodes[1], () => Follower));
         state = state with { Role = Role.Candidate };
@@ -188,13 +188,11 @@ public sealed class MonitorTests
 
     private static EtcdRaftMonitor Monitor() => new(Scenario.Constants) { Tool = ToolPath };
 
-    /// <summary>For states without the term or the log.</summary>
-    private static EtcdRaftMonitor WithoutClaims(EtcdRaftMonitor cluster) =>
-        cluster
-            .Unchecked("claim ElectionSafety", "no term")
-            .Unchecked("claim LogMatching", "no log")
-            .Unchecked("claim LeaderCompleteness", "no log")
-            .Unchecked("claim StateMachineSafety", "no log");
+    /// <summary>For states with only the role and the commit index.</summary>
+    private static EtcdRaftMonitor Partial(EtcdRaftMonitor cluster) =>
+        "term votedFor log compacted"
+            .Split(' ')
+            .Aggregate(cluster, (own, name) => own.Unchecked($"variable {name}", "none"));
 
     /// <summary>s1 asks for votes, and s2 and s3 send theirs.</summary>
     private static ServerWatch Campaign(EtcdRaftMonitor cluster, Func<ServerSnapshot?> state, Action stand)

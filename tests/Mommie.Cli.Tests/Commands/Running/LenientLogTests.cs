@@ -35,7 +35,8 @@ public sealed class LenientLogTests
     private const string Sequential = "{'format':'mommie-trace','version':1,'plain':true,'node':'p1'}";
     private const string Concurrent =
         "{'format':'mommie-trace','version':1,'plain':true,'node':'p1','concurrent':true}";
-    private const string Lost = "{'state':{'won':false}}";
+    private const string Whole = "'round':0,'won':false,'items':[]";
+    private const string Lost = "{'state':{" + Whole + "}}";
 
     public static TheoryData<string[]> Overlapping =>
         new()
@@ -123,79 +124,32 @@ public sealed class LenientLogTests
         AssertEnds(ExitCode.Refuted, expected, Replay([Concurrent, .. events]));
 
     [Theory]
-    [InlineData("", "")]
+    [InlineData("'round':0,'items':[]", "", "", "'variable won'")]
     [InlineData(
-        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
-        "VAR SET<Peer> ayes <- {}; TRANSITION Count WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes <- ayes UNION { p }; @@} TRANSITION Win WHERE FORALL q IN P : q IN ayes @@{ won <- TRUE;"
+        "'round':0,'won':false,'size':0",
+        "INPUT",
+        "FUNCTION Int size() = LEN(items); INPUT",
+        "'variable items'"
     )]
-    [InlineData(
-        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
-        "VAR MAP<Int, Int> ayes <- MAP{}; TRANSITION Win WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes[a.round] <- GET(ayes, a.round, 2) - 1; IF (ayes[a.round] == 0) { won <- TRUE; }"
-    )]
-    [InlineData("WHEN [P >= 2, ME, NOONE] Aye a", "WHERE KNOWN [P >= 2, ME, NOONE] Aye")]
-    [InlineData("WHEN [P >= 2, ME, NOONE] Aye a", "WHEN [_, ME, NOONE] Aye a ANDWHEN [_, ME, NOONE] Nay n")]
-    [InlineData(
-        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
-        "VAR SET<Peer> ayes <- {}; TRANSITION Win WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes <- ayes UNION { p }; IF (ayes == P) { won <- TRUE; }"
-    )]
-    [InlineData(
-        "TRANSITION Win WHEN [P >= 2, ME, NOONE] Aye a @@{ won <- TRUE;",
-        "VAR Int ayes <- 0; TRANSITION Win WHEN [p P == 1, ME, NOONE] Aye a @@{ ayes <- ayes + 1; won <- ayes >= 2;"
-    )]
-    public void A_quorum_that_a_concurrent_log_cannot_show_is_a_gap(string old, string changed)
+    [InlineData(Whole, "won <- TRUE;", "EMIT added(0, 0);", "'output added'")]
+    [InlineData(Whole, "MODEL", "INVARIANT Few : FORALL p IN P : COUNT(p.added) < 3 MODEL", "'output added'")]
+    public void What_a_concurrent_log_never_shows_is_a_gap(string state, string old, string changed, string gap)
     {
         var program = old == "" ? Program : Program.Replace(old, changed);
-        AssertEnds(
-            ExitCode.Undecided,
-            "Have each node report won",
-            ReplayOf(program, [Concurrent, State("'round':0")], [])
-        );
-        AssertEnds(ExitCode.Ok, "all valid", ReplayOf(program, [Concurrent, Lost], []));
-    }
-
-    [Theory]
-    [InlineData("round <- round + 1;", "report round")]
-    [InlineData("PUBLISH [ME, ME, NOONE] Idle();", "that you add to the transition")]
-    public void So_is_one_that_only_counts_up_or_tells_its_own_node(string body, string expected) =>
-        AssertEnds(
-            ExitCode.Undecided,
-            expected,
-            ReplayOf(Program.Replace("won <- TRUE;", body), [Concurrent, Lost], [])
-        );
-
-    [Theory]
-    [InlineData("won <- TRUE;")]
-    [InlineData("won <- a.round >= 0;")]
-    [InlineData("sure <- TRUE; @@} VAR Bool sure <- FALSE; TRANSITION Lead WHERE sure @@{ won <- TRUE;")]
-    public void No_deviation_gives_what_a_quorum_decides(string body)
-    {
-        string[] events = [Sequential, Got("Aye", 4), State("'round':4,'won':true")];
-        AssertEnds(ExitCode.Refuted, "p1.won", ReplayOf(Program.Replace("won <- TRUE;", body), events, ["Follow.won"]));
+        AssertEnds(ExitCode.Undecided, gap, ReplayOf(program, [Concurrent, State(state)], []));
+        AssertEnds(ExitCode.Ok, "all valid", Replay([Concurrent, Lost]));
     }
 
     [Fact]
-    public void So_is_an_invariant_about_a_variable_that_is_never_reported()
+    public void An_allowed_flag_may_stay_or_be_reset_but_is_never_set()
     {
-        var program = Program.Replace("MODEL", "INVARIANT Low : FORALL p IN P : p.round < 3\nMODEL");
-        const string every =
-            "{'format':'mommie-trace','version':1,'plain':true,'nodes':['p1','p2','p3'],'concurrent':true}";
-        string[] events = [every, .. "123".Select(n => $"{{'node':'p{n}','state':{{'won':false}}}}")];
-        AssertEnds(ExitCode.Undecided, "Have each node report round", ReplayOf(program, events, []));
+        string[] wins = [Sequential, Got("Aye", 0), Got("Aye", 0, "p3"), State("'won':true"), Got("Aye", 4)];
+        AssertEnds(ExitCode.Ok, "1 time", Replay([.. wins, State("'round':4,'won':false")], "Follow.won"));
         AssertEnds(
-            ExitCode.Ok,
-            "Low",
-            ReplayOf(program, [.. events.Select(e => e.Replace("false", "false,'round':0"))], [])
+            ExitCode.Refuted,
+            "p1.won",
+            Replay([Sequential, Got("Aye", 4), State("'round':4,'won':true")], "Follow.won")
         );
-    }
-
-    [Fact]
-    public void So_is_one_that_leaves_the_reported_variable_as_it_was()
-    {
-        var program = Program
-            .Replace("@@{ won <- TRUE;", "@@{ won <- TRUE; round <- a.round;")
-            .Replace("TRANSITION Tell EVERY", "TRANSITION Tell WHERE won EVERY");
-        string[] events = [Concurrent, State("'round':0"), Got("Aye", 0), Got("Aye", 0, "p3"), News(0, "")];
-        AssertEnds(ExitCode.Undecided, "Have each node report won", ReplayOf(program, events, []));
     }
 
     [Fact]
