@@ -58,7 +58,7 @@ build_native() {
     if can_link && publish "$fresh-aot" -p:Native=true -p:BuildProjectReferences=false; then
         mv "$fresh-aot/mommie" "$fresh/mommie"
         # The SDK's launcher would not find a .NET that is only on the PATH.
-        printf '%s\n' '#!/bin/sh' 'exec dotnet "${0%/*}/mommie.dll" "$@"' >"$fresh/mommie-jit"
+        printf '%s\n' '#!/usr/bin/env bash' 'exec dotnet "${0%/*}/mommie.dll" "$@"' >"$fresh/mommie-jit"
         chmod +x "$fresh/mommie-jit"
     elif can_link && ! grep -q NU110 "$fresh-aot.log"; then
         show_errors "$fresh-aot"
