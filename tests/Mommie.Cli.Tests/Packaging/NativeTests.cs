@@ -50,7 +50,7 @@ public sealed partial class NativeTests : IDisposable
             ["verify", mutex, "--model", "two", "--format", "sarif"],
             ["verify", mutex, "--model", "two", "--checkpoint", "saved"],
             ["verify", mutex, "--model", "two", "--shard", "1/2"],
-            ["prove", Repository.PathOf("specs", "PrimaryBackup", "PrimaryBackup.mommie")],
+            ["prove", mutex],
             ["mutate", mutex, "--model", "two"],
             ["gate", Repository.PathOf("specs", "PrimaryBackup")],
             ["emit-tla", mutex, "-o", "out"],
@@ -63,12 +63,14 @@ public sealed partial class NativeTests : IDisposable
         foreach (var (index, command) in commands.Index())
         {
             var expected = Run($"jit{index}", Path.Combine(tool, "mommie-jit"), command);
-            Assert.Equal(expected, Run($"native{index}", Path.Combine(tool, "mommie"), command));
+            var actual = Run($"native{index}", Path.Combine(tool, "mommie"), command);
+            Assert.Equal(expected.Output, actual.Output);
+            Assert.Equal(expected.Code, actual.Code);
             Assert.True(expected.Code is 0 or 1 or 3 || command[0] == "new", expected.Output);
         }
     }
 
-    [GeneratedRegex(@" *\b\d+(\.\d+)?( m?s\b|$)", RegexOptions.Multiline)]
+    [GeneratedRegex(@" *\b\d+(\.\d+| m?s\b)")]
     private static partial Regex Times { get; }
 
     /// <summary>The exit code, and the standard output without times, followed by the files in <c>out</c>.</summary>
@@ -79,6 +81,7 @@ public sealed partial class NativeTests : IDisposable
         {
             WorkingDirectory = directory.Parent!.FullName,
             RedirectStandardOutput = true,
+            Environment = { ["XDG_CACHE_HOME"] = Path.Combine(scratch.Root, folder, "cache") },
         };
         using var process = Process.Start(start)!;
         var output = process.StandardOutput.ReadToEnd();
