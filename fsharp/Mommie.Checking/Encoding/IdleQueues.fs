@@ -14,7 +14,10 @@ let private fixedVerifiers (started: Started) (node: Instance) (p: Publish) : Va
     let reads =
         Reads.through (node.Plan.Node.Functions @ started.World.Program.Functions) [ p.Verifiers ]
 
-    if reads.IsEmpty && (Walk.freeNames (fun visitor -> Walk.expr visitor p.Verifiers)).IsEmpty then
+    if
+        reads.IsEmpty
+        && (Walk.freeNames (fun visitor -> Walk.expr visitor p.Verifiers)).IsEmpty
+    then
         let scope = Scope(Some node.Plan)
         let code = started.Compiler.Expr scope p.Verifiers
         let ctx = context started
@@ -48,4 +51,5 @@ let find (started: Started) : LinkQueue[] =
         && List.contains p.RecordType queue.Link.Carries
         && verifiers |> Option.forall (fun all -> contains all queue.To)
 
-    world.LinkQueues |> Array.filter (fun queue -> not (List.exists (reaches queue) sends))
+    world.LinkQueues
+    |> Array.filter (fun queue -> not (List.exists (reaches queue) sends))

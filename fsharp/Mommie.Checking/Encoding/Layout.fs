@@ -37,7 +37,9 @@ type Layout(world: World, ?idle: LinkQueue[]) =
 
     let queues: LinkQueue[] =
         let places = Set.ofArray (Array.map _.Contents idle)
-        world.LinkQueues |> Array.filter (fun queue -> not (places.Contains queue.Contents))
+
+        world.LinkQueues
+        |> Array.filter (fun queue -> not (places.Contains queue.Contents))
 
     let published = world.PublishedAt.Values |> Seq.sort |> Array.ofSeq
 

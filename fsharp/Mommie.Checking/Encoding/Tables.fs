@@ -94,7 +94,11 @@ type Interner(layout: Layout, group: Group) =
     /// What is kept in the column, 0 where nothing is.
     member _.Kept(number: int, column: int) : int =
         let row = (Volatile.Read(&rows))[number]
-        if column < row.Length then int (Volatile.Read(&row[column])) else 0
+
+        if column < row.Length then
+            int (Volatile.Read(&row[column]))
+        else
+            0
 
     /// Keeps something there, from 1 to 65,535.
     member _.Keep(number: int, column: int, what: int) =

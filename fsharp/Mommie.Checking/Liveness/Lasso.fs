@@ -287,7 +287,12 @@ let refusal (started: Started) placements (recording: Recording) (cycle: int) : 
                     ]
                     |> List.distinct
 
-                let steps = if names.IsEmpty then "" else " (" + String.concat ", " names + ")"
+                let steps =
+                    if names.IsEmpty then
+                        ""
+                    else
+                        " (" + String.concat ", " names + ")"
+
                 refused $"the run is not fair: a step stays enabled throughout the cycle, and is never taken{steps}"
             elif violates (graph onlyRound false) then
                 refused

@@ -86,7 +86,13 @@ type private Answers(small: uint16[], wide: int[]) =
         for i in 0 .. small.Length - 1 do
             small[i] <- uint16 (min classes[i] 65535)
 
-        Answers(small, (if classes.ContainsAnyInRange(65535, Int32.MaxValue) then classes.ToArray() else [||]))
+        Answers(
+            small,
+            (if classes.ContainsAnyInRange(65535, Int32.MaxValue) then
+                 classes.ToArray()
+             else
+                 [||])
+        )
 
     member _.Length = small.Length
 

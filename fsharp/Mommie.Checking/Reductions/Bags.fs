@@ -18,7 +18,10 @@ let private ignoresIssuer (t: Transition) (p: Pattern) : bool =
 
     not (List.exists (Walk.exists _.Node.IsIssuer) (Walk.patternExprs p))
     && match p.Issuer with
-       | OneOf(binder, { Node = BuiltinCall(Builtin.Universe, _) }) -> isHiddenIssuer binder && not (isRead binder)
+       | OneOf(binder,
+               {
+                   Node = BuiltinCall(Builtin.Universe, _)
+               }) -> isHiddenIssuer binder && not (isRead binder)
        | other -> other.IsAnyIssuer
 
 /// The names of the links whose queues can be merged. A link on which each verifier has one issuer gains nothing.
@@ -27,7 +30,8 @@ let links (world: World) : Set<string> =
         world.Program.Nodes
         |> List.collect _.Transitions
         |> List.forall (fun t ->
-            t.When |> List.forall (fun p -> not (List.contains p.Record link.Carries) || ignoresIssuer t p))
+            t.When
+            |> List.forall (fun p -> not (List.contains p.Record link.Carries) || ignoresIssuer t p))
 
     // LINK AT MOST tells the states of one bag apart, unless it counts by verifier too.
     let countsByIssuer =
@@ -39,7 +43,11 @@ let links (world: World) : Set<string> =
                 for name, queues in world.LinkQueues |> Array.groupBy (_.Link >> Links.name) do
                     let link = queues[0].Link
 
-                    if not link.IsOrdered && isAnonymous link && (Array.distinctBy _.From queues).Length > 1 then
+                    if
+                        not link.IsOrdered
+                        && isAnonymous link
+                        && (Array.distinctBy _.From queues).Length > 1
+                    then
                         name
         ]
 

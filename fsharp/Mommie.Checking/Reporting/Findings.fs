@@ -63,10 +63,7 @@ let violation (started: Started) (fault: Fault) (trace: Trace.Trace, last: State
 
 /// The diagnostic of a temporal property that was not decided.
 let notDecided (model: Model) (p: Property) why mend =
-    Diagnostic.warning
-        "MOM4005"
-        p.Span
-        $"the temporal property {p.Name} of MODEL {model.Name} is not decided: {why}"
+    Diagnostic.warning "MOM4005" p.Span $"the temporal property {p.Name} of MODEL {model.Name} is not decided: {why}"
     |> Diagnostic.withMend mend
 
 let coverage (plan: Plan) (fired: Map<string * int, int64>) =
@@ -107,7 +104,12 @@ let walksOnly (e: Search.Established.Established) =
 
     let walks = if made = 1L then "walk" else "walks"
     let steps = if e.Depth = 1 then "step" else "steps"
-    let atLeast = if Option.exists (fun (w: Walked) -> w.Uncounted) e.Walked then "at least " else ""
+
+    let atLeast =
+        if Option.exists (fun (w: Walked) -> w.Uncounted) e.Walked then
+            "at least "
+        else
+            ""
 
     $"it was simulated, not exhausted: no violation in {made} random {walks}, the longest of {e.Depth} {steps}, "
     + $"through {atLeast}{e.Distinct} distinct states"
@@ -211,10 +213,7 @@ let silent (model: Model) (covered: Coverage list) : Diagnostic list =
     covered
     |> List.filter (fun c -> c.Fired = 0L)
     |> List.map (fun c ->
-        Diagnostic.info
-            "MOM4007"
-            c.Span
-            $"transition {c.Transition} of {c.Role} never fired in MODEL {model.Name}")
+        Diagnostic.info "MOM4007" c.Span $"transition {c.Transition} of {c.Role} never fired in MODEL {model.Name}")
 
 /// The warning for a property in a simulation, which evaluated it of so many fair runs.
 let onlyWalked (model: Model) (p: Property) (judged: int64) : Diagnostic =

@@ -135,7 +135,8 @@ let private balanced (s: SearchState) (level: Chunk[]) : Chunk[] =
         && s.Request.MaxStates.IsNone
         && not s.Spill.Active
     then
-        level |> Array.collect (split s.Width (max 4 (Array.sumBy (fun (chunk: Chunk) -> chunk.Count) level / wanted)))
+        level
+        |> Array.collect (split s.Width (max 4 (Array.sumBy (fun (chunk: Chunk) -> chunk.Count) level / wanted)))
     else
         level
 

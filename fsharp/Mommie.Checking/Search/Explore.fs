@@ -107,7 +107,12 @@ let firstAttempt (options: Options) (started: Started) : Request.Attempt =
 /// The machine that an attempt searches. Under *symmetry* it raises `OrderMatters` if that would hide an evaluation error.
 let private machineFor (attempt: Request.Attempt) (started: Started) : Started =
     let world = started.World
-    let permuted = if attempt.UsesSymmetry then Symmetry.permutedTypes world else []
+
+    let permuted =
+        if attempt.UsesSymmetry then
+            Symmetry.permutedTypes world
+        else
+            []
 
     if permuted.IsEmpty && not attempt.UsesBags then
         started

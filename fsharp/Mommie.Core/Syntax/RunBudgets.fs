@@ -64,7 +64,12 @@ let row (budget: RunBudget) : Row =
 
 /// Every budget, in the order of the counters in a state. A test compares it with the type.
 let all: RunBudget list =
-    [ RunBudget.Restarts; RunBudget.Duplicates; RunBudget.Losses; RunBudget.UsedLies ]
+    [
+        RunBudget.Restarts
+        RunBudget.Duplicates
+        RunBudget.Losses
+        RunBudget.UsedLies
+    ]
 
 /// The budget that a keyword introduces.
 let tryOfKeyword (word: string) : RunBudget option =

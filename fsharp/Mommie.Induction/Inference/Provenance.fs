@@ -185,7 +185,11 @@ let private originsIn (system: TransitionSystem) (writes: Templates.Template lis
         [
             if step.Name.IsSome && added <> no then
                 for write in writes do
-                    if symbolsOf write.Body |> List.filter _.Meaning.IsVariable |> List.forall isReported then
+                    if
+                        symbolsOf write.Body
+                        |> List.filter _.Meaning.IsVariable
+                        |> List.forall isReported
+                    then
                         write.At [ variable step.Parameters.Head ]
         ]
 

@@ -14,7 +14,14 @@ open Mommie.Checking.Logs.NodeMachine
 let private tellingOutputs (program: Program) (node: Node) : Set<string> =
     set
         [
-            for source in Reads.inProgram program [ for p in program.Properties do if p.IsInvariant then p.Formula ] do
+            for source in
+                Reads.inProgram
+                    program
+                    [
+                        for p in program.Properties do
+                            if p.IsInvariant then
+                                p.Formula
+                    ] do
                 match source with
                 | Reads.Source.NodeVariable(role, name) when role = node.Role -> name
                 | _ -> ()
@@ -29,7 +36,9 @@ let private tellingOutputs (program: Program) (node: Node) : Set<string> =
 let private ofNode (program: Program) (machine: NodeMachine) : RunGaps.Gap list =
     let node = machine.Instance.Plan.Node
     let state, outputs = machine.Reported
-    let changing = Walk.assignedIn (List.collect (fun (t: Transition) -> t.Body) node.Transitions)
+
+    let changing =
+        Walk.assignedIn (List.collect (fun (t: Transition) -> t.Body) node.Transitions)
 
     let gap (kind: string) (name: string) (span: Span) : RunGaps.Gap =
         {
@@ -44,10 +53,17 @@ let private ofNode (program: Program) (machine: NodeMachine) : RunGaps.Gap list 
 
     [
         for v in (program.FindNode node.Role).Variables do
-            if changing.Contains v.Name && Observables.isReportable program node v.Name && not (state.Contains v.Name) then
+            if
+                changing.Contains v.Name
+                && Observables.isReportable program node v.Name
+                && not (state.Contains v.Name)
+            then
                 gap "variable" v.Name v.Span
         for port in node.Outputs do
-            if (tellingOutputs program node).Contains port.Name && not (outputs.Contains port.Name) then
+            if
+                (tellingOutputs program node).Contains port.Name
+                && not (outputs.Contains port.Name)
+            then
                 gap "output" port.Name port.Span
     ]
 

@@ -74,10 +74,7 @@ let private partsOf (program: Program) (node: Node) (t: Transition) : (string * 
     [
         yield! fields
         for v in node.Variables do
-            if
-                not v.Ghost
-                && (assigned.Contains v.Name || not (List.contains v.Name taken))
-            then
+            if not v.Ghost && (assigned.Contains v.Name || not (List.contains v.Name taken)) then
                 v.Name, Subject.Variable v.Name
         for conjunct in conjunctsOf t do
             match conjunct.Node with
@@ -160,7 +157,11 @@ let internal relax (allowed: Allowance list) (program: Program) : Program =
             if dropped |> List.forall (fst >> Totality.total) then
                 { told with Node = If(e, [], [ told ]) } :: later
             else
-                [ { told with Node = If(e, later, [ told ]) } ]
+                [
+                    { told with
+                        Node = If(e, later, [ told ])
+                    }
+                ]
 
         if dropped.IsEmpty then
             t
@@ -198,7 +199,10 @@ let private unchecked (program: Program) (a: Allowance) : string =
                         t.Name <> a.Transition
                         && List.exists hasThreshold t.When
                         && (Walk.assignedIn t.Body).Contains name
-                        && not (node.Variables |> List.exists (fun v -> v.Name = name && (v.Type.IsTBool || v.Type.IsTEnum)))
+                        && not (
+                            node.Variables
+                            |> List.exists (fun v -> v.Name = name && (v.Type.IsTBool || v.Type.IsTEnum))
+                        )
                     then
                         $", even one that needs the quorum of {t.Name}"
             ]

@@ -65,7 +65,8 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
             index
 
     let mayBecome (variable: string) (v: Value) : bool =
-        let declared = instance.Plan.Node.Variables |> List.find (fun own -> own.Name = variable)
+        let declared =
+            instance.Plan.Node.Variables |> List.find (fun own -> own.Name = variable)
 
         match v.Kind, declared.Initial.Node with
         | Kind.Bool, Mommie.Core.Model.Tree.BoolLiteral initial -> isTrue v = initial
@@ -99,7 +100,12 @@ type Leeway(instance: Instance, transition: string, allowed: Allowance list) =
     /// The deviations by which a statement that is nearly sent differs from such a send.
     member this.OfNearest(segment: Segment, statement: Value) : string list =
         let computed = Pool.record statement
-        this.Between(computed, segment.Receivers.Keys |> Seq.find (fun sent -> checkedPart sent = checkedPart computed))
+
+        this.Between(
+            computed,
+            segment.Receivers.Keys
+            |> Seq.find (fun sent -> checkedPart sent = checkedPart computed)
+        )
 
     /// The deviations that turn an OUTPUT's computed arguments into the logged ones. None if those do not suffice.
     member _.OfOutput(output: string, computed: Value, logged: Value) : string list option =

@@ -432,7 +432,8 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
             |> Array.exists (fun place -> not (Value.Same(c.State[place], after[place])))
         else
             // A loop that only emits ends by its guard.
-            (c.Unshown < mostUnshown || due.IsEmpty && triggers[move].Plan.Transition.Delay.IsNone)
+            (c.Unshown < mostUnshown
+             || due.IsEmpty && triggers[move].Plan.Transition.Delay.IsNone)
             && List.exists changes overlap.Observed
 
     /// `varied` are the deviations that have led to `after`, besides those of the guard.
@@ -701,7 +702,10 @@ type NodeMachine(shared: Surroundings, index: int, events: Event seq) =
                     }
 
                 // A statement that its firing did not publish was counted then.
-                (if c.HasPublished s then leeway.Between(Pool.record s, send.Sent) else [])
+                (if c.HasPublished s then
+                     leeway.Between(Pool.record s, send.Sent)
+                 else
+                     [])
                 |> List.fold deviated (publish c observed)
                 |> noted ordinal (Cause.Firing again) c))
 

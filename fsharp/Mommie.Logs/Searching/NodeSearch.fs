@@ -146,9 +146,7 @@ type NodeSearch(machine: NodeMachine, events: Event seq, start: Candidate, limit
         Map
             [
                 for move in machine.Moves ->
-                    move,
-                    Set.toList (Walk.assignedIn (machine.BodyOf move))
-                    |> List.filter isReal
+                    move, Set.toList (Walk.assignedIn (machine.BodyOf move)) |> List.filter isReal
             ]
 
     /// Guesses that the node has handled the event's inputs, where the log would not show it. Otherwise such firings would pile up, until some

@@ -203,7 +203,8 @@ let private mostKept: int64 = 2_000_000L
 [<Sealed>]
 type Explorer(started: Started) =
     let engine: Engine =
-        let store, log = Store(Layout(started.World, Encoding.IdleQueues.find started)), ReadLog()
+        let store, log =
+            Store(Layout(started.World, Encoding.IdleQueues.find started)), ReadLog()
 
         {
             Started = started

@@ -154,7 +154,9 @@ type Features(store: Store) =
         for struct (group, slots) in aspect.Nodes do
             if before.Vector[group] <> after.Vector[group] then
                 for slot in slots do
-                    differs <- differs || not (Object.Equals(valueAt before group slot, valueAt after group slot))
+                    differs <-
+                        differs
+                        || not (Object.Equals(valueAt before group slot, valueAt after group slot))
 
         differs
 

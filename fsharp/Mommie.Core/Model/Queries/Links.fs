@@ -66,7 +66,8 @@ let longest (scope: LinkScope) : string =
 
 /// Recognises such a variable.
 let (|Longest|_|) (variable: string) : LinkScope option =
-    [ LinkScope.PerQueue; LinkScope.PerVerifier ] |> List.tryFind (longest >> (=) variable)
+    [ LinkScope.PerQueue; LinkScope.PerVerifier ]
+    |> List.tryFind (longest >> (=) variable)
 
 /// The BOUND for `LINK AT MOST most;`.
 let cut (scope: LinkScope, most: Expr) : Expr =

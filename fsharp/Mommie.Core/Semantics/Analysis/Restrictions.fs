@@ -207,7 +207,11 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
                         $"a run ends when a link has more than {Show.expr program most} messages for one verifier"
                     else
                         $"a run ends when a queue is longer than {Show.expr program most}"
-                Widen = if scope.IsPerVerifier then "LINK AT MOST n PER VERIFIER;" else "LINK AT MOST n;"
+                Widen =
+                    if scope.IsPerVerifier then
+                        "LINK AT MOST n PER VERIFIER;"
+                    else
+                        "LINK AT MOST n;"
                 Chosen = Chosen.ByUser
             }
     ]

@@ -16,9 +16,8 @@ let private ofRetire (program: Program) : string list =
         else
             [ sentence (String.concat " or " records) ]
 
-    line
-        (RetireCheck.recitable program.Nodes)
-        (fun text -> $"a trigger may use a retired {text} that was cited to its node, even before the RETIRE")
+    line (RetireCheck.recitable program.Nodes) (fun text ->
+        $"a trigger may use a retired {text} that was cited to its node, even before the RETIRE")
     @ line (Set.intersect dropped cited) (fun text -> $"a KNOWN may find a retired {text}")
     @ line (dropped - cited) (fun text -> $"only a sample of states is checked for a KNOWN that needs a retired {text}")
 

@@ -301,7 +301,12 @@ let modelItem (item: ModelItem) : Doc =
             ]
     | SeqAtMost(e, _) -> Concat [ Text "SEQ AT MOST "; expr e; Text ";" ]
     | LinkAtMost(scope, e, _) ->
-        Concat [ Text "LINK AT MOST "; expr e; Text(if scope.IsPerVerifier then " PER VERIFIER;" else ";") ]
+        Concat
+            [
+                Text "LINK AT MOST "
+                expr e
+                Text(if scope.IsPerVerifier then " PER VERIFIER;" else ";")
+            ]
     | BudgetAtMost(budget, e, _) ->
         Concat
             [

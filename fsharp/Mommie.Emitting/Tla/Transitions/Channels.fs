@@ -193,12 +193,16 @@ let private longest (e: Emission) (scope: Mommie.Core.Syntax.Tree.LinkScope) : E
 
         let length =
             match scope with
-            | Mommie.Core.Syntax.Tree.LinkScope.PerQueue -> Apply((if link.IsOrdered then "Len" else "Cardinality"), [ At(queues, Name p) ])
+            | Mommie.Core.Syntax.Tree.LinkScope.PerQueue ->
+                Apply((if link.IsOrdered then "Len" else "Cardinality"), [ At(queues, Name p) ])
             | Mommie.Core.Syntax.Tree.LinkScope.PerVerifier ->
                 let q, m = e.Names.Fresh "q", e.Names.Fresh "m"
                 let queue = At(queues, Name q)
                 let items = if link.IsOrdered then Prefix("DOMAIN", queue) else queue
-                let siblings = Filter(bound q pairs, Infix("=", At(Name q, Int 2L), At(Name p, Int 2L)))
+
+                let siblings =
+                    Filter(bound q pairs, Infix("=", At(Name q, Int 2L), At(Name p, Int 2L)))
+
                 let tagged = Image(Tuple [ Name q; Name m ], [ bound m items ])
                 Apply("Cardinality", [ Prefix("UNION", Image(tagged, [ bound q siblings ])) ])
 
@@ -222,9 +226,14 @@ let definition (e: Emission) (name: string) (words: string array) : Definition o
             }
 
     match words with
-    | [| "queue"; "longest" |] -> commented ([], longest e Mommie.Core.Syntax.Tree.LinkScope.PerQueue, "The length of the longest queue.")
+    | [| "queue"; "longest" |] ->
+        commented ([], longest e Mommie.Core.Syntax.Tree.LinkScope.PerQueue, "The length of the longest queue.")
     | [| "queue"; "fullest" |] ->
-        commented ([], longest e Mommie.Core.Syntax.Tree.LinkScope.PerVerifier, "The most messages that a link has for one verifier.")
+        commented (
+            [],
+            longest e Mommie.Core.Syntax.Tree.LinkScope.PerVerifier,
+            "The most messages that a link has for one verifier."
+        )
     | [| "queue"; which; kind |] ->
         e.Names.StartDefinition()
         commented (operator e (kind = "Queue") which)

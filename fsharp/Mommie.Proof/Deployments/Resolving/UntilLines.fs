@@ -118,7 +118,9 @@ let private withoutSecondCall (line: UntilLine) : Diagnostic list =
             | names -> " with a second call of " + String.concat ", or of " names
 
         let bounds =
-            inputs |> List.map (fun text -> $" `INPUT {text} AT MOST 2;`") |> String.concat " and"
+            inputs
+            |> List.map (fun text -> $" `INPUT {text} AT MOST 2;`")
+            |> String.concat " and"
 
         let where = if List.isEmpty inputs then "" else " with" + bounds
 

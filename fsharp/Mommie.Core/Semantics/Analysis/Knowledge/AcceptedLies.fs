@@ -102,10 +102,7 @@ let private reactions (program: Program) (learned: Type list) : Set<string> =
                     || known.Contains look.Pattern.Record)
 
             let changed =
-                node.Transitions
-                |> List.filter reacts
-                |> List.collect _.Body
-                |> Walk.assignedIn
+                node.Transitions |> List.filter reacts |> List.collect _.Body |> Walk.assignedIn
 
             let follows (t: Transition) : bool =
                 let read =

@@ -88,7 +88,11 @@ let private chooseByDepth (pick: Statement -> bool -> 'a option) (body: Statemen
     let nested (s: Statement) : 'a list =
         match s.Node with
         | If _
-        | ForEach _ -> Walk.statements [ s ] |> Seq.tail |> Seq.choose (fun inner -> pick inner false) |> List.ofSeq
+        | ForEach _ ->
+            Walk.statements [ s ]
+            |> Seq.tail
+            |> Seq.choose (fun inner -> pick inner false)
+            |> List.ofSeq
         | _ -> []
 
     List.choose (fun s -> pick s true) body @ List.collect nested body

@@ -501,7 +501,14 @@ type Compiler(world: World) =
             | _ -> fun ctx -> ctx.Frame[slot]
         | Variable(Links.Longest scope) ->
             let counted = Queues.counted world scope
-            fun ctx -> ofInt (int64 (counted |> Array.fold (fun most queues -> max most (Queues.length ctx.State queues)) 0))
+
+            fun ctx ->
+                ofInt (
+                    int64 (
+                        counted
+                        |> Array.fold (fun most queues -> max most (Queues.length ctx.State queues)) 0
+                    )
+                )
         | Variable name when world.SharedAt.ContainsKey name ->
             let place = world.SharedAt[name]
             fun ctx -> ctx.State[place]
@@ -527,10 +534,7 @@ type Compiler(world: World) =
                 else
                     match ctx.State[instance.Base + i] with
                     | v when isAbsent v ->
-                        noValue
-                            ErrorKind.NoSuchVariable
-                            span
-                            $"{p.Text} is Byzantine: it has no variable {variable}"
+                        noValue ErrorKind.NoSuchVariable span $"{p.Text} is Byzantine: it has no variable {variable}"
                     | v -> v
         | CallFunction(name, args) ->
             let f = program.FindFunction name
@@ -672,8 +676,7 @@ type Compiler(world: World) =
                 let k = operands[1] ctx
 
                 match lookup m k with
-                | v when isAbsent v ->
-                    noValue ErrorKind.MissingKey span $"the map has no key {Show.value program k}"
+                | v when isAbsent v -> noValue ErrorKind.MissingKey span $"the map has no key {Show.value program k}"
                 | v -> v)
         | SeqAt(s, i) ->
             let s = compile s
@@ -686,10 +689,7 @@ type Compiler(world: World) =
                 if i >= 0L && i < int64 s.Items.Length then
                     s.Items[int i]
                 else
-                    noValue
-                        ErrorKind.IndexOutOfRange
-                        span
-                        $"the sequence of length {s.Items.Length} has no index {i}"
+                    noValue ErrorKind.IndexOutOfRange span $"the sequence of length {s.Items.Length} has no index {i}"
         | With(r, changes) ->
             let r = compile r
             let changes = changes |> List.map (fun (_, i, v) -> i, compile v)

@@ -223,12 +223,7 @@ let assumptions (started: Started) : Diagnostic list =
                     |> Diagnostic.withMend "Change the MODEL's constants or members."
                 )
         with NoValue(span, message, _) ->
-            Some(
-                Diagnostic.error
-                    "MOM4003"
-                    span
-                    $"ASSUME is undefined in MODEL {world.Model.Name}: {message}"
-            ))
+            Some(Diagnostic.error "MOM4003" span $"ASSUME is undefined in MODEL {world.Model.Name}: {message}"))
 
 /// `visit` of `initial` raises it to be shown no more.
 exception Enough

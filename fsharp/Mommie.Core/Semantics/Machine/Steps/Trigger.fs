@@ -175,7 +175,9 @@ let private demand (compiler: Compiler) (scope: Scope) (t: TransitionPlan) (i: i
                 let chosen =
                     patternBinders p |> List.except (Option.toList p.Binder) |> List.map _.Name
 
-                leadingWithout (Set.ofList chosen) t |> List.map (compiler.Expr scope) |> Array.ofList
+                leadingWithout (Set.ofList chosen) t
+                |> List.map (compiler.Expr scope)
+                |> Array.ofList
             | _ -> [||]
         Unread =
             // The value of a name can decide what a match costs.

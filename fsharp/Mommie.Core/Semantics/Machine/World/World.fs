@@ -293,7 +293,10 @@ let private mergeQueues (bagged: Set<string>) (queues: LinkQueue[]) : LinkQueue[
     queues
     |> Array.map (fun queue ->
         if bagged.Contains(Links.name queue.Link) then
-            { queue with From = queue.To; IsBag = true }
+            { queue with
+                From = queue.To
+                IsBag = true
+            }
         else
             queue)
     |> Array.distinctBy (fun queue -> Links.name queue.Link, queue.From.Number, queue.To.Number)

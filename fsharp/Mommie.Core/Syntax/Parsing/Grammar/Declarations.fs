@@ -398,7 +398,8 @@ let private modelItem: P<ModelItem> =
 
     let linkLimit: P<ModelItem> =
         let scope =
-            (word "PER" >>. word "VERIFIER" >>% LinkScope.PerVerifier) <|>% LinkScope.PerQueue
+            (word "PER" >>. word "VERIFIER" >>% LinkScope.PerVerifier)
+            <|>% LinkScope.PerQueue
 
         spannedItem' (word "LINK") (atMost .>>. scope) (fun ((most, scope), span) -> LinkAtMost(scope, most, span))
 
