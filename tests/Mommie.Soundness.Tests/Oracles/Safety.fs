@@ -77,12 +77,12 @@ let private applies (subject: Subject) (reduction: Reduction) : bool =
     | Reduction.Placements -> program.Faults |> List.exists _.Kind.IsByzantine
     | Reduction.Crash -> program.Faults |> List.exists _.Kind.IsCrash
     | Reduction.Symmetry -> subject.Model.Principals |> List.exists (fun (_, members) -> members.Length > 1)
-    | Reduction.Bags -> program.Links |> List.exists (_.IsOrdered >> not)
     | Reduction.Deliver
     | Reduction.Refraction
     | Reduction.Sinks
     | Reduction.Lazy
-    | Reduction.Dead -> true
+    | Reduction.Dead
+    | Reduction.Bags -> true
 
 /// Whether the space ends because a quorum without an issuer binder used a retired statement.
 let private blamesQuorum (program: Program) (space: Space) : bool =
