@@ -33,6 +33,18 @@ let private tellingOutputs (program: Program) (node: Node) : Set<string> =
                         | _ -> ()
         ]
 
+/// No log shows a DEADLINE, so only a variable that is assigned with it can show when it was set.
+let private isSetUnseen (program: Program) (node: Node) (v: Variable) : bool =
+    let hides (t: Transition) : bool =
+        let assigned = Walk.assignedIn t.Body
+
+        t.Passes.IsNone
+        && assigned.Contains v.Name
+        && not (Set.exists (Observables.isReportable program node) assigned)
+
+    (Deadlines.tryFind program node.Role v.Name).IsSome
+    && List.exists hides node.Transitions
+
 let private ofNode (program: Program) (machine: NodeMachine) : RunGaps.Gap list =
     let node = machine.Instance.Plan.Node
     let state, outputs = machine.Reported
@@ -59,6 +71,15 @@ let private ofNode (program: Program) (machine: NodeMachine) : RunGaps.Gap list 
                 && not (state.Contains v.Name)
             then
                 gap "variable" v.Name v.Span
+            elif isSetUnseen program node v then
+                let found = gap "deadline" v.Name v.Span
+
+                let mend =
+                    $"Wherever the program sets {v.Name}, change a variable too, and report that."
+
+                { found with
+                    Warning = Diagnostic.withMend mend found.Warning
+                }
         for port in node.Outputs do
             if
                 (tellingOutputs program node).Contains port.Name

@@ -131,6 +131,7 @@ public sealed class LenientLogTests
         "FUNCTION Int size() = LEN(items); INPUT",
         "'variable items'"
     )]
+    [InlineData(Whole, "won <- TRUE; @@}", "lease <- tick; @@} DEADLINE lease;", "'deadline lease'")]
     [InlineData(Whole, "won <- TRUE;", "EMIT added(0, 0);", "'output added'")]
     [InlineData(Whole, "MODEL", "INVARIANT Few : FORALL p IN P : COUNT(p.added) < 3 MODEL", "'output added'")]
     public void What_a_concurrent_log_never_shows_is_a_gap(string state, string old, string changed, string gap)
