@@ -47,7 +47,7 @@ let private withChanges (source: SourceText) (tree: Syntax.Tree.Program) : Synta
         Declarations = List.map changed tree.Declarations
     }
 
-/// The program's files as one tree, unless they have errors.
+/// The program's files as one tree without variants, unless they have errors.
 let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic list =
     match parse source with
     | Some tree, syntax when tree.IsModule ->
@@ -57,10 +57,11 @@ let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic lis
 
         None, refusal :: syntax
     | Some tree, syntax ->
-        let whole, imports =
-            Syntax.Importing.Imports.flatten (resolver source) source.Path tree
-
-        Option.map (withChanges source) whole, syntax @ imports
+        match Syntax.Importing.Imports.flatten (resolver source) source.Path tree with
+        | None, imports -> None, syntax @ imports
+        | Some combined, imports ->
+            let whole, variants = Syntax.Variants.expand combined
+            (if variants.IsEmpty then Some(withChanges source whole) else None), syntax @ imports @ variants
     | failed -> failed
 
 /// One of the program's files with what it imports itself.

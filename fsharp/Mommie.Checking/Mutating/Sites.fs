@@ -48,7 +48,9 @@ let rec private inExpr (e: Expr) : Change list =
     | Quantified(_, generators, body) -> all [ for g in generators -> g.Source ] @ inExpr body
     | Choose(g, body) -> all [ g.Source; body ]
     | Closure(g, start, step) -> all [ g.Source; start; step ]
+    | ChooseBy(_, g, keys)
     | Sort(g, keys) -> all (g.Source :: keys)
+    | Match(subject, arms) -> all (subject :: List.map snd arms)
     | Binary(_, a, b)
     | Let(_, a, b)
     | Index(a, b) -> all [ a; b ]
@@ -137,6 +139,7 @@ let rec private inBody (observers: HashSet<Statement>) (body: Statement list) : 
             | If(condition, whenTrue, whenFalse) ->
                 yield! inCondition condition
                 yield! inBody observers (whenTrue @ defaultArg whenFalse [])
+            | MatchStatement(subject, arms) -> yield! inExpr subject @ inBody observers (List.collect snd arms)
             | ForEach(_, source, inner) -> yield! inExpr source @ inBody observers inner
             | PublishStatement p ->
                 yield! inExpr p.Verifiers @ inExpr p.Record
@@ -198,6 +201,7 @@ let private observersOf
         | If(e, whenTrue, whenFalse) ->
             (namesIn e.Span).Contains name
             || List.exists (needs name) (whenTrue @ defaultArg whenFalse [])
+        | MatchStatement(e, arms) -> (namesIn e.Span).Contains name || List.exists (needs name) (List.collect snd arms)
         | ForEach(_, e, body) -> (namesIn e.Span).Contains name || List.exists (needs name) body
         | _ -> (namesIn s.Span).Contains name
 
@@ -219,6 +223,7 @@ let private observersOf
         | AssignAt(variable, _, _) -> isGhost variable
         | Assert _ -> true
         | If(_, whenTrue, whenFalse) -> [ whenTrue; defaultArg whenFalse [] ] |> List.map markAll |> List.forall id
+        | MatchStatement(_, arms) -> arms |> List.map (snd >> markAll) |> List.forall id
         | ForEach(_, _, body) -> markAll body
         | LocalDeclaration(_, name, e) ->
             (Set.intersect stateful (namesIn e.Span)).IsEmpty

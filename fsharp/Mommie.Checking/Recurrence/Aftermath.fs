@@ -71,6 +71,7 @@ let private initialStates (node: Node) (t: Transition) : State list =
         match v.Type with
         | TBool
         | TEnum _
+        | TSum _
         | TOption _ -> guarding.Contains v.Name
         | _ -> own.Contains v.Name)
     |> List.map (fun v -> v.Name, evaluate node Map.empty v.Initial)

@@ -115,7 +115,7 @@ let private unboundOpaque (world: World) (t: Type) =
         | TDigest t
         | TOption t -> go seen t
         | TMap(k, v) -> go seen k || go seen v
-        | TTuple ts -> List.exists (go seen) ts
+        | Holding ts -> List.exists (go seen) ts
         | _ -> false
 
     go Set.empty t

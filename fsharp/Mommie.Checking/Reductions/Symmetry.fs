@@ -44,7 +44,7 @@ let rec private inside (world: World) (seen: Set<string>) (t: Type) : Type list 
     | TDigest t
     | TOption t -> inside world seen t
     | TMap(k, v) -> inside world seen k @ inside world seen v
-    | TTuple ts -> ts |> List.collect (inside world seen)
+    | Holding ts -> ts |> List.collect (inside world seen)
     | _ -> []
 
 /// The principals and opaque values that some expression names.

@@ -54,6 +54,7 @@ let decide (started: Started) (earlier: (State * bool) option) (state: State) (f
                             | MapLiteral _
                             | Tuple _
                             | MakeRecord _
+                            | BuiltinCall(Builtin.MakeCase _, _)
                             | Unary _
                             | Binary _ -> false
                             | _ -> true)
@@ -74,6 +75,7 @@ let decide (started: Started) (earlier: (State * bool) option) (state: State) (f
         let sides =
             match e.Node with
             | Binary((BinaryOp.And | BinaryOp.Or | BinaryOp.Implies), _, _) -> []
+            | BuiltinCall(Builtin.Compare _, a :: b :: _)
             | Binary(_, a, b) -> [ written a; written b ]
             | _ -> []
 
@@ -136,10 +138,14 @@ let decide (started: Started) (earlier: (State * bool) option) (state: State) (f
                  }),
           false
         | Binary(BinaryOp.Implies, _, b), false -> go false b values
-        | Let(b, v, body), _ ->
-            let v = value v
+        // An arm that is a literal does not say which value has led to it.
+        | Cases.Written(subject, arms), _ when arms |> List.exists (fun (_, _, arm) -> arm.Node = BoolLiteral wanted) ->
+            fst (stop ()), values @ parts values (Build.test BinaryOp.Equal subject subject)
+        | Let(b, bound, body), _ ->
+            let v = value bound
             ctx.Frame[scope.Slot b.Name] <- v
-            go wanted body (values @ [ { Name = b.Name; Value = text v } ])
+            let name = if Cases.isSubject b then Show.expr world.Program bound else b.Name
+            go wanted body (values @ [ { Name = name; Value = text v } ])
         | IfThenElse(c, a, b), _ -> if holds c then go wanted a values else go wanted b values
         | Quantified(Quantifier.Forall, gs, body), false
         | Quantified(Quantifier.Exists, gs, body), true ->

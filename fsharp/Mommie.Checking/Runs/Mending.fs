@@ -22,6 +22,8 @@ let private fixOf (kind: ErrorKind) : string =
     | ErrorKind.ChooseNotUnique ->
         "Make the condition true of exactly one member, and guard it with EXISTS if there may be none."
     | ErrorKind.EqualSortKeys -> "Add a key that tells any two members apart."
+    | ErrorKind.NoSoleExtreme ->
+        "Guard it with `set != {}`. If members may tie, add a key that tells them apart, or choose among the values that you need of them."
     | ErrorKind.EmptyQuorum -> "Require one issuer or more; if the number is computed, use `MAX({ 1, n })`."
     | ErrorKind.NoSuchVariable -> "Read it only at honest nodes that have it: `FORALL p IN HONEST(S) : ...`."
     | ErrorKind.OutsideUniverse
@@ -33,6 +35,7 @@ let private fixOf (kind: ErrorKind) : string =
     | ErrorKind.RetiredStatement ->
         "Narrow the RETIRE pattern, or guard the trigger with a condition that excludes what is retired."
     | ErrorKind.InvalidModel -> "Correct this item of the MODEL."
+    | ErrorKind.OtherCase
     | ErrorKind.Misplaced -> "Rewrite the expression without this construct."
 
 /// Adds the fix for an evaluation error.

@@ -102,7 +102,7 @@ let private mentions (program: Program) (opaque: string) (t: Type) : bool =
         | TDigest element
         | TOption element -> search path element
         | TMap(key, value) -> search path key || search path value
-        | TTuple parts -> List.exists (search path) parts
+        | Holding parts -> List.exists (search path) parts
         | _ -> false
 
     search [] t
@@ -149,6 +149,7 @@ let private universe (atoms: Atoms) (t: Type) : float =
         | TRecord name when List.contains name path -> 2.0
         | TRecord name -> product (name :: path) (atoms.Program.FieldsOf name |> List.map _.Type)
         | TTuple parts -> product path parts
+        | TSum(_, cases) -> cases |> List.sumBy (_.Types >> product path)
         | TSet element -> 2.0 ** size path element
         | TSeq element -> 1.0 + size path element + size path element ** 2.0
         | TDigest element

@@ -54,6 +54,8 @@ let private isAssumedAway (kind: ErrorKind) : bool =
     | ErrorKind.EmptyExtremum
     | ErrorKind.ChooseNotUnique
     | ErrorKind.EqualSortKeys
+    | ErrorKind.NoSoleExtreme
+    | ErrorKind.OtherCase
     | ErrorKind.EmptyQuorum
     | ErrorKind.NoSuchVariable
     | ErrorKind.UnrecordedResult

@@ -26,14 +26,16 @@ let rec private isWritable (names: Set<string>) (d: Datum) : bool =
     | Datum.Anyone
     | Datum.Text _ -> false
 
-let rec private fieldsOf (path: string, d: Datum) : (string * Datum) list =
+let rec private fieldsOf (program: Program) (path: string, d: Datum) : (string * Datum) list =
     match d with
+    // The fields of a case have no path.
+    | Datum.Record(label, _) when (program.TryFindCase label).IsSome -> [ path, d ]
     | Datum.Record(_, fields)
-    | Datum.Part(_, fields) -> fields |> List.collect (fun (name, value) -> fieldsOf ($"{path}.{name}", value))
+    | Datum.Part(_, fields) -> fields |> List.collect (fun (name, value) -> fieldsOf program ($"{path}.{name}", value))
     | _ -> [ path, d ]
 
-let private bound (step: Trace.Step) : (string * Datum) list =
-    step.Bindings |> List.collect (fun b -> fieldsOf (b.Name, b.Value))
+let private bound (program: Program) (step: Trace.Step) : (string * Datum) list =
+    step.Bindings |> List.collect (fun b -> fieldsOf program (b.Name, b.Value))
 
 /// The step without conditions: `r1.Timeout`, `RESTART r1`.
 let label (step: Trace.Step) : string =
@@ -42,14 +44,14 @@ let label (step: Trace.Step) : string =
     | Trace.StepKind.Init -> $"{step.Node}.{step.Transition}"
     | kind -> $"{(string kind).ToUpperInvariant()} {step.Node}"
 
-let private line (names: Set<string>) (step: Trace.Step, alternatives: Trace.Step list) : string =
+let private line (program: Program) (names: Set<string>) (step: Trace.Step, alternatives: Trace.Step list) : string =
     // A trigger's names hide the MODEL's.
     let visible = names - set [ for b in step.Bindings -> b.Name ]
-    let others = List.map bound alternatives
+    let others = List.map (bound program) alternatives
 
     let conditions =
         [
-            for path, value in bound step do
+            for path, value in bound program step do
                 if
                     isWritable visible value
                     && not (others |> List.forall (List.contains (path, value)))
@@ -71,5 +73,5 @@ let print (program: Program) (model: Model) (title: string) (run: (Trace.Step * 
             @ List.collect _.Members program.Enums
         )
 
-    $"SCENARIO {title} IN {model.Name} {{" :: List.map (line names >> (+) "  ") run
+    $"SCENARIO {title} IN {model.Name} {{" :: List.map (line program names >> (+) "  ") run
     @ [ "}" ]

@@ -35,6 +35,7 @@ let rec private isFixed (world: World) (enclosing: Set<string>) (t: Type) : bool
     | TOption item -> isFixed world enclosing item
     | TMap(key, value) -> isFixed world enclosing key && isFixed world enclosing value
     | TTuple items -> List.forall (isFixed world enclosing) items
+    | TSum(_, cases) -> cases |> List.forall (_.Types >> List.forall (isFixed world enclosing))
     | TRecord name
     | TPart(name, _) ->
         enclosing.Contains name
@@ -138,6 +139,9 @@ let rec private missingType (world: World) (enclosing: string list) (t: Type) : 
     | TRole role when world.Roles[role].Items.Length = 0 -> Some t
     | TOpaque name when Mommie.Core.Semantics.Universe.fixedValues world name = Some [||] -> Some t
     | TTuple items -> List.tryPick (missingType world enclosing) items
+    | TSum(_, cases) ->
+        let missing = cases |> List.choose (_.Types >> List.tryPick (missingType world enclosing))
+        if missing.Length = cases.Length then Some missing.Head else None
     | TRecord name when not enclosing.IsEmpty && List.contains name world.Plan.Published -> None
     | TRecord name when List.contains name enclosing -> Some t
     | TRecord name ->
@@ -156,6 +160,23 @@ let private uninhabited (world: World) (record: string) : Unmet option =
             Scope = world.Records[record].Span
         })
 
+/// The cases inside these records that no lie can have, although the records have other lies.
+let private uninhabitedCases (world: World) (records: string list) : Unmet list =
+    [
+        for t in records |> List.collect (TRecord >> Mommie.Core.Semantics.Restrictions.typesIn world.Program) |> List.distinct do
+            for case in Cases.all t do
+                for missing in Option.toList (List.tryPick (missingType world [ show t ]) case.Types) do
+                    let declared = (world.Program.FindEnum(show t)).Span
+
+                    {
+                        Property = "LIES"
+                        Kind = UnmetKind.NoValues(show missing)
+                        Text = case.Label
+                        Span = declared
+                        Scope = declared
+                    }
+    ]
+
 /// The findings for a MODEL with these placements of faults. `WHERE FALSE` is taken as intended while another record type can still be invented.
 let find (allowance: Budgets.Allowance) (started: Started) (placements: (Value * Value) list) : Unmet list =
     let world = started.World
@@ -169,11 +190,13 @@ let find (allowance: Budgets.Allowance) (started: Started) (placements: (Value *
 
     let others = world.Plan.Looked |> List.except [ for lies in empty -> lies.Record ]
 
-    let impossible =
+    let invented =
         if placements |> List.exists (fun (byzantine, _) -> byzantine.Items.Length > 0) then
-            List.choose (uninhabited world) others
+            others
         else
             []
+
+    let impossible = List.choose (uninhabited world) invented
 
     let canInventOthers = others.Length > impossible.Length
 
@@ -181,4 +204,4 @@ let find (allowance: Budgets.Allowance) (started: Started) (placements: (Value *
         canInventOthers
         && conjuncts lies |> List.exists (fun c -> c.Node = BoolLiteral false)
 
-    (empty |> List.filter (isIntended >> not) |> List.map finding) @ impossible
+    (empty |> List.filter (isIntended >> not) |> List.map finding) @ impossible @ uninhabitedCases world (invented |> List.except [ for u in impossible -> u.Text ])

@@ -25,6 +25,7 @@ and ExprNode =
     | StringLiteral of string
     | BoolLiteral of bool
     | Nil
+    /// a member of a `TEnum`, or a case of a `TSum` that has no fields
     | EnumMember of enum: string * name: string
     | Me
     /// the issuer of the statement under a WHERE of a pattern
@@ -453,14 +454,22 @@ type Link =
         DeclaredAt: Span
     }
 
-/// `ENUM T { A, B }`
+/// `ENUM T { A, B(Int n) }`
 type Enum =
     {
         Name: string
         Members: string list
+        /// one for each member if some member has fields, and otherwise none
+        Cases: Case list
         Doc: string list
         Span: Span
     }
+
+    member this.AsType: Type =
+        if this.Cases.IsEmpty then
+            TEnum this.Name
+        else
+            TSum(this.Name, this.Cases)
 
 /// An EXTERN; RESTORES has no result.
 type Extern =
@@ -844,6 +853,9 @@ type Program =
 
     member this.TryFindEnum(name: string) : Enum option =
         this.Enums |> List.tryFind (fun e -> e.Name = name)
+
+    member this.TryFindCase(label: string) : Case option =
+        this.Enums |> List.tryPick (_.Cases >> List.tryFind (fun case -> case.Label = label))
 
     member this.FindRole(name: string) : Role =
         this.Roles |> List.find (fun r -> r.Name = name)

@@ -14,6 +14,8 @@ type Type =
     /// what a binder stands for after a multivalent pattern: the univalent fields of a record, in the record's order
     | TPart of record: string * fields: string list
     | TEnum of string
+    /// an ENUM of which some case has fields. None contains itself, so the type can carry its cases.
+    | TSum of name: string * cases: Case list
     /// an opaque type
     | TOpaque of string
     | TSet of Type
@@ -26,6 +28,22 @@ type Type =
     /// the element type of `{}`, `SEQ{}`, NIL, whose context says nothing; a subtype of every type
     | TBottom
 
+/// A case of a `TSum`.
+and [<RequireQualifiedAccess>] Case =
+    {
+        Label: string
+        Payload: (string * Type) list
+    }
+
+    member this.Types: Type list = List.map snd this.Payload
+
+/// The types that a tuple or a sum holds directly: the members of the one, or the fields of all cases of the other.
+let (|Holding|_|) (t: Type) : Type list option =
+    match t with
+    | TTuple members -> Some members
+    | TSum(_, cases) -> Some(cases |> List.collect _.Types)
+    | _ -> None
+
 /// The type as the language writes it, for messages.
 let rec show (t: Type) =
     match t with
@@ -36,6 +54,7 @@ let rec show (t: Type) =
     | TRole r
     | TRecord r
     | TEnum r
+    | TSum(r, _)
     | TOpaque r -> r
     | TPart(r, fields) -> r + " {" + String.concat ", " fields + "}"
     | TSet t -> "SET<" + show t + ">"

@@ -35,8 +35,8 @@ let private table: (Place * string) list =
         Place.Declaration, "REACHABLE SCENARIO IMPORT OVERRIDE LINK EXPECT"
         Place.Member, "STABLE GOSSIP DEADLINE OVERRIDE"
         Place.Clause, "EVERY REPEATS"
-        Place.Statement, "RELAY"
-        Place.Expression, "CLOSURE SORT PASSED OLD RESTARTING LINEARIZABLE"
+        Place.Statement, "RELAY MATCH"
+        Place.Expression, "CLOSURE SORT GREATEST LEAST MATCH PASSED OLD RESTARTING LINEARIZABLE"
         Place.Infix, "EXTENDS FROM BY TO KEY UNKNOWN REFUSED"
         Place.ModelItem, "DEPTH"
         // LIES is reserved.

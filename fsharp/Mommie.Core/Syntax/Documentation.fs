@@ -39,6 +39,7 @@ let rec ofDeclaration (d: Declaration) : string list * Declaration =
     | Property(name, fair, timely, e, doc, span) -> doc, Property(name, fair, timely, e, [], span)
     | Reachable(name, e, doc, span) -> doc, Reachable(name, e, [], span)
     | Model(name, items, doc, span) -> doc, Model(name, items, [], span)
+    | Variant(name, original, items, doc, span) -> doc, Variant(name, original, items, [], span)
     | Scenario(name, model, steps, doc, span) -> doc, Scenario(name, model, steps, [], span)
     | Expectation(expected, subjects, doc, span) -> doc, Expectation(expected, subjects, [], span)
     | Override(inner, span) ->

@@ -22,6 +22,7 @@ let private running (conditions: Set<string>) (d: Declaration) : Declaration opt
     | Reachable _
     | Scenario _
     | Expectation _
+    | Variant _
     | Model _ -> None
     | bare -> Some bare
 

@@ -55,7 +55,13 @@ let precedence (op: BinaryOp) : int =
     | BinaryOp.Divide
     | BinaryOp.Modulo -> 9
 
-/// The keyword of a built-in function.
+/// `GREATEST` or `LEAST`
+let extremeName (extreme: Extreme) : string =
+    match extreme with
+    | Extreme.Greatest -> "GREATEST"
+    | Extreme.Least -> "LEAST"
+
+/// The keyword of a built-in function. No two have the same, since analyses use it to name an uninterpreted function.
 let builtinName (b: Builtin) : string =
     match b with
     | Builtin.Count -> "COUNT"
@@ -79,6 +85,11 @@ let builtinName (b: Builtin) : string =
     | Builtin.Closure -> "CLOSURE"
     | Builtin.Sort -> "SORT"
     | Builtin.Position -> "POSITION"
+    | Builtin.Compare op -> "COMPARE " + operatorText op
+    | Builtin.Choice extreme -> extremeName extreme
+    | Builtin.MakeCase case -> "CASE " + case
+    | Builtin.IsCase case -> "IS " + case
+    | Builtin.CaseField(case, index) -> $"FIELD {index} OF {case}"
     | Builtin.Parts -> "PARTS"
     | Builtin.Universe -> "UNIVERSE"
     | Builtin.Old -> "OLD"

@@ -87,6 +87,19 @@ type Quantifier =
     | Forall
     | Exists
 
+/// `GREATEST` or `LEAST`.
+[<RequireQualifiedAccess>]
+type Extreme =
+    | Greatest
+    | Least
+
+/// What begins an arm of a MATCH.
+[<RequireQualifiedAccess>]
+type Arm =
+    /// `Put(k, _)`, or `Put` without names for the fields
+    | Case of Name * fields: Name option list option
+    | Else of Span
+
 /// Built-in functions: `COUNT(S)`, ...
 [<RequireQualifiedAccess>]
 type Builtin =
@@ -118,6 +131,16 @@ type Builtin =
     | Sort
     /// `Position(ORDER(R), p)`: the index of `p`, which is a member of `R`. It is how `<` and its like compare principals.
     | Position
+    /// `a < b` and its like on tuples, which is lexicographic. See `Keys` for the further arguments, here and in the next case.
+    | Compare of BinaryOp
+    /// `Choice(m)`: the only key of `m` whose value is the greatest, or the least
+    | Choice of Extreme
+    /// a value of the case with this name, from its fields. A case without fields is an `EnumMember`.
+    | MakeCase of string
+    /// whether a value is of the case with this name, which has fields
+    | IsCase of string
+    /// a field of a value of this case, by its index
+    | CaseField of case: string * index: int
     /// `Parts(e)`, of type `SET<T>`: every value of type `T` in `e`, including `e` itself. It does not look into digests.
     | Parts
     /// `Universe()`, of type `SET<T>`: the values of `T` that the MODEL gives to inputs
@@ -174,6 +197,10 @@ and ExprNode =
     | Closure of Generator * start: Expr * step: Expr
     /// `SORT x IN S BY k, l`
     | Sort of Generator * keys: Expr list
+    /// `GREATEST x IN S BY k, l`
+    | ChooseBy of Extreme * Generator * keys: Expr list
+    /// `MATCH e { Put(k, t): a, ELSE: b }`
+    | Match of Expr * (Arm * Expr) list
     /// `LET x = e : e`
     | Let of Name * Expr * Expr
     /// `IF e THEN a ELSE b`
@@ -345,6 +372,8 @@ and StatementNode =
     | If of Expr * Statement list * Statement list option
     /// `FOREACH (x IN S) { }`
     | ForEach of Name * Expr * Statement list
+    /// `MATCH e { Put(k, t) { } ELSE { } }`
+    | MatchStatement of Expr * (Arm * Statement list) list
     /// `PUBLISH ...;`
     | PublishStatement of Publish
     /// `EMIT output(args);`
@@ -604,8 +633,8 @@ type Declaration =
     | Duration of Name * doc: string list * Span
     /// `FAULTS { ... }`
     | Faults of Fault list * Span
-    /// `ENUM T { A, B }`
-    | Enum of Name * Name list * doc: string list * Span
+    /// `ENUM T { A, B(Int n) }`
+    | Enum of Name * (Name * Parameter list) list * doc: string list * Span
     /// `EXTERN T f(args);`; RESTORES has no result type
     | Extern of ExternKind * TypeExpr option * Name * Parameter list * doc: string list * Span
     /// `RECORD X { T f; }`
@@ -622,6 +651,8 @@ type Declaration =
     | Reachable of Name * Expr * doc: string list * Span
     /// `MODEL n { ... }`
     | Model of Name * ModelItem list * doc: string list * Span
+    /// `MODEL n = m WITH { ... }`, until `Variants.expand` makes it a `Model`
+    | Variant of Name * original: Name * ModelItem list * doc: string list * Span
     /// `SCENARIO n IN model { ... }`
     | Scenario of Name * model: Name * (ScenarioItem * Span) list * doc: string list * Span
     /// `EXPECT UNFIRED Role.T, Role.U;`, `EXPECT VIOLATED p IN m;`. A subject is the parts of a dotted name.

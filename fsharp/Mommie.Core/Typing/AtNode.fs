@@ -46,7 +46,7 @@ let internal symbolsOf (p: M.Program) : Symbols =
                     for t in p.OpaqueTypes do
                         t, (OpaqueTypeName, Span.none)
                     for e in p.Enums do
-                        e.Name, (EnumType e.Members, e.Span)
+                        e.Name, (EnumType(e.Members, e.AsType), e.Span)
 
                         for m in e.Members do
                             m, (EnumMemberName e.Name, e.Span)

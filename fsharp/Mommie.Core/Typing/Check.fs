@@ -171,6 +171,23 @@ let private unheard (ctx: Context) (nodes: M.Node list) =
                 $"no NODE publishes a {record}, so only a Byzantine node could satisfy this trigger"
                 $"Publish it somewhere: PUBLISH [ME, V, A] {(Declaring.typesOf ctx p.Record).Head}(...);"
 
+/// Types a MODEL. An error in an item that it inherits points to the variant too, since the original may be right.
+let private blaming (ctx: Context) (p: S.Program) (name: S.Name, own: Span) (typeModel: unit -> 'a) : 'a =
+    let isInherited (d: Diagnostic) : bool =
+        p.Declarations
+        |> List.exists (function
+            | S.Model(_, _, _, other) -> not (Span.same other own) && Span.isWithin other d.Span
+            | _ -> false)
+
+    let before = ctx.Diagnostics.Count
+    let typed = typeModel ()
+
+    for i in before .. ctx.Diagnostics.Count - 1 do
+        if isInherited ctx.Diagnostics[i] then
+            ctx.Diagnostics[i] <- Diagnostic.withRelated name.Span $"MODEL {name.Text} inherits this item" ctx.Diagnostics[i]
+
+    typed
+
 /// The program typed as far as it can be, whatever is wrong with it.
 let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * NodeSymbols) list) : M.Program =
     let globals = ctx.Symbols.Globals
@@ -248,7 +265,8 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
                 Some
                     {
                         Name = name.Text
-                        Members = members |> List.map _.Text
+                        Members = [ for label, _ in members -> label.Text ]
+                        Cases = Cases.all (fst (casesOf ctx.Symbols name.Text))
                         Doc = doc
                         Span = span
                     }
@@ -311,7 +329,7 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
     let models, atoms =
         each (fun d ->
             match d with
-            | S.Model(name, items, doc, span) -> Some(Models.model ctx declared name items doc span)
+            | S.Model(name, items, doc, span) -> Some(blaming ctx p (name, span) (fun () -> Models.model ctx declared name items doc span))
             | _ -> None)
         |> List.unzip
 
@@ -405,7 +423,9 @@ let internal refusePositions (d: Diagnostic) : Diagnostic =
 /// Gives one of a program's files, by the path in its spans, combined with only the files that it imports itself.
 type Parts = string -> S.Program option
 
-let private typeWith (reporter: Reporter) (p: S.Program) : Context * M.Program =
+let private typeWith (reporter: Reporter) (written: S.Program) : Context * M.Program =
+    let p, variants = Mommie.Core.Syntax.Variants.expand written
+    reporter.Found.AddRange variants
     let symbols, nodes = Declarations.symbols reporter p
     let ctx = context symbols reporter
     ctx, program ctx p nodes

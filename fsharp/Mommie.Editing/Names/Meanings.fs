@@ -18,8 +18,14 @@ let private ofProgram (name: string) (g: Global) =
     | RoleSetName role -> NameKind.RoleSet, $"ROLE {role} {name}", $"The set of all principals of type {role}."
     | ConstantName t -> NameKind.Constant, $"CONST {show t} {name}", ""
     | OpaqueTypeName -> NameKind.OpaqueType, $"TYPE {name}", ""
-    | EnumType members ->
-        let members = String.concat ", " members
+    | EnumType(labels, t) ->
+        let case (c: Case) : string =
+            if c.Payload.IsEmpty then
+                c.Label
+            else
+                $"""{c.Label}({String.concat ", " [ for field, held in c.Payload -> $"{show held} {field}" ]})"""
+
+        let members = String.concat ", " (if t.IsTSum then List.map case (Mommie.Core.Model.Cases.all t) else labels)
         NameKind.Enum, $"ENUM {name} {{ {members} }}", ""
     | EnumMemberName enum -> NameKind.EnumMember, $"{enum} {name}", $"A member of ENUM {enum}."
     | ExternName(kind, result, s) ->

@@ -88,6 +88,7 @@ let private declarations (symbols: Symbols) (p: Program) : Reference list =
             | Invariant(name, _, _, _)
             | Reachable(name, _, _, _)
             | Property(name, _, _, _, _, _) -> [ declared NameKind.Property (Some OfProperty) name ]
+            | Variant(name, _, _, _, _)
             | Model(name, _, _, _) -> [ declared NameKind.Model None name ]
             | Extern(_, _, name, ps, _, _) ->
                 match Map.tryFind name.Text symbols.Globals with
@@ -129,6 +130,7 @@ let private scenarios (p: Program) : Reference list =
 
     let models =
         named (function
+            | Variant(name, _, _, _, _)
             | Model(name, _, _, _) -> [ name ]
             | _ -> [])
 
@@ -157,6 +159,12 @@ let private scenarios (p: Program) : Reference list =
                     | _ -> None)
             | _ -> [])
 
+    let starts (items: ModelItem list) : Reference list =
+        items
+        |> List.collect (function
+            | StartAt(name, _) -> referring NameKind.Model titles name
+            | _ -> [])
+
     [
         for declaration in p.Declarations do
             match declaration with
@@ -176,12 +184,8 @@ let private scenarios (p: Program) : Reference list =
                     match step with
                     | ScenarioItem.Fire(_, action, None, _) -> yield! referring NameKind.Transition transitions action
                     | _ -> ()
-            | Model(_, items, _, _) ->
-                yield!
-                    items
-                    |> List.collect (function
-                        | StartAt(name, _) -> referring NameKind.Model titles name
-                        | _ -> [])
+            | Variant(_, original, items, _, _) -> yield! referring NameKind.Model models original @ starts items
+            | Model(_, items, _, _) -> yield! starts items
             | _ -> ()
     ]
 

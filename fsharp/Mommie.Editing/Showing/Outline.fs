@@ -141,7 +141,7 @@ let rec private declaration (d: Declaration) : Symbol list =
     | Enum(name, members, _, span) ->
         [
             members
-            |> List.map (fun m -> symbol NameKind.EnumMember "" m.Span m [])
+            |> List.map (fun (m, ps) -> symbol NameKind.EnumMember (if ps.IsEmpty then "" else parameters ps) m.Span m [])
             |> symbol NameKind.Enum "" span name
         ]
     | Extern(_, result, name, ps, _, span) ->
@@ -164,6 +164,7 @@ let rec private declaration (d: Declaration) : Symbol list =
     | Reachable(name, _, _, span) -> [ symbol NameKind.Property "REACHABLE" span name [] ]
     | Property(name, _, _, _, _, span) -> [ symbol NameKind.Property "PROPERTY" span name [] ]
     | Scenario(name, within, _, _, span) -> [ symbol NameKind.Property $"SCENARIO IN {within.Text}" span name [] ]
+    | Variant(name, original, _, _, span) -> [ symbol NameKind.Model $"= {original.Text}" span name [] ]
     | Model(name, _, _, span) -> [ symbol NameKind.Model "" span name [] ]
     | Expectation _
     | Assume _
@@ -249,6 +250,7 @@ let documentation (p: Program) : (Span * string list) list =
         | Reachable(name, _, doc, _)
         | Scenario(name, _, _, doc, _)
         | Property(name, _, _, _, doc, _)
+        | Variant(name, _, _, doc, _)
         | Model(name, _, doc, _) -> [ name.Span, doc ]
         | Link _ -> []
         | FunctionDeclaration f -> [ f.Name.Span, f.Doc ]

@@ -73,6 +73,7 @@ let rec private isInfinite (program: Program) (path: string list) (t: Type) : bo
     | TPrincipal
     | TRole _
     | TEnum _ -> false
+    | TSum(_, cases) -> cases |> List.exists (_.Types >> List.exists (isInfinite program path))
     | TRecord name when not (List.contains name path) ->
         program.FieldsOf name
         |> List.exists (_.Type >> isInfinite program (name :: path))

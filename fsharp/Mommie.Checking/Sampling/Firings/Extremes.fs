@@ -28,6 +28,7 @@ let rec private visit (action: int list -> Value -> unit) (place: int list) (val
     | Kind.Record
     | Kind.Part
     | Kind.Tuple -> visitItems id
+    | Kind.Enum -> visitItems (fun index -> int value.Number * 1_000 + index)
     | Kind.Map -> visitItems (fun index -> index % 2)
     | Kind.Set
     | Kind.Seq

@@ -94,6 +94,9 @@ let rec inputs (place: int list) (values: Value seq) : Feature list =
             | Kind.Record
             | Kind.Part
             | Kind.Tuple -> yield! inputs (index :: place) value.Items
+            | Kind.Enum ->
+                Feature.Input(index :: place, abstraction value, 0)
+                yield! inputs (int value.Number :: index :: place) value.Items
             | Kind.Principal -> Feature.Input(index :: place, value.Number, 0)
             | Kind.Int -> Feature.Input(index :: place, abstraction value, magnitude value.Number)
             | _ -> Feature.Input(index :: place, abstraction value, 0)

@@ -134,11 +134,11 @@ type Features(store: Store) =
 
     let rec hashOf (detail: Detail) (v: Value) : uint64 =
         match detail, v.Kind with
-        | Detail.Exact, _
-        | _, (Kind.Bool | Kind.Enum) -> v.Hash
+        | Detail.Exact, _ -> v.Hash
+        | _, (Kind.Bool | Kind.Enum) when v.Items.Length = 0 -> v.Hash
         | Detail.Order, Kind.Int -> uint64 (integers.IndexOf v.Number)
         | _ ->
-            let mutable hash = uint64 v.Kind
+            let mutable hash = uint64 v.Kind + (if v.Kind = Kind.Enum then uint64 v.Number <<< 8 else 0UL)
 
             for item in v.Items do
                 hash <- scramble (hash + hashOf detail item)

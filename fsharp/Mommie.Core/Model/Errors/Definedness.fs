@@ -57,6 +57,32 @@ let private hasDistinctValues (map: Expr) : Expr =
     let values = SetComprehension(value, [ Generate { Binder = key; Source = keys } ])
     test BinaryOp.Equal (countOf (make (TSet TBottom) values)) (countOf keys)
 
+/// That one key of the map has the extreme value.
+let private hasSoleExtreme (e: Expr) : Expr =
+    match e.Node with
+    | BuiltinCall(Builtin.Choice extreme, ({ Type = TMap(item, key) } as map) :: orders) ->
+        let members = make (TSet item) (BuiltinCall(Builtin.Domain, [ map ]))
+        // The number exceeds those in the operand, so no name hides another.
+        let number = Walk.boundNames (fun visitor -> Walk.expr visitor map) |> List.length
+        let best, other = named $"extreme member{number}" item, named $"other member{number}" item
+        let keyOf (b: Binder) : Expr = make key (MapAt(map, local b))
+
+        let op =
+            if extreme.IsGreatest then
+                BinaryOp.GreaterEqual
+            else
+                BinaryOp.LessEqual
+
+        let beats = make TBool (Keys.comparison op orders (keyOf best) (keyOf other))
+        let beatsAll = Quantified(Quantifier.Forall, [ { Binder = other; Source = members } ], beats)
+        hasOneCandidate (make item (Choose({ Binder = best; Source = members }, make TBool beatsAll)))
+    | _ -> no
+
+let private isOfItsCase (e: Expr) : Expr =
+    match e.Node with
+    | BuiltinCall(Builtin.CaseField(label, _), [ subject ]) -> make TBool (BuiltinCall(Builtin.IsCase label, [ subject ]))
+    | _ -> no
+
 /// That arithmetic stays within TLC's 32 bits, and so within 64.
 let private cannotOverflow (e: Expr) : Expr =
     let below (limit: int64) (operand: Expr) : Expr list =
@@ -88,6 +114,8 @@ let private excludes (e: Expr) (kind: ErrorKind) : Expr =
     | ErrorKind.DuplicateKey -> hasDistinctKeys e
     | ErrorKind.ChooseNotUnique -> hasOneCandidate e
     | ErrorKind.EqualSortKeys -> hasDistinctValues (operand 0)
+    | ErrorKind.NoSoleExtreme -> hasSoleExtreme e
+    | ErrorKind.OtherCase -> isOfItsCase e
     | ErrorKind.Overflow -> cannotOverflow e
     | ErrorKind.RangeTooLarge ->
         all

@@ -21,6 +21,10 @@ type ErrorKind =
     | ChooseNotUnique
     /// SORT where two members have the same keys
     | EqualSortKeys
+    /// GREATEST or LEAST of the empty set, or where two members share the extreme key
+    | NoSoleExtreme
+    /// a field of another case. No program can ask for one, but an analysis may move the read out of its MATCH.
+    | OtherCase
     /// a quorum size below 1
     | EmptyQuorum
     /// `p.x` where `p` is Byzantine or runs no such NODE

@@ -144,6 +144,15 @@ let ofNode (e: Expr) : ErrorKind list =
     | Known _
     | Published _ -> List.collect ofPattern (patternsOf e)
 
+/// The same for a node of the given expression, whose MATCHes protect the fields that they read.
+let within (whole: Expr) : Expr -> ErrorKind list =
+    let guarded = lazy Cases.guarded whole
+
+    fun e ->
+        match ofNode e with
+        | [ ErrorKind.OtherCase ] when guarded.Value.Contains e -> []
+        | kinds -> kinds
+
 /// The FUNCTION that the node calls.
 let callee (program: Program) (e: Expr) : Function option =
     match e.Node with
@@ -155,12 +164,15 @@ let callee (program: Program) (e: Expr) : Function option =
 let exists (program: Program) (counts: Expr -> ErrorKind -> bool) (e: Expr) : bool =
     let opened = HashSet<Function>(HashIdentity.Reference)
 
-    let rec fails (e: Expr) : bool =
-        List.exists (counts e) (ofNode e)
-        || callee program e
-           |> Option.exists (fun f -> opened.Add f && Walk.exists fails f.Body)
+    let rec fails (whole: Expr) : bool =
+        let failuresOf = within whole
 
-    Walk.exists fails e
+        whole
+        |> Walk.exists (fun e ->
+            List.exists (counts e) (failuresOf e)
+            || callee program e |> Option.exists (fun f -> opened.Add f && fails f.Body))
+
+    fails e
 
 /// Two deliberate differences from `exists`. A FUNCTION is not opened. A remainder counts like other arithmetic even if its divisor is a
 /// literal, so that no released program changes its state space or its firing order.
@@ -173,7 +185,8 @@ let private isAssumedPartial (e: Expr) : bool =
 
 /// Whether the expression is defined in every state of every program.
 let isTotal (e: Expr) : bool =
-    not (Walk.exists (fun e -> isAssumedPartial e || not (ofNode e).IsEmpty) e)
+    let failuresOf = within e
+    not (Walk.exists (fun part -> isAssumedPartial part || not (failuresOf part).IsEmpty) e)
 
 /// Whether matching the pattern is defined in every state of every program.
 let isTotalPattern (p: Pattern) : bool =

@@ -18,6 +18,7 @@ let holdsPrincipal (program: Program) (t: Type) : bool =
         | TOption item -> holds item
         | TMap(key, value) -> holds key || holds value
         | TTuple items -> List.exists holds items
+        | TSum(_, cases) -> cases |> List.exists (_.Types >> List.exists holds)
         | TRecord name
         | TPart(name, _) ->
             seen.Add name

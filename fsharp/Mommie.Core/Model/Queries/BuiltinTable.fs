@@ -26,6 +26,7 @@ type Cost =
 type Row =
     {
         Name: string
+        /// of those that a program can call
         Arity: int
         /// how a call can fail although its arguments, which are all evaluated, are defined
         Failures: ErrorKind list
@@ -54,6 +55,11 @@ let row (builtin: Builtin) : Row =
         | Builtin.Slice -> 3, [], Cost.CopiesResult
         | Builtin.Tail -> 1, [], Cost.CopiesResult
         | Builtin.Position -> 2, [], Cost.Constant
+        | Builtin.Compare _ -> 2, [], Cost.Constant
+        | Builtin.Choice _ -> 1, [ ErrorKind.NoSoleExtreme ], Cost.Visits
+        | Builtin.MakeCase _
+        | Builtin.IsCase _ -> 1, [], Cost.Constant
+        | Builtin.CaseField _ -> 1, [ ErrorKind.OtherCase ], Cost.Constant
         | Builtin.Get -> 3, [], Cost.Constant
         | Builtin.Domain -> 1, [], Cost.Keys
         | Builtin.Some -> 1, [], Cost.Constant

@@ -26,6 +26,7 @@ let components (fields: Fields) (t: Type) : Type list =
     | TOption item -> [ item ]
     | TMap(key, value) -> [ key; value ]
     | TTuple items -> items
+    | TSum(_, cases) -> cases |> List.collect _.Types
     | TRecord name -> List.map snd (fields name)
     | TPart(name, kept) ->
         [
@@ -42,6 +43,12 @@ let components (fields: Fields) (t: Type) : Type list =
     | TOpaque _
     | TDigest _
     | TBottom -> []
+
+/// The same for one value, which if it is of a sum has only the fields of the case at this place.
+let componentsOfCase (fields: Fields) (t: Type) (place: int) : Type list =
+    match t with
+    | TSum(_, cases) -> cases[place].Types
+    | _ -> components fields t
 
 /// The types and all those that their values hold, at any depth.
 let held (fields: Fields) (types: Type list) : Type list =
@@ -125,6 +132,12 @@ let parts (fields: Fields) (target: Type) (whole: Expr) : Expr option =
             |> Option.map (fun found ->
                 set (IfThenElse(make TBool (Binary(BinaryOp.Equal, e, make e.Type Nil)), set (SetLiteral []), found)))
         | TTuple items -> union (items |> List.mapi (fun i t -> within depth (make t (TupleItem(e, i + 1)))))
+        | TSum(_, cases) ->
+            let ofCase (case: Case) : Expr option =
+                union (List.map (within depth) (Cases.fields e case))
+                |> Option.map (fun found -> set (IfThenElse(Cases.test e case, found, set (SetLiteral []))))
+
+            union (List.map ofCase cases)
         | TRecord name -> ofFields (fields name)
         | TPart(name, kept) -> ofFields (fields name |> List.filter (fun (field, _) -> List.contains field kept))
         | _ -> None
@@ -148,6 +161,7 @@ let hasOneParent (program: Program) (record: string) : bool =
         match t with
         | _ when t = digest -> 1
         | _ when not (holds fields digest t) -> 0
+        | TSum(_, cases) -> cases |> List.map (_.Types >> List.sumBy most) |> List.max
         | TOption _
         | TTuple _
         | TRecord _ when not (nestsItself fields t) -> List.sumBy most (components fields t)

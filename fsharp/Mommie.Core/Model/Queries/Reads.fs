@@ -61,6 +61,11 @@ let private ofNode (e: Expr) : Source list =
         | Builtin.Slice
         | Builtin.Tail
         | Builtin.Position
+        | Builtin.Compare _
+        | Builtin.Choice _
+        | Builtin.MakeCase _
+        | Builtin.IsCase _
+        | Builtin.CaseField _
         | Builtin.Sum
         | Builtin.Digest
         | Builtin.Weight

@@ -53,6 +53,7 @@ let count (universes: Universes) (longest: int, deepest: int) (t: Type) : float 
             let items = go path item
             cap (List.sumBy (fun length -> cap (items ** float length)) [ 0..longest ])
         | TTuple items -> product (List.map (go path) items)
+        | TSum(_, cases) -> cap (cases |> List.sumBy (_.Types >> List.map (go path) >> product))
         | TMap(key, value) -> cap ((1.0 + go path value) ** go path key)
         | TBottom -> 0.0
 

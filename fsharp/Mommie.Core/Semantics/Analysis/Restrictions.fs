@@ -55,7 +55,7 @@ let typesIn (program: Program) (t: Type) : Type list =
                 | TDigest item
                 | TOption item -> visit item
                 | TMap(key, value) -> List.collect visit [ key; value ]
-                | TTuple items -> List.collect visit items
+                | Holding items -> List.collect visit items
                 | _ -> [])
         else
             []

@@ -97,7 +97,7 @@ let rec private isStorable (t: Type) : bool =
     | TSeq item
     | TOption item -> isStorable item
     | TMap(key, value) -> isStorable key && isStorable value
-    | TTuple items -> List.forall isStorable items
+    | Holding items -> List.forall isStorable items
     | _ -> true
 
 /// Replaces the largest independent parts of a pattern by names.

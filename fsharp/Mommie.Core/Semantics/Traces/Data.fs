@@ -5,10 +5,11 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.TraceValue
 
-/// The names of a record's fields, in order.
+/// The names of the fields of a record or a case, in order.
 let fields (program: Program) (name: string) : string list =
     program.TryFindRecord name
     |> Option.map (fun r -> r.Fields |> List.map _.Name)
+    |> Option.orElseWith (fun () -> program.TryFindCase name |> Option.map (_.Payload >> List.map fst))
     |> Option.defaultValue []
 
 /// A value as a trace keeps it.
@@ -20,7 +21,7 @@ let rec ofValue (program: Program) (v: Value) : Datum =
     | Kind.Bool -> Datum.Bool(isTrue v)
     | Kind.Int -> Datum.Int v.Number
     | Kind.String -> Datum.String v.Text
-    | Kind.Enum -> Datum.Name(NameKind.Enum, v.Text)
+    | Kind.Enum when v.Items.Length = 0 -> Datum.Name(NameKind.Enum, v.Text)
     | Kind.Principal -> Datum.Name(NameKind.Principal, v.Text)
     | Kind.Anyone -> Datum.Anyone
     | Kind.Atom -> Datum.Name(NameKind.Opaque, v.Text)
@@ -29,6 +30,7 @@ let rec ofValue (program: Program) (v: Value) : Datum =
             Datum.Answer(v.Text, Some(calls program v.Items[0]), all (Seq.skip 1 v.Items))
         else
             Datum.Answer(v.Text, None, all v.Items)
+    | Kind.Enum
     | Kind.Record -> Datum.Record(v.Text, List.zip (fields program v.Text) (all v.Items))
     | Kind.Part ->
         let kept =

@@ -20,7 +20,7 @@ type Datum =
     | Anyone
     /// the free answer of an EXTERN: its name, the calls before it (none for PURE), the arguments
     | Answer of name: string * after: Datum option * arguments: Datum list
-    /// a record with all its fields
+    /// a record, or a case of an enum, with all its fields
     | Record of name: string * fields: (string * Datum) list
     /// the univalent fields of a record
     | Part of name: string * fields: (string * Datum) list

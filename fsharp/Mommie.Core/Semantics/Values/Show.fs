@@ -18,6 +18,7 @@ let rec value (program: Program) (v: Value) : string =
     | Kind.Bool -> if isTrue v then "TRUE" else "FALSE"
     | Kind.Int -> string v.Number
     | Kind.String -> "\"" + v.Text + "\""
+    | Kind.Enum when v.Items.Length > 0 -> v.Text + "(" + all v.Items + ")"
     | Kind.Enum
     | Kind.Principal
     | Kind.Atom -> v.Text
@@ -97,7 +98,20 @@ and private at (program: Program) (level: int) (e: Expr) : string =
             | FromPublished p -> "PUBLISHED " + inProperty program p)
         |> list
 
+    let arm (subject: Expr) ((label, names, body): Mommie.Core.Model.Cases.WrittenArm) : string =
+        match label with
+        | None -> "ELSE: " + show body
+        | Some case when names.IsEmpty -> case + ": " + show body
+        | Some case ->
+            let fields =
+                (Mommie.Core.Model.Cases.find subject.Type case).Payload
+                |> List.mapi (fun i _ -> names.TryFind i |> Option.fold (fun _ b -> b.Name) "_")
+
+            case + "(" + list fields + "): " + show body
+
     match e.Node with
+    | Mommie.Core.Model.Cases.Written(subject, arms) ->
+        "MATCH " + tight subject + " { " + list (List.map (arm subject) arms) + " }"
     | IntLiteral i -> paren (i < 0L && level > 0) (string i)
     | StringLiteral s -> "\"" + s + "\""
     | BoolLiteral b -> if b then "TRUE" else "FALSE"
@@ -118,6 +132,7 @@ and private at (program: Program) (level: int) (e: Expr) : string =
     | CallNodeFunction(_, f, es)
     | CallPure(f, es)
     | CallReads(f, es)
+    | BuiltinCall(Builtin.MakeCase f, es)
     | MakeRecord(f, es) -> f + "(" + all es + ")"
     | BuiltinCall(Builtin.Closure,
                   [ start
@@ -141,6 +156,19 @@ and private at (program: Program) (level: int) (e: Expr) : string =
                   [ {
                         Node = MapComprehension({ Node = Local _ }, { Node = SeqLiteral keys }, [ Generate g ])
                     } ]) -> "(SORT " + generators [ g ] + " BY " + all keys + ")"
+    | BuiltinCall(Builtin.Choice extreme,
+                  {
+                      Node = MapComprehension({ Node = Local _ }, key, [ Generate g ])
+                  } :: _) ->
+        let keys =
+            match key.Node with
+            | Tuple several -> several
+            | _ -> [ key ]
+
+        "(" + extremeName extreme + " " + generators [ g ] + " BY " + all keys + ")"
+    | BuiltinCall(Builtin.Compare op, a :: b :: _) -> at program level { e with Node = Binary(op, a, b) }
+    | BuiltinCall(Builtin.CaseField(case, i), [ subject ]) ->
+        tight subject + "." + fst (Mommie.Core.Model.Cases.find subject.Type case).Payload[i]
     | BuiltinCall(Builtin.Position, [ _; principal ]) -> at program level principal
     | Mommie.Core.Model.MapMinus.Written(map, keys) ->
         at

@@ -48,7 +48,8 @@ let private hashText (text: string) =
 let private TallHeight = 1_024
 
 /// A value: its kind, and by kind
-/// Bool (number 0 or 1), Int (number), String (text), Enum and Atom (text = the name, number = its place in the declaration or MODEL),
+/// Bool (number 0 or 1), Int (number), String (text), Enum and Atom (text = the name, number = its place in the declaration or MODEL,
+/// items = the fields of a case),
 /// Principal (text = the name, number = its place in the MODEL), Term (text = the EXTERN, items = history, arguments...),
 /// Record (text = the record, items = fields), Part (number = bit mask of the fields kept), Tuple, Seq, Set (sorted, no duplicates), Map (sorted
 /// by key: key, value, key, value...), Nil, Some (one item), Digest (one item, the value that it names; or none, and text = a label).
@@ -235,6 +236,9 @@ let junkDigest: Value = unknownDigest "junk"
 
 /// A member of an enum, with its place in the declaration.
 let ofEnum place name = simple Kind.Enum place name
+
+/// A case of an enum, with its fields in order.
+let ofCase (place: int) (label: string) (fields: Value[]) : Value = Value(Kind.Enum, int64 place, label, fields)
 
 /// A principal, with its place in the MODEL.
 let principal place name = simple Kind.Principal place name

@@ -82,6 +82,7 @@ let private declarationKey (d: Declaration) : (Namespace * Name) option =
     | Invariant(name, _, _, _)
     | Property(name, _, _, _, _, _)
     | Reachable(name, _, _, _) -> Some(Namespace.Claims, name)
+    | Variant(name, _, _, _, _)
     | Model(name, _, _, _) -> Some(Namespace.Models, name)
     | Scenario(name, _, _, _, _) -> Some(Namespace.Scenarios, name)
     | Assume(_, span) -> Some(Namespace.Keywords None, firstWord "ASSUME" span)
@@ -122,7 +123,7 @@ let isOmitted (omission: Omission) (piece: Piece) : bool =
         key piece |> Option.exists (snd >> (=) name.Text)
 
     match omission, piece.Content with
-    | Omission.Models, Content.Declared d -> d.IsModel || d.IsScenario
+    | Omission.Models, Content.Declared d -> d.IsModel || d.IsVariant || d.IsScenario
     | Omission.Declaration name, Content.Declared _ -> isNamed name
     | Omission.Declaration name, (Content.Header node | Content.Inside(node, _)) -> node.Role.Text = name.Text
     | Omission.Member(role, name), Content.Inside(node, _) -> node.Role.Text = role.Text && isNamed name

@@ -101,6 +101,15 @@ let weighted (print: Expr -> Doc) (size: Expr) (by: Name option) : Doc =
     | Some weights -> Concat [ beforeWord print size; Text(" BY " + weights.Text) ]
     | None -> print size
 
+/// `Put(k, _)` or `ELSE`
+let armText (arm: Arm) : string =
+    match arm with
+    | Arm.Else _ -> "ELSE"
+    | Arm.Case(case, None) -> case.Text
+    | Arm.Case(case, Some fields) ->
+        let names = fields |> List.map (Option.fold (fun _ (n: Name) -> n.Text) "_")
+        case.Text + "(" + String.concat ", " names + ")"
+
 /// `open items close` on one line or with the items indented.
 let private enclosed (opening: string) (closing: string) (inside: Doc) =
     Group(Concat [ Text opening; nest (Concat [ Line; inside ]); Line; Text closing ])
@@ -207,7 +216,7 @@ and private openEnded (e: Expr) : Doc =
                         nest (Concat [ Line; Text $"{unansweredName kind} {names}" ])
                 ]
         )
-    | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (expr value); Text " :"; Line; expr e ])
+    | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (if value.Node.IsChooseBy then closed value else expr value); Text " :"; Line; expr e ])
     | IfThenElse(c, a, b) ->
         Group(
             Concat
@@ -264,7 +273,13 @@ and private atom (e: Expr) : Doc =
     | MapComprehension(k, v, qs) -> enclosed "MAP{" "}" (Concat [ entry (k, v); qualifiers qs ])
     | Known p -> Concat [ Text "KNOWN "; pattern p ]
     | Published p -> Concat [ Text "PUBLISHED "; pattern p ]
-    | Sort _ -> parens (closed e)
+    | Match(subject, arms) ->
+        let arm (head: Arm, value: Expr) : Doc =
+            Concat [ Text(armText head + ": "); nest (expr value) ]
+
+        Concat [ matched subject; enclosed "{" "}" (commas (List.map arm arms)) ]
+    | Sort _
+    | ChooseBy _ -> parens (closed e)
     | Linearizable _ -> parens (formula e)
     | Binary _
     | Unary _
@@ -293,11 +308,37 @@ and private qualifiers (qs: Qualifier list) : Doc =
 /// A whole expression, after which nothing follows that could belong to it.
 and expr (e: Expr) : Doc = operand 1 true e
 
-/// A whole expression before `;` or `)`. Only there can a SORT do without parentheses, since its keys take any comma that follows.
+/// A whole expression before `;` or `)`. Only there can SORT, GREATEST and LEAST do without parentheses, since their keys take any comma
+/// that follows.
 and closed (e: Expr) : Doc =
+    let keyed (word: string) (g: Generator) (keys: Expr list) : Doc =
+        Group(Concat [ traversal word g "BY"; nest (commas (List.map expr keys)) ])
+
     match e.Node with
-    | Sort(g, keys) -> Group(Concat [ traversal "SORT" g "BY"; nest (commas (List.map expr keys)) ])
+    | Sort(g, keys) -> keyed "SORT" g keys
+    | ChooseBy(extreme, g, keys) -> keyed (extremeName extreme) g keys
     | _ -> expr e
+
+/// `MATCH e ` before its arms.
+and matched (subject: Expr) : Doc =
+    // A leading brace would read as a record literal of the name MATCH.
+    let rec beginsWithBrace (e: Expr) : bool =
+        match e.Node with
+        | SetLiteral _
+        | SetComprehension _ -> true
+        | Field(first, _)
+        | TupleItem(first, _)
+        | Index(first, _)
+        | With(first, _) -> beginsWithBrace first
+        | _ -> false
+
+    let text =
+        if beginsWithBrace subject then
+            parens (expr subject)
+        else
+            operand postfixPrecedence false subject
+
+    Concat [ Text "MATCH "; text; Text " " ]
 
 /// The formula of a claim. Only there can an UNKNOWN or a REFUSED do without parentheses, since its list takes any comma that follows.
 and formula (e: Expr) : Doc =

@@ -89,6 +89,7 @@ let rec private block (opening: string) (closing: string) (statements: Statement
     let isSimple (s: Statement) =
         match s.Node with
         | If _
+        | MatchStatement _
         | ForEach _ -> false
         | _ -> true
 
@@ -128,6 +129,16 @@ and private statement (s: Statement) : Doc =
                 (if set.Node.IsSort then closed set else setExpr set)
                 Text ") "
                 block "{" "}" body
+            ]
+    | MatchStatement(subject, arms) ->
+        Concat
+            [
+                matched subject
+                Text "{"
+                for head, body in arms do
+                    nest (Concat [ HardLine; Text(armText head + " "); block "{" "}" body ])
+                HardLine
+                Text "}"
             ]
     | PublishStatement p -> publish p
     | Emit(n, args) -> Concat [ Text("EMIT " + n.Text); arguments args; Text ";" ]
@@ -433,11 +444,14 @@ let rec private declaration (d: Declaration) : Doc =
         |> documented doc
     | Faults(items, _) -> enclosed "FAULTS" (List.map fault items)
     | Enum(n, cases, doc, _) ->
+        let case (label: Name, fields: Parameter list) : Doc =
+            Concat [ Text label.Text; (if fields.IsEmpty then Empty else parameters fields) ]
+
         Group(
             Concat
                 [
                     Text("ENUM " + n.Text + " {")
-                    nest (Concat [ Line; commas (cases |> List.map (fun c -> Text c.Text)) ])
+                    nest (Concat [ Line; commas (List.map case cases) ])
                     Line
                     Text "}"
                 ]
@@ -481,6 +495,9 @@ let rec private declaration (d: Declaration) : Doc =
                 ]
         )
         |> documented doc
+    | Variant(n, original, items, doc, _) ->
+        enclosed $"MODEL {n.Text} = {original.Text} WITH" (List.map modelItem items)
+        |> documented doc
     | Model(n, items, doc, _) ->
         let head = "MODEL " + n.Text + " {"
 
@@ -518,6 +535,7 @@ let rec private groupOf (d: Declaration) =
     | Expectation _ -> -1
     | Node _ -> 10
     | Scenario _
+    | Variant _
     | Model _ -> 11
 
 let private gap a b =

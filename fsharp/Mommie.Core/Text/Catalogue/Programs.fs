@@ -224,6 +224,11 @@ let private models =
             "impossible step in a SCENARIO",
             "A step names a principal of the MODEL and one of its transitions or inputs, or a fault that FAULTS allows it.",
             "PROGRAM P\nROLE Node N;\nMODEL m { N = {a, b}; }\nSCENARIO s IN m { RESTART a; }"
+            "MOM2616",
+            "invalid variant of a MODEL",
+            "`MODEL n = m WITH { ... }` needs a MODEL `m` that does not itself derive from `n`. A number in place of a role's members \
+             may be at most 1,000, and no more than the role has of which it is a SUBSET.",
+            "PROGRAM P\nMODEL fixed = bug WITH { }"
         ]
 
 let private warnings =

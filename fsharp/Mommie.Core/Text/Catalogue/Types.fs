@@ -75,8 +75,8 @@ let private names =
             "Procedures are inlined, so they cannot call themselves, directly or indirectly.",
             "PROGRAM P\nROLE Node N;\nNODE Node IN N {\n  PROCEDURE p() @@{ p(); @@}\n}"
             "MOM2014",
-            "infinitely recursive record",
-            "A record may contain itself, directly or indirectly, only inside OPTION, SET or SEQ.",
+            "recursive type",
+            "A record may contain itself, directly or indirectly, only inside OPTION, SET or SEQ. An ENUM may not contain itself at all.",
             "PROGRAM P\nRECORD Block { Int n; Block parent; }"
             "MOM2015",
             "cyclic SUBSET OF",
@@ -161,6 +161,15 @@ let private types =
             "EXTENDS compares two records of the same type, or their digests. The type must have a field with a digest \
              of its own type, which names the parent. That field must not be inside a recursive record.",
             "PROGRAM P\nROLE Node N;\nRECORD X { Int n; }\nINVARIANT I : X(1) EXTENDS X(0)"
+            "MOM2114",
+            "wrong use of a case",
+            "MATCH takes apart a value of an ENUM. An arm names one of its cases, and then either each field or none. A case with \
+             fields is a value only with a value for each.",
+            "PROGRAM P\nENUM Op { Put(Int key), Noop }\nASSUME MATCH Noop { Put(k, v): FALSE, Noop: TRUE };"
+            "MOM2115",
+            "missing or unreachable arm of a MATCH",
+            "A MATCH has one arm for each case, or ends with ELSE for the others. So a case that is added later cannot go unhandled.",
+            "PROGRAM P\nENUM Op { Put(Int key), Noop }\nASSUME MATCH Noop { Noop: TRUE };"
         ]
 
 let private expressions =

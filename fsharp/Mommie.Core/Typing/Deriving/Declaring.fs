@@ -56,6 +56,7 @@ let union (ctx: Context) (types: (string * Signature) list) (span: Span) : M.Rec
             {
                 Name = fresh ctx (name + "_kind")
                 Members = [ for one in names -> fresh ctx ("is_" + one) ]
+                Cases = []
                 Doc = []
                 Span = span
             }

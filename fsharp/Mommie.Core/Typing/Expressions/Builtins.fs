@@ -88,6 +88,11 @@ let builtin
         | S.Builtin.Closure
         | S.Builtin.Sort
         | S.Builtin.Position
+        | S.Builtin.Compare _
+        | S.Builtin.Choice _
+        | S.Builtin.MakeCase _
+        | S.Builtin.IsCase _
+        | S.Builtin.CaseField _
         | S.Builtin.Universe
         | S.Builtin.Old
         | S.Builtin.Restarting

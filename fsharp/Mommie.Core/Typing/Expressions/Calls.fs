@@ -52,6 +52,7 @@ let internal meansBuiltin (ctx: Context) (scope: Scope) (name: S.Name) : bool =
     match scope.Node |> Option.bind (fun n -> n.Names.TryFind name.Text), ctx.Symbols.Globals.TryFind name.Text with
     | Some(NodeFunctionName _ as f, at), _ -> Some(describeInNode f, at)
     | _, Some((FunctionName _ | DefinitionName _ | ExternName _ | RecordName _) as g, at) -> Some(describe g, at)
+    | _, Some(EnumMemberName enum as g, at) when (caseWithFields ctx.Symbols enum name.Text).IsSome -> Some(describe g, at)
     | _ -> None
     |> isOpen ctx name "calls the built-in function"
 
@@ -96,6 +97,7 @@ let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args:
                 | DefinitionName _
                 | ExternName _
                 | RecordName _ -> Some n
+                | EnumMemberName enum when (caseWithFields ctx.Symbols enum n).IsSome -> Some n
                 | _ -> None)
 
         let node =
@@ -170,6 +172,22 @@ let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args:
                else
                    id
         | Some(RecordName fields, _) -> made (TRecord name.Text) (M.MakeRecord(name.Text, arguments fields))
+        | Some(EnumMemberName enum as g, _) ->
+            let t = fst (casesOf ctx.Symbols enum)
+
+            match caseWithFields ctx.Symbols enum name.Text with
+            | _ when isError t -> loose ()
+            | Some case ->
+                made t (Mommie.Core.Model.Cases.make t case.Label (arguments case.Payload))
+            | _ ->
+                error
+                    ctx
+                    "MOM2006"
+                    name.Span
+                    $"'{name.Text}' is {describe g} without fields, so it cannot be called"
+                    $"Write {name.Text} without parentheses."
+
+                loose ()
         | Some(ExternName(kind, result, signature), _) ->
             let result = Option.defaultValue errorType result
 
@@ -327,6 +345,12 @@ let recordLiteral
                 |> Option.defaultValue (wrong span)
 
             made span (TRecord name.Text) (M.MakeRecord(name.Text, fields |> List.mapi (fun i _ -> value i)))
+    | Some(EnumMemberName enum as g, _) ->
+        for case in snd (casesOf ctx.Symbols enum) do
+            if case.Label = name.Text then
+                error ctx "MOM2005" name.Span $"'{name.Text}' is {describe g}, not a RECORD" $"Write {caseShape case}."
+
+        wrong span
     | _ ->
         for _, e in given do
             infer scope None e |> ignore

@@ -25,6 +25,7 @@ let rec needsContext (e: S.Expr) =
     | S.BuiltinCall(S.Builtin.Some, [ e ]) -> needsContext e
     | S.IfThenElse(_, a, b) -> needsContext a && needsContext b
     | S.Binary((S.BinaryOp.Union | S.BinaryOp.Intersect), a, b) -> needsContext a && needsContext b
+    | S.Match(_, arms) -> List.forall (snd >> needsContext) arms
     | _ -> false
 
 /// Types two expressions that should have a common type, first the one that does not depend on its context.
@@ -55,7 +56,8 @@ let private mend parents (want: Type) (found: Type) =
     | TInt, TMap _ -> "To remove keys from a map, write m MINUS { k }. To read a value, write m[k]."
     | TInt, TRole _ -> "A principal is not a number, but those of one role are ordered: write p < q."
     | TSet TInt, TSet(TRole _) ->
-        "The principals of one role are ordered. The least is CHOOSE p IN S : FORALL q IN S : p <= q."
+        "The principals of one role are ordered. The least is LEAST p IN S BY p."
+    | TSet TInt, TSet(TTuple _) -> "Tuples are ordered. The greatest is GREATEST t IN S BY t."
     | TSet TInt, TInt -> "Write a .. b for the integers from a to b."
     | _, TPart(r, _) ->
         $"If a pattern has a '*' field, its binder holds only the fields on which all issuers agree. Use those fields one by one, or match {r} without '*'."

@@ -129,6 +129,8 @@ let rec infer (ctx: Context) (scope: Scope) (hint: Type option) (e: S.Expr) : M.
         made gs.Head.Binder.Type (M.Choose(gs.Head, body))
     | S.ExprNode.Closure(g, start, step) -> Traversals.closure ctx infer' inner span g start step
     | S.ExprNode.Sort(g, keys) -> Traversals.sort ctx infer' inner span g keys
+    | S.ChooseBy(extreme, g, keys) -> Ordering.choice ctx infer' inner span extreme (g, keys)
+    | S.Match(subject, arms) -> Matches.expression ctx infer' inner (hint, span) (subject, arms)
     | S.Let(name, value, body) ->
         let value = infer' inner None value
         let scope, b = bind ctx name "a LET name" value.Type scope
@@ -392,7 +394,7 @@ and private binary ctx (scope: Scope) hint span op a b : M.Expr =
     | S.BinaryOp.Less
     | S.BinaryOp.LessEqual
     | S.BinaryOp.Greater
-    | S.BinaryOp.GreaterEqual -> made TBool (Ordering.operands ctx infer' inner span a b ||> node)
+    | S.BinaryOp.GreaterEqual -> made TBool (Ordering.comparison ctx infer' inner span op (a, b))
     | S.BinaryOp.In ->
         let a, b =
             if needsContext a then

@@ -35,6 +35,13 @@ let private atom (ctx: Context) hint span (name: string) (a: Atom) : M.Expr =
         ignore ctx
         made span t (M.PrincipalAtom name)
 
+/// `Put(key, text)`, for messages.
+let caseShape (case: Case) : string =
+    if case.Payload.IsEmpty then
+        case.Label
+    else
+        $"""{case.Label}({case.Payload |> List.map fst |> String.concat ", "})"""
+
 /// What a name stands for.
 let identifier (ctx: Context) (scope: Scope) (hint: Type option) (span: Span) (name: string) : M.Expr =
     let made = made span
@@ -116,7 +123,16 @@ let identifier (ctx: Context) (scope: Scope) (hint: Type option) (span: Span) (n
                 | Some(SharedGhost t, _) ->
                     denied ctx "MOM2212" span $"the GHOST VAR '{name}'" scope.Global "Use constants here."
                     made t (M.Variable name)
-                | Some(EnumMemberName enum, _) -> made (TEnum enum) (M.EnumMember(enum, name))
+                | Some(EnumMemberName enum, _) ->
+                    for case in Option.toList (caseWithFields ctx.Symbols enum name) do
+                            error
+                                ctx
+                                "MOM2114"
+                                span
+                                $"the case {name} has fields, so its name alone is not a value"
+                                $"Write {caseShape case} for a value, or `MATCH e {{ {name}: TRUE, ELSE: FALSE }}` to test for the case."
+
+                    made (fst (casesOf ctx.Symbols enum)) (M.EnumMember(enum, name))
                 | Some(g, _) ->
                     let mend =
                         match g with
@@ -305,6 +321,13 @@ let fieldOf (ctx: Context) (scope: Scope) span (target: M.Expr) (x: S.Name) : M.
             match t with
             | TOption _ -> "Write VALUE(...) around it, if it is known not to be NIL."
             | TTuple _ -> "The members of a tuple are .1, .2, ..."
+            | TSum(_, cases) ->
+                let case =
+                    cases
+                    |> List.tryFind (_.Payload >> List.exists (fst >> (=) x.Text))
+                    |> Option.defaultValue cases.Head
+
+                $"Each case has its own fields. Name them with `MATCH e {{ {caseShape case}: ..., ELSE: ... }}`."
             | TMap _ -> "Write m[k] for the value of a key."
             | TSeq _ -> "Write s[0] for its first element, TAIL(s) for the others, and LEN(s) for its length."
             | TSet _ -> "Range over its members: { x.f | x IN S }."

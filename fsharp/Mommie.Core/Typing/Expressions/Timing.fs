@@ -34,6 +34,7 @@ let states (ctx: Context) : M.Enum =
                 {
                     Name = fresh "DeadlineState"
                     Members = List.map fresh ("passed" :: List.map ((+) "running_") (durations ctx))
+                    Cases = []
                     Doc = []
                     Span = Span.none
                 }

@@ -14,7 +14,7 @@ module S = Mommie.Core.Syntax.Tree
 module M = Mommie.Core.Model.Tree
 
 /// `MAP{ x: value | x IN source }`
-let private table (span: Span) (x: M.Binder) (source: M.Expr) (value: M.Expr) : M.Expr =
+let table (span: Span) (x: M.Binder) (source: M.Expr) (value: M.Expr) : M.Expr =
     let key = made x.Span x.Type (M.Local x.Name)
 
     made

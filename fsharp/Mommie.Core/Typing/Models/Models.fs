@@ -74,7 +74,7 @@ let rec private holds (name: string) (t: Type) =
     | TDigest t
     | TOption t -> holds name t
     | TMap(k, v) -> holds name k || holds name v
-    | TTuple ts -> List.exists (holds name) ts
+    | Holding ts -> List.exists (holds name) ts
     | _ -> false
 
 /// What the program declares that a MODEL speaks of.

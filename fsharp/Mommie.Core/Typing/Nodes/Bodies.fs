@@ -222,10 +222,8 @@ let rec statements (ctx: Context) (scope: Scope) (body: S.Statement list) : M.St
 and private block (ctx: Context) (scope: Scope) (body: S.Statement list) : Scope * M.Statement list =
     ((scope, []), body)
     ||> List.fold (fun (scope, done') s ->
-        let scope, node = statement ctx scope s
-
-        let typed: M.Statement = { Node = node; Span = s.Span }
-        scope, typed :: done')
+        let scope, typed = statement ctx scope s
+        scope, List.rev typed @ done')
     |> fun (last, typed) -> last, List.rev typed
 
 /// A body with the ghost code that a proof file has for its site.
@@ -234,10 +232,11 @@ and private annotated (ctx: Context) (site: string) (scope: Scope) (body: S.Stat
     let last, typed = block ctx scope body
     before @ typed @ ctx.Proving.CodeAt false site last
 
-and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M.StatementNode =
+and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M.Statement list =
     let infer = infer ctx
     let expectAs = expectAs ctx infer
-    let stay node = scope, node
+    let only (node: M.StatementNode) : M.Statement list = [ { Node = node; Span = s.Span } ]
+    let stay node = scope, only node
 
     match s.Node with
     | S.LocalDeclaration(t, name, value) ->
@@ -254,9 +253,9 @@ and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M
                 if not (isSubtype ctx.Symbols.Parents result t) then
                     mismatch ctx value.Span $" for '{name.Text}'" t result
 
-                scope', M.LocalExtern(b, f.Text, args)
-            | _ -> scope', M.LocalValue(b, expectAs scope t $" for '{name.Text}'" value)
-        | _ -> scope', M.LocalValue(b, expectAs scope t $" for '{name.Text}'" value)
+                scope', only (M.LocalExtern(b, f.Text, args))
+            | _ -> scope', only (M.LocalValue(b, expectAs scope t $" for '{name.Text}'" value))
+        | _ -> scope', only (M.LocalValue(b, expectAs scope t $" for '{name.Text}'" value))
     | S.Assign(name, value) when (node scope).Names.TryFind name.Text |> Option.exists (fst >> _.IsDeadlineName) ->
         referNode ctx.Reporter (node scope) name
         stay (Timing.set ctx name value)
@@ -290,6 +289,8 @@ and private statement (ctx: Context) (scope: Scope) (s: S.Statement) : Scope * M
     | S.If(condition, yes, no) ->
         let condition = expectAs scope TBool " as the condition of IF" condition
         stay (M.If(condition, statements ctx scope yes, statements ctx scope (Option.defaultValue [] no)))
+    | S.MatchStatement(subject, arms) ->
+        scope, Matches.statements ctx (statements ctx) (scope, s.Span) (infer scope None subject, arms)
     | S.ForEach(name, source, body) ->
         let source, t = loopDomain ctx infer scope source
         let inner, b = bind ctx name "the variable of a FOREACH" t scope

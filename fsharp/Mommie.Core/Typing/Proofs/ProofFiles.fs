@@ -250,7 +250,7 @@ let private usesHistories (program: M.Program) : bool =
         | TSeq item
         | TOption item -> mentions item
         | TMap(key, item) -> mentions key || mentions item
-        | TTuple items -> List.exists mentions items
+        | Holding items -> List.exists mentions items
         | _ -> t = Proofs.historyType
 
     not (List.contains Proofs.History program.OpaqueTypes)
@@ -347,7 +347,7 @@ let private withViews (derived: Derived) (program: M.Program) (symbols: Symbols)
 
         [
             union.Name, RecordName [ for f in union.Fields -> f.Name, f.Type ]
-            kinds.Name, EnumType kinds.Members
+            kinds.Name, EnumType(kinds.Members, kinds.AsType)
             for kind in kinds.Members do
                 kind, EnumMemberName kinds.Name
         ]

@@ -28,8 +28,8 @@ let private globalsOf (d: S.Declaration) : (S.Name * Global) list =
     | S.OpaqueType(name, _, _) -> [ name, OpaqueTypeName ]
     | S.Duration(name, _, _) -> [ name, DurationName ]
     | S.Enum(name, members, _, _) ->
-        (name, EnumType(members |> List.map _.Text))
-        :: (members |> List.map (fun m -> m, EnumMemberName name.Text))
+        (name, EnumType([ for m, _ in members -> m.Text ], TEnum name.Text))
+        :: [ for m, _ in members -> m, EnumMemberName name.Text ]
     | S.Extern(kind, _, name, _, _, _) -> [ name, ExternName(kind, None, []) ]
     | S.Record(name, _, _, _) -> [ name, RecordName [] ]
     | S.FunctionDeclaration f -> [ f.Name, FunctionName(errorType, []) ]
@@ -44,6 +44,7 @@ let private globalsOf (d: S.Declaration) : (S.Name * Global) list =
     | S.Scenario _
     | S.Expectation _
     | S.Property _
+    | S.Variant _
     | S.Model _ -> []
 
 let private collect (report: Reporter) (p: S.Program) : Map<string, Global * Span> =
@@ -74,6 +75,72 @@ let private repeated (report: Reporter) (what: string) (names: S.Name list) =
 let private signature report globals (what: string) (ps: S.Parameter list) : Signature =
     repeated report what (ps |> List.map _.Name)
     ps |> List.map (fun p -> p.Name.Text, resolveType report globals p.Type)
+
+let rec private namesIn (t: S.TypeExpr) : string list =
+    match t with
+    | S.TNamed name -> [ name.Text ]
+    | S.TPrincipal _ -> []
+    | S.TSet(item, _)
+    | S.TSeq(item, _)
+    | S.TOption(item, _)
+    | S.TDigest(item, _) -> namesIn item
+    | S.TMap(key, value, _) -> namesIn key @ namesIn value
+    | S.TTuple(items, _) -> List.collect namesIn items
+
+/// The globals with the types of the ENUMs that have fields. Such a type carries its cases, so it is made after those in its fields.
+let private withSums (report: Reporter) (p: S.Program) (names: Map<string, Global * Span>) : Map<string, Global * Span> =
+    let sums =
+        Map
+            [
+                for d in p.Declarations do
+                    match d with
+                    | S.Enum(name, cases, _, _) when
+                        cases |> List.exists (snd >> _.IsEmpty >> not)
+                        && names.TryFind name.Text |> Option.exists (snd >> Span.same name.Span)
+                        ->
+                        name.Text, cases
+                    | _ -> ()
+            ]
+
+    let typeNames (fields: S.Parameter list) : string list = fields |> List.collect (_.Type >> namesIn)
+
+    let recursive =
+        Cycles.members
+            [
+                for KeyValue(name, cases) in sums do
+                    for held in typeNames (List.collect snd cases) -> name, held
+                for d in p.Declarations do
+                    match d with
+                    | S.Record(name, fields, _, _) -> for held in typeNames fields -> name.Text, held
+                    | _ -> ()
+            ]
+
+    let seen = System.Collections.Generic.HashSet<string>()
+
+    let rec resolve (globals: Map<string, Global * Span>) (name: string) : Map<string, Global * Span> =
+        match sums.TryFind name with
+        | Some cases when seen.Add name ->
+            let at = snd names[name]
+            let known = List.fold resolve globals (typeNames (List.collect snd cases))
+
+            let case (label: S.Name, fields: S.Parameter list) : Case =
+                {
+                    Label = label.Text
+                    Payload = signature report known "a field" fields
+                }
+
+            let t = TSum(name, List.map case cases)
+
+            if recursive.Contains name then
+                Diagnostic.error "MOM2014" at $"ENUM {name} contains itself"
+                |> Diagnostic.withMend "Use a RECORD for what is recursive: it may contain itself inside OPTION, SET or SEQ."
+                |> report.Found.Add
+
+            let members = [ for label, _ in cases -> label.Text ]
+            known.Add(name, (EnumType(members, (if recursive.Contains name then errorType else t)), at))
+        | _ -> globals
+
+    Seq.fold resolve names sums.Keys
 
 /// The globals with their types.
 let private typed (report: Reporter) (p: S.Program) (names: Map<string, Global * Span>) =
@@ -109,6 +176,7 @@ let private typed (report: Reporter) (p: S.Program) (names: Map<string, Global *
         | S.Scenario _
         | S.Expectation _
         | S.Property _
+        | S.Variant _
         | S.Model _ -> globals)
 
 /// The role whose set a name is, or a report and None.
@@ -178,7 +246,7 @@ let private recursion (report: Reporter) (p: S.Program) (globals: Map<string, Gl
         | TRecord r -> [ r ]
         | TDigest t -> direct t
         | TMap(k, v) -> [ k; v ] |> List.filter (_.IsTDigest >> not) |> List.collect direct
-        | TTuple ts -> List.collect direct ts
+        | Holding ts -> List.collect direct ts
         | _ -> []
 
     let fields r =
@@ -371,7 +439,7 @@ let private refuseUnflattened (report: Reporter) (p: S.Program) : unit =
 /// The declared names of a program, and its NODEs with their own names. What is wrong with declarations is reported.
 let symbols (report: Reporter) (p: S.Program) : Symbols * (S.NodeDeclaration * NodeSymbols) list =
     refuseUnflattened report p
-    let globals = collect report p |> typed report p
+    let globals = collect report p |> withSums report p |> typed report p
     let parents = parents report p globals
     recursion report p globals
     restores report p globals

@@ -175,7 +175,7 @@ let rec resolveType (report: Reporter) (globals: Map<string, Global * Span>) (t:
         | "String", _ -> TString
         | _, Some(RoleType _, _) -> TRole n.Text
         | _, Some(OpaqueTypeName, _) -> TOpaque n.Text
-        | _, Some(EnumType _, _) -> TEnum n.Text
+        | _, Some(EnumType(_, t), _) -> t
         | _, Some(RecordName _, _) -> TRecord n.Text
         | _, Some(RoleSetName role, _) ->
             wrong

@@ -19,6 +19,7 @@ let rec isError (t: Type) =
     | TRecord _
     | TPart _
     | TEnum _
+    | TSum _
     | TOpaque _
     | TBottom -> false
     | TSet t
@@ -126,6 +127,7 @@ let isPrincipal (t: Type) =
     | TRecord _
     | TPart _
     | TEnum _
+    | TSum _
     | TOpaque _
     | TSet _
     | TSeq _

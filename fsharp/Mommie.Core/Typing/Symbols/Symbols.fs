@@ -19,7 +19,7 @@ type Global =
     | RoleSetName of role: string
     | ConstantName of Type
     | OpaqueTypeName
-    | EnumType of members: string list
+    | EnumType of members: string list * Type
     | EnumMemberName of enum: string
     | ExternName of S.ExternKind * result: Type option * Signature
     | RecordName of Signature
@@ -81,6 +81,18 @@ let describeInNode (n: NodeName) =
     | OutputName _ -> "an OUTPUT"
     | NodeFunctionName _ -> "a FUNCTION of the NODE"
     | ProcedureName _ -> "a PROCEDURE"
+
+/// The type and the cases of an ENUM.
+let casesOf (symbols: Symbols) (enum: string) : Type * Case list =
+    match symbols.Globals.TryFind enum with
+    | Some(EnumType(_, (TSum(_, cases) as t)), _) -> t, cases
+    | Some(EnumType(members, t), _) -> t, [ for m in members -> { Case.Label = m; Payload = [] } ]
+    | _ -> errorType, []
+
+/// The case of an ENUM with this label, if it has fields.
+let caseWithFields (symbols: Symbols) (enum: string) (label: string) : Case option =
+    snd (casesOf symbols enum)
+    |> List.tryFind (fun case -> case.Label = label && not case.Payload.IsEmpty)
 
 /// The NODE that runs at principals of a role: its own, or that of a role it is a subset of.
 let nodeOfRole (symbols: Symbols) (role: string) : NodeSymbols option =
@@ -282,6 +294,8 @@ type Context =
         mutable Conditions: Map<string, M.Function>
         /// how many PUBLISH statements were typed so far
         mutable Sites: int
+        /// how many subjects of MATCHes have got a name so far
+        mutable Subjects: int
         /// what only the typing of a proof file needs
         Proving: Proving
         Derived: Derived
@@ -298,6 +312,7 @@ let context (symbols: Symbols) (reporter: Reporter) : Context =
         CallPure = Set.empty
         Conditions = Map.empty
         Sites = 0
+        Subjects = 0
         Proving = Proving()
         Derived = Derived()
     }

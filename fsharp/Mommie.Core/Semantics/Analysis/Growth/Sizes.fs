@@ -21,7 +21,7 @@ let private partsOf (program: Program) (t: Type) : Type list =
     | TSeq item
     | TOption item -> [ item ]
     | TMap(key, value) -> [ key; value ]
-    | TTuple items -> items
+    | Holding items -> items
     | _ -> fields program t |> List.map _.Type
 
 /// The types that occur inside a value of the type, each once.

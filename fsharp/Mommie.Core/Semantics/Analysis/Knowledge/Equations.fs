@@ -19,7 +19,7 @@ type Finder(program: Program, model: Model) =
         | CallPure(name, arguments) when Learnable.isTotal program model name -> List.collect parts arguments
         | MakeRecord(_, items)
         | Tuple items
-        | BuiltinCall((Builtin.Digest | Builtin.Some), items) -> List.collect parts items
+        | BuiltinCall((Builtin.Digest | Builtin.Some | Builtin.MakeCase _), items) -> List.collect parts items
         | _ -> [ e ]
 
     let within (value: Expr) (other: Expr) : Equation list =

@@ -66,6 +66,7 @@ let rec private staysDefined
 
     match e.Node with
     | _ when wasEvaluated && determined names e -> true
+    | Cases.Written _ when not (Failures.exists program counts e) -> true
     | Binary((BinaryOp.And | BinaryOp.Implies), a, b) -> evaluated a && skippable (Walk.conjuncts a) b
     | Binary(BinaryOp.Or, a, b) -> evaluated a && skippable [] b
     | IfThenElse(c, a, b) -> evaluated c && skippable (Walk.conjuncts c) a && skippable [] b

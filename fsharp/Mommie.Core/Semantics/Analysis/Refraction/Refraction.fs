@@ -127,10 +127,11 @@ let private raises v (t: Transition) =
 
 // Rule (b).
 
-/// The values a Bool or enum variable may have after the expression is assigned, None if unknown.
+/// The values a Bool or enum variable may have after the expression is assigned, None if unknown. A case stands for all its values.
 let rec private possible (e: Expr) : Set<string> option =
     match e.Node with
     | BoolLiteral b -> Some(Set.singleton (string b))
+    | BuiltinCall(Builtin.MakeCase m, _)
     | EnumMember(_, m) -> Some(Set.singleton m)
     | IfThenElse(_, a, b) ->
         match possible a, possible b with
@@ -143,13 +144,27 @@ let rec private allowed (domain: Set<string>) v (condition: Expr) : Set<string> 
     let literal (e: Expr) =
         possible e |> Option.filter (fun s -> s.Count = 1)
 
+    // A variable that differs from one value of a case may have another.
+    let others (e: Expr) : Set<string> option =
+        literal e
+        |> Option.filter (fun _ -> not e.Type.IsTSum || e.Node.IsEnumMember)
+        |> Option.map (fun s -> domain - s)
+
+    let inArm (e: Expr) : Set<string> =
+        if e.Node = BoolLiteral false then
+            Set.empty
+        else
+            defaultArg (allowed domain v e) domain
+
     match condition.Node with
     | Variable x when x = v -> Some(Set.singleton (string true))
     | Unary(UnaryOp.Not, { Node = Variable x }) when x = v -> Some(Set.singleton (string false))
     | Binary(BinaryOp.Equal, a, b) when isVariable v a -> literal b
     | Binary(BinaryOp.Equal, a, b) when isVariable v b -> literal a
-    | Binary(BinaryOp.NotEqual, a, b) when isVariable v a -> literal b |> Option.map (fun s -> domain - s)
-    | Binary(BinaryOp.NotEqual, a, b) when isVariable v b -> literal a |> Option.map (fun s -> domain - s)
+    | Binary(BinaryOp.NotEqual, a, b) when isVariable v a -> others b
+    | Binary(BinaryOp.NotEqual, a, b) when isVariable v b -> others a
+    | IfThenElse(Cases.Test(subject, label), yes, no) when subject.Type.IsTSum && isVariable v subject ->
+        Some(Set.intersect (inArm yes) (Set.singleton label) + (inArm no).Remove label)
     | Binary(BinaryOp.Or, a, b) ->
         match allowed domain v a, allowed domain v b with
         | Some a, Some b -> Some(a + b)
@@ -196,7 +211,7 @@ let private phase (program: Program) (node: Node) (t: Transition) (condition: Ex
         let domain =
             match v.Type with
             | TBool -> Some(Set.ofList [ string true; string false ])
-            | TEnum name -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
+            | TEnum name | TSum(name, _) -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
             | _ -> None
 
         match domain with
@@ -227,7 +242,7 @@ let private inPhase (program: Program) (node: Node) (t: Transition) (condition: 
     let domain (v: Variable) =
         match v.Type with
         | TBool -> Some(Set.ofList [ string true; string false ])
-        | TEnum name -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
+        | TEnum name | TSum(name, _) -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
         | _ -> None
 
     // The number, the condition on the phase, and whether the body brings the number to k.

@@ -84,6 +84,7 @@ let inside (program: Program) (record: string) =
         | TOption t -> go seen t
         | TMap(k, v) -> go (go seen k) v
         | TTuple ts -> List.fold go seen ts
+        | TSum(_, cases) -> cases |> List.collect _.Types |> List.fold go seen
         | TBool
         | TInt
         | TString

@@ -13,6 +13,8 @@ let totalPattern (p: Pattern) : bool = Failures.isTotalPattern p
 /// The statement may stop the run with an error, or does something besides assigning and publishing.
 let rec harmless (s: Statement) =
     match s.Node with
+    // An arm of a MATCH begins so, and is reached only if the subject is of its case.
+    | LocalValue(_, { Node = BuiltinCall(Mommie.Core.Syntax.Tree.Builtin.CaseField _, [ e ]) })
     | LocalValue(_, e)
     | Assign(_, e) -> total e
     | AssignAt(_, k, e) -> total k && total e

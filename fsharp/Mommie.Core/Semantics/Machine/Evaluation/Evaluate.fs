@@ -556,6 +556,9 @@ type Compiler(world: World) =
         | MakeRecord(name, fields) ->
             let fields = all fields
             fun ctx -> record name (fields |> Array.map (fun f -> f ctx))
+        | BuiltinCall(Builtin.MakeCase label, fields) ->
+            let place, fields = Cases.place e.Type label, all fields
+            fun ctx -> ofCase place label (fields |> Array.map (fun f -> f ctx))
         | BuiltinCall(Builtin.Order, [ { Node = RoleSet role } ]) ->
             let listed = world.Model.Principals |> List.find (fst >> (=) role) |> snd
             let order = ofSeq [| for name in listed -> world.ByName[name] |]

@@ -73,6 +73,44 @@ let private sorted (span: Span) (keys: Value) : Value =
 
     ofSeq (Array.map fst ordered)
 
+/// The lexicographic order of two keys. `orders` has the ORDER of each principal in them, from left to right.
+let private compareKeys (orders: Value[]) (left: Value) (right: Value) : int =
+    let rec next (used: int) (a: Value) (b: Value) : struct (int * int) =
+        match a.Kind with
+        | Kind.Tuple ->
+            let mutable order, ranked, i = 0, used, 0
+
+            while order = 0 && i < a.Items.Length do
+                let struct (found, after) = next ranked a.Items[i] b.Items[i]
+                order <- found
+                ranked <- after
+                i <- i + 1
+
+            struct (order, ranked)
+        | Kind.Principal ->
+            let listed = orders[used].Items
+            struct (compare (System.Array.IndexOf(listed, a)) (System.Array.IndexOf(listed, b)), used + 1)
+        | _ -> struct (compare a.Number b.Number, used)
+
+    let struct (order, _) = next 0 left right
+    order
+
+/// The only key of the map with the extreme value.
+let private chosen (span: Span) (extreme: Extreme) (orders: Value[]) (keys: Value) : Value =
+    let word = Mommie.Core.Syntax.Spelling.extremeName extreme
+    let sign = if extreme.IsGreatest then 1 else -1
+
+    match pairs keys with
+    | [||] -> noValue ErrorKind.NoSoleExtreme span $"{word} of the empty set"
+    | all ->
+        let best, key =
+            all |> Array.reduce (fun a b -> if sign * compareKeys orders (snd b) (snd a) > 0 then b else a)
+
+        if all |> Array.exists (fun (other, its) -> Value.Same(its, key) && not (Value.Same(other, best))) then
+            noValue ErrorKind.NoSoleExtreme span $"{word}: two members have the {word.ToLowerInvariant()} key"
+        else
+            best
+
 /// Adds to `found` every value of the target type in `v`, which has type `t`.
 let rec private collect (world: World) (target: Type) (found: ResizeArray<Value>) (t: Type) (v: Value) : unit =
     let fields (name: string) : (string * Type) list =
@@ -82,7 +120,7 @@ let rec private collect (world: World) (target: Type) (found: ResizeArray<Value>
         found.Add v
 
     // The items of a collection repeat its components: a map alternates keys and values.
-    match Array.ofList (Digests.components fields t) with
+    match Array.ofList (Digests.componentsOfCase fields t (int v.Number)) with
     | [||] -> ()
     | types ->
         v.Items
@@ -170,6 +208,27 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
             let start = a ctx
             closure start (steps ctx)
     | Builtin.Sort -> fun ctx -> sorted span (a ctx)
+    | Builtin.Compare op ->
+        let other, orders = args[1], args[2..]
+
+        fun ctx ->
+            let left = a ctx
+            let right = other ctx
+
+            match compareKeys [| for order in orders -> order ctx |] left right with
+            | 0 -> ofBool (op.IsLessEqual || op.IsGreaterEqual)
+            | order -> ofBool ((order < 0) = (op.IsLess || op.IsLessEqual))
+    | Builtin.Choice extreme -> fun ctx -> chosen span extreme [| for order in args[1..] -> order ctx |] (a ctx)
+    | Builtin.IsCase label -> fun ctx -> ofBool ((a ctx).Text = label)
+    | Builtin.CaseField(label, index) ->
+        fun ctx ->
+            let v = a ctx
+
+            if v.Text = label then
+                v.Items[index]
+            else
+                noValue ErrorKind.OtherCase span $"a {v.Text} has no fields of a {label}"
+    | Builtin.MakeCase _
     | Builtin.Digest
     | Builtin.Universe
     | Builtin.Old

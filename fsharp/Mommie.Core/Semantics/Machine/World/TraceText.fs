@@ -128,6 +128,15 @@ type private Reader(world: World, text: string) =
             match world.Enums[e] |> Array.tryFind (fun m -> m.Text = name) with
             | Some m -> m
             | None -> fail $"a member of {e} before"
+        | TSum(name, cases) ->
+            let label = word ()
+
+            match cases |> List.tryFindIndex (fun case -> case.Label = label) with
+            | Some place when cases[place].Payload.IsEmpty -> ofCase place label [||]
+            | Some place ->
+                need "("
+                ofCase place label (parts ")" cases[place].Types)
+            | None -> fail $"a case of {name} before"
         | TRecord r ->
             need (r + "(")
             record r (parts ")" (world.Records[r].Fields |> List.map _.Type))
@@ -254,6 +263,9 @@ let decodeWith (opaque: string -> string -> Value) (world: World) (t: Type) (d: 
         | TString, Datum.String s -> ofString s
         | TRecord r, Datum.Record(name, given) when name = r ->
             record r [| for _, v in fields r (fun _ -> true) given -> v |]
+        | TSum(_, cases), Datum.Record(label, given) when cases |> List.exists (fun case -> case.Label = label) ->
+            let place = Mommie.Core.Model.Cases.place t label
+            ofCase place label [| for _, v in byName label cases[place].Payload given -> v |]
         | TPart(r, kept), (Datum.Part(name, given) | Datum.Record(name, given)) when name = r ->
             partOf world.Records[r] (Map(fields r (fun f -> List.contains f kept) given))
         | TSet item, Datum.Set items -> set (List.map (value item) items)
@@ -287,19 +299,20 @@ let decodeWith (opaque: string -> string -> Value) (world: World) (t: Type) (d: 
         | None -> raise (Unreadable $"the program has no EXTERN {name} with {arguments.Length} arguments")
 
     and fields (r: string) (isKept: string -> bool) (given: (string * Datum) list) : (string * Value) list =
-        let declared = world.Records[r].Fields |> List.filter (_.Name >> isKept)
+        byName r [ for f in world.Records[r].Fields do if isKept f.Name then f.Name, f.Type ] given
 
+    and byName (r: string) (declared: (string * Type) list) (given: (string * Datum) list) : (string * Value) list =
         for name, _ in given do
-            if declared |> List.forall (fun f -> f.Name <> name) then
-                let names = declared |> List.map _.Name |> String.concat ", "
+            if declared |> List.forall (fst >> (<>) name) then
+                let names = declared |> List.map fst |> String.concat ", "
                 raise (Unreadable $"{r} has no field '{name}'; its fields are: {names}")
 
         [
-            for f in declared do
-                match given |> List.filter (fst >> (=) f.Name) with
-                | [ _, x ] -> f.Name, value f.Type x
-                | [] -> raise (Unreadable $"a value of {r} lacks the field '{f.Name}'")
-                | _ -> raise (Unreadable $"a value of {r} has the field '{f.Name}' twice")
+            for field, t in declared do
+                match given |> List.filter (fst >> (=) field) with
+                | [ _, x ] -> field, value t x
+                | [] -> raise (Unreadable $"a value of {r} lacks the field '{field}'")
+                | _ -> raise (Unreadable $"a value of {r} has the field '{field}' twice")
         ]
 
     try

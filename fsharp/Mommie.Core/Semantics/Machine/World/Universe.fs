@@ -91,6 +91,12 @@ let rec private list
     | TPrincipal -> world.Principals
     | TRole r -> world.Roles[r].Items
     | TEnum e -> world.Enums[e]
+    | TSum(_, cases) ->
+        [|
+            for place, case in List.indexed cases do
+                for fields in products world what [| for field in case.Types -> inner field |] ->
+                    ofCase place case.Label fields
+        |]
     | TOpaque o -> opaque o
     | TRecord r
     | TPart(r, _) -> records path r
@@ -176,7 +182,7 @@ let isRich (world: World) (t: Type) : bool =
         | TMap _
         | TDigest _ -> true
         | TOption t -> within path t
-        | TTuple ts -> List.exists (within path) ts
+        | Holding ts -> List.exists (within path) ts
         | TRecord r
         | TPart(r, _) ->
             List.contains r path
@@ -336,7 +342,7 @@ type Liar(world: World) =
                 | TSeq t
                 | TOption t -> go (records, opaque) t
                 | TMap(k, v) -> go (go (records, opaque) k) v
-                | TTuple ts -> List.fold go (records, opaque) ts
+                | Holding ts -> List.fold go (records, opaque) ts
                 | _ -> records, opaque
 
             let records, opaque = go (Set.empty, Set.empty) t
@@ -434,6 +440,7 @@ type Liar(world: World) =
         | TSet t -> v.Items |> Array.forall (says s path t)
         | TOption t -> v.Kind = Kind.Nil || says s path t v.Items[0]
         | TSeq t -> v.Items.Length <= world.Longest && v.Items |> Array.forall (says s path t)
+        | TSum(_, cases) -> Seq.forall2 (says s path) cases[int v.Number].Types v.Items
         | TTuple ts -> ts |> List.indexed |> List.forall (fun (i, t) -> says s path t v.Items[i])
         | TMap(k, w) ->
             pairs v
@@ -536,6 +543,12 @@ type Liar(world: World) =
                 else
                     inner t |> Option.fold (fun _ -> some) nil
             )
+        | TSum(_, cases) ->
+            let place = dice.Below cases.Length
+
+            List.map inner cases[place].Types
+            |> all
+            |> Option.map (ofCase place cases[place].Label)
         | TTuple ts -> List.map inner ts |> all |> Option.map tuple
         | TMap(k, v) ->
             Some(
@@ -595,6 +608,11 @@ type Liar(world: World) =
             | TRole r -> Array.tryHead world.Roles[r].Items
             | TPrincipal -> Array.tryHead world.Principals
             | TEnum e -> Array.tryHead world.Enums[e]
+            | TSum(_, cases) ->
+                List.indexed cases
+                |> List.tryPick (fun (place, case) ->
+                    any path (TTuple case.Types)
+                    |> Option.map (fun fields -> ofCase place case.Label fields.Items))
             | TSet _ -> Some emptySet
             | TOption _ -> Some nil
             | TDigest _ -> Some junkDigest

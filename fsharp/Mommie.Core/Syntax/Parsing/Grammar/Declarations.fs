@@ -514,7 +514,9 @@ let private faults: P<Declaration> =
     |>> fun struct (items, span) -> Faults(items, span)
 
 let private enum: P<Declaration> =
-    documented (keyword "ENUM" >>. name .>>. between (token '{') (token '}') names) (fun (n, cases) doc span ->
+    let case: P<Name * Parameter list> = name .>>. (parameters <|>% [])
+
+    documented (keyword "ENUM" >>. name .>>. between (token '{') (token '}') (commas1 case)) (fun (n, cases) doc span ->
         Enum(n, cases, doc, span))
 
 let private extern': P<Declaration> =
@@ -569,8 +571,12 @@ let private property: P<Declaration> =
 let modelItems: P<ModelItem list> = many1 modelItem
 
 let private model: P<Declaration> =
-    documented (keyword "MODEL" >>. name .>>. block '{' '}' never modelItem) (fun (n, items) doc span ->
-        Model(n, items, doc, span))
+    let original: P<Name option> = opt (token '=' >>. name .>> keyword "WITH")
+
+    documented (tuple3 (keyword "MODEL" >>. name) original (block '{' '}' never modelItem)) (fun (n, from, items) doc span ->
+        match from with
+        | Some other -> Variant(n, other, items, doc, span)
+        | None -> Model(n, items, doc, span))
 
 let private scenario: P<Declaration> =
     documented

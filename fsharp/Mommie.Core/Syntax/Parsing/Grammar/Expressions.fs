@@ -77,6 +77,12 @@ let private prefixForm: P<ExprNode> =
         <|> (word "REFUSED" >>% Unanswered.Refused)
         .>>. commas1 name
 
+    let keys: P<Expr list> = word "BY" >>. sepBy1 inner Arms.keySeparator
+
+    let chosen (extreme: Extreme) : P<ExprNode> =
+        pipe2 (word (Mommie.Core.Syntax.Spelling.extremeName extreme) >>. generator) keys (fun g by ->
+            ChooseBy(extreme, g, by))
+
     choice
         [
             quantified "FORALL" Quantifier.Forall
@@ -84,19 +90,28 @@ let private prefixForm: P<ExprNode> =
             keyword "CHOOSE" >>. generator .>> colon .>>. inner |>> Choose
             tuple3 (word "CLOSURE" >>. generator) (word "FROM" >>. inner) (colon >>. inner)
             |>> Closure
-            word "SORT" >>. generator .>> word "BY" .>>. commas1 inner |>> Sort
+            word "SORT" >>. generator .>>. keys |>> Sort
+            chosen Extreme.Greatest
+            chosen Extreme.Least
             tuple4
                 (word "LINEARIZABLE" >>. commas1 operation)
                 (opt (word "KEY" >>. name))
                 (word "FROM" >>. inner)
                 (many unanswered)
             |>> Linearizable
-            pipe3 (keyword "LET" >>. name) (defines '=' >>. inner) (colon >>. inner) (fun n v e -> Let(n, v, e))
+            pipe3 (keyword "LET" >>. name) (defines '=' >>. Arms.within -1 inner) (colon >>. inner) (fun n v e -> Let(n, v, e))
             pipe3 (keyword "IF" >>. inner) (keyword "THEN" >>. inner) (keyword "ELSE" >>. inner) (fun c a b ->
                 IfThenElse(c, a, b))
             keyword "ALWAYS" >>. inner |>> Always
             keyword "EVENTUALLY" >>. inner |>> Eventually
         ]
+
+let private matchForm: P<ExprNode> =
+    let arms: P<(Arm * Expr) list> =
+        sepEndBy1 (Arms.arm .>> token ':' .>>. inner) (token ',')
+        |> between (token '{') (token '}')
+
+    word "MATCH" >>. inner .>>. (fun s -> Arms.within (index s) arms s) |>> Match
 
 let private callForm: P<ExprNode> = name .>>. args |>> Call
 
@@ -219,6 +234,7 @@ let private compound (form: P<ExprNode>) : P<Expr> =
 
 let private prefixExpr = compound prefixForm
 let private call = compound callForm
+let private matching: P<Expr> = compound matchForm
 let private recordLiteral = compound recordForm
 let private tuple = compound tupleForm
 let private set = compound setForm
@@ -275,7 +291,9 @@ let private atom (s: Stream) : Reply<Expr> =
 
     match peek s with
     | kind when kind = Tokens.Identifier ->
-        if peekAt s 1 = '(' then
+        if Arms.beginsExpression s then
+            matching s
+        elif peekAt s 1 = '(' then
             call s
         elif peekAt s 1 = '{' && peekAt s 2 = Tokens.Identifier && beginsField s then
             recordLiteral s
@@ -437,11 +455,11 @@ let private postfix (s: Stream) : Reply<Expr> =
         state.Height <- max outer height
         reply
 
-/// Whether `CLOSURE x IN` or `SORT x IN` follows. Neither word is reserved.
+/// Whether `CLOSURE x IN`, `SORT x IN`, `GREATEST x IN` or `LEAST x IN` follows. None of these words is reserved.
 let beginsTraversal (s: Stream) : bool =
     peekAt s 1 = Tokens.Identifier
     && peekAt s 2 = kw "IN"
-    && (peekText s = "CLOSURE" || peekText s = "SORT")
+    && List.contains (peekText s) [ "CLOSURE"; "SORT"; "GREATEST"; "LEAST" ]
 
 /// Whether `LINEARIZABLE call TO` follows.
 let private beginsLinearizable (s: Stream) : bool =

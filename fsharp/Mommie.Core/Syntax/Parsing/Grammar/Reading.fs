@@ -83,6 +83,8 @@ type State(source: Source, report: Report) =
     member val AllowsAddressee: bool = false with get, set
     /// whether a RELAY's pattern is being read, which ends at TO
     member val IsRelay: bool = false with get, set
+    /// the opening brace of the MATCH whose next arm may follow the expression being read, or -1
+    member val ArmsOf: int = -1 with get, set
     /// the token of the last OVERRIDE
     member val LastOverride: int = -1 with get, set
     /// the token before which a `;` was last missed

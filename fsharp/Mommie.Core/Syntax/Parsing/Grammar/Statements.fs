@@ -146,6 +146,10 @@ let private forEach: P<StatementNode> =
     pipe2 (keyword "FOREACH" >>. between (token '(') (token ')') generator) braces (fun generator body ->
         ForEach(generator.Variable, generator.Source, body))
 
+let private matching: P<StatementNode> =
+    word "MATCH" >>. expr .>>. between (token '{') (token '}') (many1 (Arms.arm .>>. braces))
+    |>> MatchStatement
+
 let private emit: P<StatementNode> = keyword "EMIT" >>. name .>>. args |>> Emit
 
 let private assertion: P<StatementNode> = keyword "ASSERT" >>. expr |>> Assert
@@ -207,6 +211,7 @@ let private node: P<StatementNode> =
     fun s ->
         match peek s with
         | kind when kind = Identifier && peekAt s 1 <> End && meantKeyword s -> wanted "a statement"
+        | _ when Arms.beginsBlock s -> matching s
         | kind when kind = Identifier && beginsRelay s -> relay s
         | kind when kind = Identifier && beginsDigestType s -> localEnded s
         | kind when kind = Identifier ->

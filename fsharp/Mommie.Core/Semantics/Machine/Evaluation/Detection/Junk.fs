@@ -30,7 +30,7 @@ let itemsOf (world: World) (t: Type, v: Value) : Typed[] =
         | _, Kind.Record -> List.map snd (fields v.Text)
         | TBottom, Kind.Tuple -> TString :: parameters (calledFunction v)
         | TDigest named, _ -> [ named ]
-        | _ -> Digests.components fields t
+        | _ -> Digests.componentsOfCase fields t (int v.Number)
 
     // The items of a collection repeat its components: a map alternates keys and values.
     match Array.ofList types with
@@ -163,7 +163,7 @@ let comparedBy (world: World) (e: Expr) : (Type * Compared) option =
     | Binary(BinaryOp.Extends, a, _) -> Some(a.Type, (fun x y -> within a.Type (a.Type, x), [| y |]))
     | Binary((BinaryOp.SubsetEq | BinaryOp.Intersect | BinaryOp.Minus), a, _)
     | BuiltinCall(Builtin.Weight, a :: _) -> ofCollection a (fun x y -> members x, members y)
-    | BuiltinCall((Builtin.Count | Builtin.Sum | Builtin.Sort), [ a ]) ->
+    | BuiltinCall((Builtin.Count | Builtin.Sum | Builtin.Sort | Builtin.Choice _), a :: _) ->
         ofCollection a (fun x _ -> members x, members x)
     | BuiltinCall(Builtin.Closure, [ a; _ ]) ->
         ofCollection a (fun start steps ->
