@@ -225,7 +225,15 @@ let private builtins: Test =
                     Tree.Builtin.Restarting
                 ]
 
-            for builtin in Mommie.Testing.Random.Constructs.every<Tree.Builtin>() |> List.except notCalls do
+            // Those with a parameter have no name to be called by.
+            let plain =
+                [
+                    for case in Microsoft.FSharp.Reflection.FSharpType.GetUnionCases typeof<Tree.Builtin> do
+                        if Array.isEmpty (case.GetFields()) then
+                            unbox<Tree.Builtin>(Microsoft.FSharp.Reflection.FSharpValue.MakeUnion(case, [||]))
+                ]
+
+            for builtin in plain |> List.except notCalls do
                 let name = Spelling.builtinName builtin
 
                 test $"{name} is parsed, documented and highlighted" {

@@ -40,7 +40,7 @@ type Dialect(language: Language, sections: Section list) as this =
         Map
             [
                 for r in world.Program.Records |> List.filter _.Origin.IsDeclared -> r.Name, TRecord r.Name
-                for e in world.Program.Enums -> e.Name, TEnum e.Name
+                for e in world.Program.Enums -> e.Name, e.AsType
                 for name in world.Program.OpaqueTypes -> name, TOpaque name
             ]
 
@@ -78,7 +78,7 @@ type Dialect(language: Language, sections: Section list) as this =
                 finally
                     applying <- outer
             | _ when part.IsTRole || part.IsTPrincipal -> Some(principalAs world part (principalNamed (word e)))
-            | _ when isComposite part && isKind JsonValueKind.String e ->
+            | _ when isKind JsonValueKind.String e && (isComposite part || part.IsTSum && (text e).StartsWith '{') ->
                 Some(Envelopes.unquoted e)
                 |> Option.filter (isKind JsonValueKind.String >> not)
                 |> Option.map (decode (if isWhole then excluded else []) part)

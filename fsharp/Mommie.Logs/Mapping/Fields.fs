@@ -137,6 +137,14 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
     | _, ExprNode.Closure(g, start, step) ->
         node (ExprNode.Closure((generators [ g ]).Head, go start, under [ g.Variable ] step))
     | _, ExprNode.Sort(g, keys) -> node (ExprNode.Sort((generators [ g ]).Head, List.map (under [ g.Variable ]) keys))
+    | _, ChooseBy(extreme, g, keys) -> node (ChooseBy(extreme, (generators [ g ]).Head, List.map (under [ g.Variable ]) keys))
+    | _, Match(subject, arms) ->
+        let names (arm: Arm) : Name list =
+            match arm with
+            | Arm.Case(_, Some fields) -> List.choose id fields
+            | _ -> []
+
+        node (Match(go subject, [ for arm, value in arms -> arm, under (names arm) value ]))
     | _, Let(name, value, body) -> node (Let(name, go value, under [ name ] body))
     | _, IfThenElse(c, a, b) -> node (IfThenElse(go c, go a, go b))
     | _, ExprNode.Field(inner, name) -> node (ExprNode.Field(go inner, name))

@@ -25,7 +25,7 @@ let private words (dialect: Dialect) (e: S.Expr) : Subject -> (string * bool) li
         | Kind.Int -> [ dialect.Json v, false ]
         | Kind.String
         | Kind.Enum
-        | Kind.Atom -> [ v.Text, false ]
+        | Kind.Atom when v.Items.Length = 0 -> [ v.Text, false ]
         | Kind.Principal -> [ v.Text, true ]
         | _ -> untranslatable e.Span $"expected a string or a number, found {abbreviated 60 (dialect.Json v)}"
 

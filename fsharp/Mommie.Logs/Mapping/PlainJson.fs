@@ -34,6 +34,7 @@ let rec ofValue (program: Program) (v: Value) : string =
     | Kind.Set -> array items
     | Kind.Map -> array (items |> Seq.chunkBySize 2 |> Seq.map array)
     | Kind.Record -> object (Seq.zip (Data.fields program v.Text) items)
+    | Kind.Enum when v.Items.Length > 0 -> object [ v.Text, object (Seq.zip (Data.fields program v.Text) items) ]
     | Kind.Digest when v.Items.Length > 0 -> object [ "of", Seq.head items ]
     | Kind.Digest -> quoted (v.Text.Substring 1)
     | _ -> quoted v.Text

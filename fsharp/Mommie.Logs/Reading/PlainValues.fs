@@ -142,6 +142,13 @@ let principalAs (world: World) (t: Type) (name: string) : Value =
         malformed $"{name} is not a {role}"
     | _ -> p
 
+let private caseOf (t: Type) (label: string) : int * Binder list =
+    let cases = Mommie.Core.Model.Cases.all t
+
+    match cases |> List.tryFindIndex (fun case -> case.Label = label) with
+    | Some place -> place, [ for name, held in cases[place].Payload -> Mommie.Core.Model.Build.named name held ]
+    | None -> unknown $"ENUM {show t}" "case" (cases |> List.map _.Label) label
+
 /// A value that is written as a string, as every key of an object is. None if the type has no such values.
 let private ofText (world: World) (t: Type) (s: string) : Value option =
     match t with
@@ -155,6 +162,10 @@ let private ofText (world: World) (t: Type) (s: string) : Value option =
         |> Array.tryFind (fun m -> m.Text = s)
         |> Option.orElseWith (fun () ->
             unknown $"ENUM {name}" "member" (Seq.map (fun (m: Value) -> m.Text) world.Enums[name]) s)
+    | TSum _ ->
+        match caseOf t s with
+        | place, [] -> Some(ofCase place s [||])
+        | _, first :: _ -> malformed $"the case {s} has fields; write {{\"{s}\": {{\"{first.Name}\": ...}}}}"
     | TOpaque name -> Some(TraceText.opaque world name s)
     | TDigest _ -> Some(unknownDigest ("#" + s))
     | TRecord _
@@ -175,6 +186,7 @@ let private form (t: Type) : string =
     | TPrincipal
     | TRole _
     | TEnum _ -> $"the name of a {show t} as a string"
+    | TSum _ -> $"the name of a case of {show t}, or an object whose only key is that name, or whose field 'type' is"
     | TOpaque _
     | TBottom -> $"a value of type {show t}"
     | TRecord _
@@ -210,14 +222,26 @@ and private standard (custom: Custom option) (world: World) (t: Type) (e: JsonEl
         | _ -> integer (e.GetRawText()) |> Option.defaultWith mismatch
     | _, JsonValueKind.String -> ofText world t (text e) |> Option.defaultWith mismatch
     | TOpaque name, _ -> TraceText.opaque world name (canonical e)
-    | TRecord name, JsonValueKind.Object -> record name (named custom world name "field" world.Records[name].Fields e)
+    | TRecord name, JsonValueKind.Object -> record name (named custom world name "field" world.Records[name].Fields (e.EnumerateObject()))
+    | TSum _, JsonValueKind.Object ->
+        let case (label: string) (given: JsonProperty seq) : Value =
+            let place, fields = caseOf t label
+            ofCase place label (named custom world label "field" fields given)
+
+        match List.ofSeq (e.EnumerateObject()) with
+        | [ only ] when isKind JsonValueKind.Object only.Value ->
+            within (fun () -> "." + abbreviated 60 only.Name) (fun () -> case only.Name (only.Value.EnumerateObject()))
+        | all ->
+            match all |> List.partition _.NameEquals("type") with
+            | [ tag ], rest -> case (text tag.Value) rest
+            | _ -> mismatch ()
     | TPart(name, kept), JsonValueKind.Object ->
         let fields =
             world.Records[name].Fields |> List.filter (fun f -> List.contains f.Name kept)
 
         TraceText.partOf
             world.Records[name]
-            (Map(Seq.zip (List.map (fun (f: Binder) -> f.Name) fields) (named custom world name "field" fields e)))
+            (Map(Seq.zip (List.map (fun (f: Binder) -> f.Name) fields) (named custom world name "field" fields (e.EnumerateObject()))))
     | TSet item, JsonValueKind.Array -> set (elements (fun _ -> value item) e)
     | TSeq item, JsonValueKind.Array -> ofSeq (elements (fun _ -> value item) e)
     | TTuple items, JsonValueKind.Array when e.GetArrayLength() = items.Length ->
@@ -260,11 +284,11 @@ and private named
     (owner: string)
     (kind: string)
     (declared: Binder list)
-    (e: JsonElement)
+    (given: JsonProperty seq)
     : Value[] =
     let values: Value[] = Array.zeroCreate declared.Length
 
-    for p in e.EnumerateObject() do
+    for p in given do
         match declared |> List.tryFindIndex (fun b -> p.NameEquals b.Name) with
         | None -> unknown owner kind (declared |> List.map _.Name) p.Name
         | Some i when not (isAbsent values[i]) -> malformed $"the key '{p.Name}' occurs twice"
@@ -289,7 +313,7 @@ let arguments
     : Value[] =
     let read (given: JsonElement) : Value[] =
         match given.ValueKind with
-        | JsonValueKind.Object -> named None world owner kind declared given
+        | JsonValueKind.Object -> named None world owner kind declared (given.EnumerateObject())
         | JsonValueKind.Array when name = "arguments" && given.GetArrayLength() = declared.Length ->
             elements (fun i -> value world declared[i].Type) given
         | _ ->

@@ -11,7 +11,8 @@ let rec private whole (program: Program) (v: Value) : string =
 
     match v.Kind with
     | Kind.Record when not (program.FindRecord v.Text).Origin.IsDeclared -> Show.value program v
-    | Kind.Record -> $"""{v.Text}({all (Seq.map2 (fun f x -> f + " = " + x) (Data.fields program v.Text) items)})"""
+    | Kind.Enum
+    | Kind.Record when v.Items.Length > 0 -> $"""{v.Text}({all (Seq.map2 (fun f x -> f + " = " + x) (Data.fields program v.Text) items)})"""
     | Kind.Tuple -> $"({all items})"
     | Kind.Seq -> "SEQ{" + all items + "}"
     | Kind.Set -> "{" + all items + "}"
@@ -48,6 +49,8 @@ let rec differences (program: Program) (a: Value) (b: Value) : (string * Value *
             map (Array.except (pairs a) (pairs b))
         ]
     | _ when a.Items.Length <> b.Items.Length -> [ "", a, b ]
+    | Kind.Enum when a.Text <> b.Text -> [ "", a, b ]
+    | Kind.Enum
     | Kind.Record -> inside (Data.fields program a.Text |> Seq.map ((+) ".")) a.Items b.Items
     | Kind.Seq -> inside (Seq.initInfinite (fun i -> $"[{i}]")) a.Items b.Items
     | Kind.Map when Value.Same(domain a, domain b) ->

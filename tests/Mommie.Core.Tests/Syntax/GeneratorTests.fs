@@ -84,9 +84,9 @@ type private Census(missing: HashSet<string>) =
 let private neverParsed: Set<string> =
     set
         [
-            for builtin in Mommie.Testing.Random.Constructs.every<Tree.Builtin>() do
-                if not (List.contains builtin Spelling.reservedBuiltins) then
-                    $"Builtin.{builtin}"
+            for case in FSharpType.GetUnionCases typeof<Tree.Builtin> do
+                if Spelling.reservedBuiltins |> List.forall (fun builtin -> FSharpValue.PreComputeUnionTagReader typeof<Tree.Builtin> builtin <> case.Tag) then
+                    nameOf case
         ]
 
 let private mostSamples: int = 2_000

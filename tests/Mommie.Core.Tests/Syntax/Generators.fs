@@ -45,6 +45,8 @@ let name: Gen<Name> =
             "GOSSIP"
             "RELAY"
             "SORT"
+            "GREATEST"
+            "LEAST"
             "EXTENDS"
             "DEADLINE"
             "IMPORT"
@@ -142,6 +144,13 @@ let private leaf: Gen<Expr> =
         ]
     |> Gen.map node
 
+let private arm: Gen<Arm> =
+    Gen.frequency
+        [
+            3, Gen.map2 (fun case fields -> Arm.Case(case, fields)) name (optional (listOf 0 2 (optional name)))
+            1, Gen.constant (Arm.Else at)
+        ]
+
 /// By depth. Each level uses the one below in a dozen places, so building it anew would take exponential time.
 let private exprs =
     System.Collections.Concurrent.ConcurrentDictionary<int, Gen<Expr>>()
@@ -174,6 +183,13 @@ and private buildExpr (depth: int) : Gen<Expr> =
                     1, Gen.map2 (fun g e -> Choose(g, e)) (generator (depth - 1)) e
                     1, Gen.map3 (fun g s e -> Closure(g, s, e)) (generator (depth - 1)) e e
                     1, Gen.map2 (fun g keys -> Sort(g, keys)) (generator (depth - 1)) (listOf 1 2 e)
+                    1,
+                    Gen.map3
+                        (fun extreme g keys -> ChooseBy(extreme, g, keys))
+                        (elements [ Extreme.Greatest; Extreme.Least ])
+                        (generator (depth - 1))
+                        (listOf 1 2 e)
+                    1, Gen.map2 (fun subject arms -> Match(subject, arms)) e (listOf 1 2 (Gen.zip arm e))
                     1, Gen.map3 (fun n v e -> Let(n, v, e)) name e e
                     1, Gen.map3 (fun c a b -> IfThenElse(c, a, b)) e e e
                     1, Gen.map Always e
@@ -382,6 +398,7 @@ let rec statement depth : Gen<Statement> =
                     4, simple
                     1, Gen.map3 (fun c a b -> If(c, a, b)) e block (optional block)
                     1, Gen.map3 (fun x s b -> ForEach(x, s, b)) name e block
+                    1, Gen.map2 (fun subject arms -> MatchStatement(subject, arms)) e (listOf 1 2 (Gen.zip arm block))
                 ]
 
     nested |> Gen.map (fun n -> { Node = n; Span = at }: Statement)
@@ -587,7 +604,7 @@ let private plainDeclaration: Gen<Declaration> =
             Gen.map2 (fun n doc -> OpaqueType(n, doc, at)) name doc
             Gen.map2 (fun n doc -> Duration(n, doc, at)) name doc
             listOf 0 3 fault |> Gen.map (fun fs -> Faults(fs, at))
-            Gen.map3 (fun n cs doc -> Enum(n, cs, doc, at)) name (listOf 1 3 name) doc
+            Gen.map3 (fun n cs doc -> Enum(n, cs, doc, at)) name (listOf 1 3 (Gen.zip name parameters)) doc
             gen {
                 let! kind =
                     elements [ ExternKind.Stateful; ExternKind.Pure; ExternKind.Reads; ExternKind.Restores ]
@@ -638,6 +655,7 @@ let private plainDeclaration: Gen<Declaration> =
                 (listOf 1 3 (listOf 1 2 name))
                 doc
             Gen.map3 (fun n items doc -> Model(n, items, doc, at)) name (listOf 0 4 modelItem) doc
+            Gen.map4 (fun n other items doc -> Variant(n, other, items, doc, at)) name name (listOf 0 3 modelItem) doc
             Gen.map4
                 (fun n model steps doc -> Scenario(n, model, [ for step in steps -> step, at ], doc, at))
                 name
