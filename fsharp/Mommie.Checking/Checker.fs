@@ -150,8 +150,6 @@ let private explored
         else
             coverage plan e.Fired
 
-    let lines = boundLines options resolved plan
-
     let complete =
         not simulated
         && e.Stopped.IsNone
@@ -183,6 +181,13 @@ let private explored
             e.Lies @ List.collect (fun (_, a: Liveness.Answers.Answer) -> a.Lies) answers
         else
             []
+
+    let lines =
+        if verdict.IsHolds then
+            boundLines options resolved plan
+            |> BoundLines.reached resolved plan (lies, e.Cut)
+        else
+            boundLines options resolved plan
 
     let advice =
         Advisers.advise

@@ -54,7 +54,7 @@ let internal answerOf
 /// Searches for a witness of one REACHABLE. The MODEL's START must be resolved. `file` names the program in the recording.
 let search (options: Options) (file: string) (resolved: ResolvedModel) (goal: Reachable) : Answer =
     let request =
-        { options with
+        { renamed (fun _ -> $"REACHABLE {goal.Name}") options with
             ContinueAfterViolation = false
             SafetyOnly = true
             Checkpoint = None

@@ -14,6 +14,7 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Trace
 open Mommie.Checking.Runs
+open Mommie.Checking.Runs.TriggerProbe
 open Mommie.Checking.Runs.StepDiagnosis
 open Mommie.Checking.Runs.TraceDifference
 

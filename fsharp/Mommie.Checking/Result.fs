@@ -10,6 +10,8 @@ open Mommie.Core.Semantics.Trace
 type Progress =
     {
         Model: string
+        /// which of the MODEL's searches this counts, such as `invariants` or `PROPERTY Ends`
+        Search: string
         /// distinct states found so far
         Distinct: int64
         /// states generated so far, duplicates included
@@ -102,6 +104,14 @@ type Options =
         Progress: (Progress -> unit) option
         /// when cancelled, the verdict is Undecided with what was established
         Cancel: CancellationToken
+    }
+
+/// The options for a search whose progress has another name.
+let internal renamed (rename: string -> string) (options: Options) : Options =
+    { options with
+        Progress =
+            options.Progress
+            |> Option.map (fun report p -> report { p with Search = rename p.Search })
     }
 
 /// All reductions, no limits.

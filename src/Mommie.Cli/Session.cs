@@ -25,6 +25,14 @@ internal sealed class Session(Terminal terminal)
     /// <summary><c>--format</c>, which every verb takes.</summary>
     internal Option<string> Format { get; } = FormatOption();
 
+    /// <summary><c>--verbose</c>, for the verbs that print counterexamples.</summary>
+    internal Option<bool> Verbose { get; } =
+        new("--verbose")
+        {
+            Description =
+                "Print counterexamples in full; verify also prints a section per MODEL and deployment, with every bound",
+        };
+
     /// <summary><c>--list-imports</c>, for the verbs that a build runs.</summary>
     internal Option<string?> ImportList { get; } =
         new("--list-imports")
@@ -39,7 +47,7 @@ internal sealed class Session(Terminal terminal)
     /// <returns>The exit code of the process.</returns>
     internal int Run(ParseResult parse, Func<IRenderer, ExitCode> work)
     {
-        var renderer = current = Renderers.Of(parse.GetValue(Format) ?? "text", Terminal, Files);
+        var renderer = current = Renderers.Of(parse.GetValue(Format) ?? "text", Terminal, Files, parse.GetValue(Verbose));
         // Machine-readable output must stay parseable under 2>&1.
         Terminal.LogsProgress &= renderer.ForPeople;
         var code = ExitCode.Internal;

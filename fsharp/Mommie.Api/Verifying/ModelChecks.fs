@@ -78,7 +78,7 @@ let request
             Some(fun p ->
                 progress.Report
                     {
-                        What = "MODEL " + p.Model
+                        What = $"MODEL {p.Model}, {p.Search}"
                         Done = p.Distinct
                         Left = p.Waiting
                         Depth = p.Depth
@@ -138,7 +138,7 @@ type ModelChecker
         | None -> own
         | Some(Search.WiderBounds.Outcome.Holds(widening, result)) ->
             { own with
-                Report = WiderSearch.holding (widening, result.DistinctStates) own.Result own.Report
+                Report = WiderSearch.holding (widening, result) own.Result own.Report
                 Diagnostics = own.Diagnostics @ WiderSearch.furtherGaps (widening, result) own.Diagnostics
             }
         | Some(Search.WiderBounds.Outcome.Unfinished _) when request.Cancel.IsCancellationRequested -> own

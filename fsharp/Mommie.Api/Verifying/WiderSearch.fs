@@ -16,16 +16,21 @@ let private asWidened (widening: WiderBounds.Widening) : string =
 
 /// The report of a MODEL that also holds one step wider.
 let holding
-    (widening: WiderBounds.Widening, states: int64)
+    (widening: WiderBounds.Widening, wider: Result.ModelResult)
     (first: Result.ModelResult)
     (report: ModelReport)
     : ModelReport =
     let line =
-        $"""the MODEL also holds with {asWidened widening} ({Budgets.counted states "state"})"""
+        $"""the MODEL also holds with {asWidened widening} ({Budgets.counted wider.DistinctStates "state"})"""
+
+    let reachedOnlyThere =
+        wider.Bounds
+        |> List.filter ((=) Mommie.Core.Semantics.SkippedChecks.someOrders)
+        |> List.except report.Restrictions
 
     { report with
         ChosenBounds = Convert.chosenBounds (WiderBounds.item 2 widening.Integers) first.Limits
-        Restrictions = Convert.strings (List.ofSeq report.Restrictions @ [ line ])
+        Restrictions = Convert.strings (List.ofSeq report.Restrictions @ reachedOnlyThere @ [ line ])
         Remarks = Convert.strings (List.ofSeq report.Remarks @ [ line ])
     }
 
@@ -98,7 +103,7 @@ let forewarning (program: Program) (model: Model) (request: Result.Options) : Re
             && not (request.Manner.IsSimulation || toWrite.Value.IsEmpty)
         then
             { p with
-                Model = $"{p.Model} (cannot hold until it writes {asWritten [] toWrite.Value})"
+                Search = $"{p.Search} (cannot hold until it writes {asWritten [] toWrite.Value})"
             }
         else
             p

@@ -26,28 +26,20 @@ open Mommie.Checking.Liveness.LassoReports
 /// The most states of a graph, if --max-states says nothing. Memory usually runs out first; this keeps the edges within 32-bit indices.
 let defaultLimit: int64 = 50_000_000L
 
-/// The first of the ways to violate the property that the graph has a fair run for. The formula is evaluated by `judge`, which may be
-/// `started` with permuted types.
-let search (options: Options) (started: Started, judge: Started) (graph: Graph) : (Violation * State list) option =
-    let property = started.World.Plan.Live.Value.Property
-    let cases, conditions = violations judge graph.States[0] property.Formula
-
+/// The first of the ways to violate the property that the graph has a fair run for, with that run.
+let firstLasso (options: Options) (cases: Case list, conditions: Condition[]) (graph: Graph) : (Case * Cycles.Lasso) option =
     cases
     |> List.tryPick (fun case ->
         if options.Cancel.IsCancellationRequested then
             None
         else
             Cycles.find graph conditions (automaton case.Formula)
-            |> Option.map (fun lasso ->
-                let places = lasso.Start :: (lasso.Way @ lasso.Cycle |> List.map _.To)
-                violation started graph (case, conditions) lasso, [ for place in places -> graph.States[place] ]))
+            |> Option.map (fun lasso -> case, lasso))
 
-/// The violation of a run that was found otherwise, by its states, where there is one among these and the steps between them.
-let among (options: Options) (started: Started) (states: State list) : Graph * Violation option =
-    let graph = Explorer.Explorer(started).Among(options, defaultLimit, states)
+/// That run as a violation, and its states. The formula is evaluated by `judge`, which may be `started` with permuted types.
+let search (options: Options) (started: Started, judge: Started) (graph: Graph) : (Violation * State list) option =
+    let property = started.World.Plan.Live.Value.Property
+    let cases, conditions = violations judge graph.States[0] property.Formula
 
-    graph,
-    if graph.Stopped.IsSome then
-        None
-    else
-        search options (started, started) graph |> Option.map fst
+    firstLasso options (cases, conditions) graph
+    |> Option.map (fun (case, lasso) -> violation started graph (case, conditions) lasso, Cycles.statesOf graph lasso)

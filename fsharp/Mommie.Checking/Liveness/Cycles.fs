@@ -24,6 +24,10 @@ type Lasso =
         Cycle: Hop list
     }
 
+/// The states that a lasso passes, from its start to the end of its cycle.
+let statesOf (graph: Graph) (lasso: Lasso) : Mommie.Core.Semantics.World.State list =
+    graph.States[lasso.Start] :: [ for hop in lasso.Way @ lasso.Cycle -> graph.States[hop.To] ]
+
 let private stutter = -2
 
 /// Appends the hops from a node to a list.

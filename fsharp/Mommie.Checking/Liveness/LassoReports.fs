@@ -1,4 +1,4 @@
-/// Reports a lasso as a violation: its run, and why the steps that it never takes are not owed.
+/// Reports a lasso as a violation: its run, and why it is one.
 module internal Mommie.Checking.Liveness.LassoReports
 
 open System.Collections.Generic
@@ -72,209 +72,6 @@ let private told (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Trace
         Cycle = Some way
     }
 
-let private mostReasons: int = 8
-
-/// Whether the transition changes a variable that the property reads.
-let private affects (program: Program) (property: Property) (t: Transition) : bool =
-    let reads = Reads.inProgram program [ property.Formula ]
-
-    let isRead (variable: string) : bool =
-        reads
-        |> Set.exists (function
-            | Reads.Source.NodeVariable(_, name) -> name = variable
-            | _ -> false)
-
-    Walk.statements t.Body
-    |> Seq.exists (fun s ->
-        match s.Node with
-        | Assign(variable, _)
-        | AssignAt(variable, _, _) -> isRead variable
-        | _ -> false)
-
-/// Whether the move is the copy of a firing that counts as the passing of a deadline that it sets.
-let private standsIn (move: Move) : bool =
-    move.Does
-    |> ValueOption.exists (fun d -> d.Kind = StepKind.Transition && d.Transition <> move.Id.Transition)
-
-/// The lasso with each stand-in replaced by the firing that the trace shows for it. The machine visits a firing right after its stand-ins.
-let private asFired (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Cycles.Lasso =
-    let machine = LiveMachine started
-
-    let fired (source: int) (hop: Cycles.Hop) : Cycles.Hop * int =
-        let wanted = fingerprint graph.States[hop.To]
-        let moves = List<Move>()
-
-        let note (move: Move) (next: State) (failure: Failure option) : unit =
-            if failure.IsNone && fingerprint next = wanted then
-                moves.Add move
-
-        if hop.Does >= 0 then
-            machine.Successors(graph.States[source], MoveVisit note)
-
-        let does =
-            moves
-            |> Seq.skipWhile (fun move -> move.Does <> ValueSome graph.Duties[hop.Does])
-            |> Seq.tryFind (standsIn >> not)
-            |> Option.bind (fun move -> graph.Duties |> Array.tryFindIndex (fun d -> move.Does = ValueSome d))
-
-        { hop with
-            Does = defaultArg does hop.Does
-        },
-        hop.To
-
-    let way, turn = List.mapFold fired lasso.Start lasso.Way
-    let cycle, _ = List.mapFold fired turn lasso.Cycle
-    { lasso with Way = way; Cycle = cycle }
-
-/// What is not done in the cycle, and why a fair run may leave it undone. The likeliest cause comes first: a loss, what could happen and
-/// need not, what waits for a crashed node, then what would change the property's variables.
-let private undone (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : NamedValue list =
-    let world = started.World
-    let live = world.Plan.Live.Value
-    let machine = LiveMachine started
-    machine.Tracing <- true
-    let turn = lasso.Way |> List.fold (fun _ h -> h.To) lasso.Start
-    let states = turn :: (lasso.Cycle |> List.map _.To) |> List.distinct
-    let actual = asFired started graph lasso
-    let done' = lasso.Cycle @ actual.Cycle |> List.map _.Does |> Set.ofList
-
-    let owed = states |> List.collect (fun s -> List.ofSeq graph.Owed[s]) |> Set.ofList
-
-    let result = List<NamedValue>()
-    let losses = List<TraceValue.Datum>()
-
-    let say name why =
-        if not (result.Exists(fun r -> r.Name = name)) then
-            result.Add
-                {
-                    Name = name
-                    Value = TraceValue.Datum.String why
-                }
-
-    for d in owed - done' do
-        let duty = graph.Duties[d]
-        let node = world.Instances[duty.Instance].Principal.Text
-
-        match duty.Kind with
-        | StepKind.Transition ->
-            let t = world.Instances[duty.Instance].Plan.Transitions[duty.Transition].Transition
-            say ("never: " + node + "." + t.Name) "it does not stay enabled, so weak fairness does not force it"
-        | _ -> ()
-
-    for s in states do
-        let state = graph.States[s]
-
-        let ended (d: Duty) : string option =
-            let node, used = world.Instances[d.Instance], machine.Details.Used
-
-            match LossBlame.explain machine state node used with
-            | Some why ->
-                losses.Add(TraceValue.Datum.String why)
-                Some why
-            | None -> RetireBlame.explain world graph actual state node used
-
-        let forwardable (d: Duty) : string option =
-            CiteBlame.explainArrival machine state world.Instances[d.Instance] machine.Details.Used
-
-        let uncited (d: Duty) : string option =
-            CiteBlame.explain machine state world.Instances[d.Instance] machine.Details.Used
-
-        machine.Successors(
-            state,
-            MoveVisit(fun move successor _ ->
-                match move.Does with
-                | _ when standsIn move -> ()
-                | ValueSome d when d.Kind = StepKind.Transition || d.Kind = StepKind.Call ->
-                    let known = System.Array.FindIndex(graph.Duties, fun other -> other.Equals d)
-
-                    if not (done'.Contains known) && not (owed.Contains known) then
-                        let instance = world.Instances[d.Instance]
-                        let node = instance.Principal.Text
-
-                        if d.Kind = StepKind.Call then
-                            ()
-                        else
-                            let t = instance.Plan.Transitions[d.Transition].Transition
-
-                            let why =
-                                match t.On, t.Delay with
-                                | Some(input, _), _ when not (List.contains input live.Property.Fair) ->
-                                    $"the input {input} is not FAIR, so it need not be called"
-                                | _, Some delay when not (List.contains delay.Duration live.Property.Fair) ->
-                                    $"the duration {delay.Duration} is not FAIR"
-                                | _ when fingerprint successor = fingerprint state -> "firing it changes nothing"
-                                | _ ->
-                                    ended d
-                                    |> Option.orElseWith (fun () -> uncited d)
-                                    |> Option.defaultValue
-                                        "it needs a statement whose delivery is not guaranteed: its issuer is Byzantine or has crashed, this node is only an auditor, or its UNTIL holds"
-
-                            say ("never: " + node + "." + t.Name) why
-                | ValueSome d when d.Kind = StepKind.Deliver ->
-                    let instance = world.Instances[d.Instance]
-
-                    ended d
-                    |> Option.orElseWith (fun () -> forwardable d)
-                    |> Option.iter (say $"never: {instance.Principal.Text} gets {instance.Plan.Tracked[d.Transition]}")
-                | _ -> ())
-        )
-
-    // What is not enabled in the end, and which condition stands in the way.
-    let last = graph.States[turn]
-
-    // Many transitions keep no fired instances.
-    let firedOnTheWay =
-        actual.Way @ actual.Cycle
-        |> List.filter (fun h -> h.Does >= 0)
-        |> List.map (fun h -> graph.Duties[h.Does])
-        |> List.filter (fun d -> d.Kind = StepKind.Transition)
-        |> List.map (fun d -> d.Instance, d.Transition)
-        |> Set.ofList
-
-    let explainer = StepDiagnosis.Explainer(started, Machine started)
-
-    let disabled =
-        [
-            for i, instance in Array.indexed world.Instances do
-                if
-                    not (
-                        isByzantine last instance.Principal
-                        || contains last[Place.crashed] instance.Principal
-                    )
-                then
-                    for k, t in List.indexed instance.Plan.Transitions do
-                        let name = $"never: {instance.Principal.Text}.{t.Transition.Name}"
-                        let hasFired = instance.Fired[k] >= 0 && last[instance.Fired[k]].Items.Length > 0
-
-                        if
-                            t.Transition.On.IsNone
-                            && t.Transition.Passes.IsNone
-                            && not hasFired
-                            && not (firedOnTheWay.Contains(i, k))
-                            && not (result.Exists(fun r -> r.Name = name))
-                        then
-                            not (affects world.Program live.Property t.Transition), name, i, k
-        ]
-
-    // What could happen and need not says more than what cannot happen, so it is never crowded out.
-    let rank (reason: NamedValue) : bool * string =
-        not (losses.Contains reason.Value), reason.Name
-
-    result.Sort(fun a b -> compare (rank a) (rank b))
-
-    for name, why in CrashBlame.explain machine last do
-        say name why
-
-    for _, name, i, k in disabled |> List.sort |> List.truncate (max 0 (mostReasons - result.Count)) do
-        let instance = world.Instances[i]
-
-        let sure =
-            Array.init instance.Known.Length (fun r -> machine.Sure(instance, last, r))
-
-        say name (explainer.NotEnabled(i, k, last, sure, [])).Message
-
-    result |> Seq.truncate mostReasons |> List.ofSeq
-
 /// The earliest of these states by which the formula is true of every continuation, for each state that it may be asked in.
 let rec private settledBy (conditions: Condition[]) (states: State[]) (formula: Formula) : int[] =
     let inner: Formula -> int[] = settledBy conditions states
@@ -303,11 +100,7 @@ let violation
     let property = started.World.Plan.Live.Value.Property
     let run = told started graph lasso
 
-    let states =
-        lasso.Start
-        :: List.map (fun (hop: Cycles.Hop) -> hop.To) (lasso.Way @ lasso.Cycle)
-        |> List.map (fun state -> graph.States[state])
-        |> Array.ofList
+    let states = Array.ofList (Cycles.statesOf graph lasso)
 
     // Fairness plays no part if a prefix is enough.
     let why () : NamedValue list =
@@ -319,7 +112,7 @@ let violation
                     Value = TraceValue.Datum.Int(int64 steps)
                 }
             ]
-        | _ -> undone started graph lasso
+        | _ -> StuckReasons.find started (graph, lasso) case run
 
     {
         Kind = ViolationKind.Temporal

@@ -80,6 +80,18 @@ let private searchPlacements
     let walk (before: int64) (count: int) : bool =
         turns.Reached(before + int64 count, explorer.Work - workBefore)
 
+    // An explorer counts one placement, and may have been made for another property.
+    let reporting (before: int64) : Options =
+        let ofProperty (p: Progress) : Progress =
+            { p with
+                Search = $"""{p.Search} {live.Property.Name}{if live.Coarse then " (coarse)" else ""}"""
+                Distinct = before + p.Distinct
+            }
+
+        { options with
+            Progress = options.Progress |> Option.map (fun report -> ofProperty >> report)
+        }
+
     for placement in placements do
         if Option.isNone found && Option.isNone stopped then
             // The lines of `dropped` name their placement.
@@ -90,7 +102,7 @@ let private searchPlacements
                     placement
 
             let graph =
-                explorer.Explore (walk states) (options, max 1L (limit - states)) searched
+                explorer.Explore (walk states) (reporting states, max 1L (limit - states)) searched
 
             states <- states + int64 graph.States.Length
 
@@ -207,39 +219,6 @@ let decide (explorers: Sharing.Explorers) (options: Options) (started: Started) 
 /// Owed steps may never end, as with a retry that is FAIR.
 let private longestContinuation: int = 2_000
 
-/// The states of a run from one on in which what is owed is done within BOUND, until nothing is: a tool may end a run where its rest does not matter to the formula.
-let private continued (started: Started) (last: State) : State list =
-    let machine = LiveMachine started
-    let seen = HashSet [ fingerprint last ]
-    let within = StateConditions.bound started (context started)
-
-    let rec go (state: State) (found: State list) =
-        let owed = HashSet<Duty>()
-        machine.Owed(state, (fun d -> owed.Add d |> ignore))
-        let mutable next = None
-
-        machine.Successors(
-            state,
-            MoveVisit(fun move successor failure ->
-                match move.Does with
-                | ValueSome d when
-                    Option.isNone next
-                    && failure.IsNone
-                    && not move.Untimely
-                    && owed.Contains d
-                    && (within (Plain successor)).IsTrue
-                    && seen.Add(fingerprint successor)
-                    ->
-                    next <- Some(Array.copy successor)
-                | _ -> ())
-        )
-
-        match next with
-        | Some s when seen.Count < longestContinuation -> go s (s :: found)
-        | _ -> found
-
-    go last []
-
 /// Holds a run that another tool found against the definition: whether its states, and those in which it goes on by what is owed, all of them reachable, have a fair
 /// run among them of which the property is false. `states` begin with the first of a run. Raises `NoValue`, `TooLarge`.
 let confirm (options: Options) (started: Started) (states: State list) : Answer =
@@ -249,8 +228,9 @@ let confirm (options: Options) (started: Started) (states: State list) : Answer 
         answer (Verdict.Undecided(live.Property.Name + ": " + why)) None 0L []
 
     try
-        let graph, found =
-            among options started (states @ continued started (List.last states))
+        // A tool may end a run where its rest does not matter to the formula.
+        let rest = Shortening.Runs(started).Continued(List.last states, longestContinuation)
+        let graph, found = Shortening.among options started (states @ rest)
 
         let reached =
             HashSet(Seq.init graph.States.Length (fun state -> fingerprint graph.States[state]))

@@ -91,7 +91,7 @@ type PropertyWalks private (options: Options, plan: Plan, started: Started, walk
     member _.Take(walks: Walks, steps: int64) : Violation option =
         try
             Walks.find options.Cancel walker walks steps
-            |> Option.bind (among options started >> snd)
+            |> Option.bind (Shortening.among options started >> snd)
             |> Option.filter (replays plan)
         with
         | Interrupted

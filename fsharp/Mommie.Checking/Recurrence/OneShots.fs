@@ -123,7 +123,12 @@ let private inText (program: Program) : Result.Spent list =
                     && not (latchesByStatement t)
                     && not (Refraction.falsifiesItself program node t)
                 then
-                    for found in Option.toList (cause program node t (explore node t)) do
+                    // The proof is the dearest test, so it comes last.
+                    let unrefuted =
+                        cause program node t (explore node t)
+                        |> Option.filter (fun _ -> not (DeadInstances.diesByFiring program node t))
+
+                    for found in Option.toList unrefuted do
                         let spent: Result.Spent =
                             {
                                 Role = node.Role

@@ -38,12 +38,23 @@ let private fixOf (kind: ErrorKind) : string =
 /// Adds the fix for an evaluation error.
 let withFix (kind: ErrorKind) (d: Diagnostic) : Diagnostic = Diagnostic.withMend (fixOf kind) d
 
-/// A liveness counterexample's `never: NODE.TRANSITION` or `never: NODE gets RECORD`, as a clause.
-let private reason (x: Trace.NamedValue) : string option =
+/// A liveness counterexample's `never: NODE.TRANSITION`, `never again: NODE.TRANSITION` or `never: NODE gets RECORD`, as a subject and
+/// a predicate in the singular and the plural.
+let private clause (x: Trace.NamedValue) : (string * (string * string)) option =
     match x.Name.Split ' ', x.Value with
-    | [| "never:"; transition |], TraceValue.Datum.String why -> Some $"{transition} never fires: {why}"
-    | [| "never:"; node; "gets"; record |], TraceValue.Datum.String why -> Some $"{node} never gets {record}: {why}"
+    | [| "never:"; transition |], TraceValue.Datum.String why -> Some(transition, ($"never fires: {why}", $"never fire: {why}"))
+    | [| "never"; "again:"; transition |], TraceValue.Datum.String why ->
+        Some(transition, ($"never fires again: {why}", $"never fire again: {why}"))
+    | [| "never:"; node; "gets"; record |], TraceValue.Datum.String why ->
+        Some(node, ($"never gets {record}: {why}", $"never get {record}: {why}"))
     | _ -> None
+
+/// Those clauses. Subjects with one predicate share a line.
+let private stuck (v: Trace.Violated) : string list =
+    [
+        for (singular, plural), subjects in List.choose clause v.Values |> List.groupBy snd ->
+            $"""{subjects |> List.map fst |> String.concat ", "} {if subjects.Length = 1 then singular else plural}"""
+    ]
 
 /// What a counterexample shows of its temporal property, as the predicate of a sentence.
 let falseOf (run: Trace.Trace) : string =
@@ -144,21 +155,9 @@ let private verdict (quote: string) (v: Trace.Violated) (run: Trace.Trace) : str
 let private valuesOf (show: TraceValue.Datum -> string) (v: Trace.Violated) : string list =
     [
         for x in v.Values do
-            if (reason x).IsNone && x.Name <> brokenAfter then
+            if (clause x).IsNone && x.Name <> brokenAfter then
                 $"{x.Name} = {show x.Value}"
     ]
-
-/// The transitions that one condition disables share a line.
-let private stuck (v: Trace.Violated) : string list =
-    let transitionOf (x: Trace.NamedValue) : string = x.Name.Substring "never: ".Length
-
-    v.Values
-    |> List.filter (reason >> Option.isSome)
-    |> List.groupBy (fun x -> (transitionOf x).Split('.')[0], x.Value)
-    |> List.choose (function
-        | (_, TraceValue.Datum.String why), (_ :: _ :: _ as several) ->
-            Some $"""{several |> List.map transitionOf |> String.concat ", "} never fire: {why}"""
-        | _, only -> reason only.Head)
 
 /// Why, as labelled lines: the cause, the values that it names, and what never happens in a fair run.
 let cause (show: TraceValue.Datum -> string) (v: Trace.Violated) (run: Trace.Trace) : (string * string) list =
@@ -191,7 +190,7 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (error: Er
         | shown -> " with " + String.concat ", " shown
 
     let message =
-        verdict "" v (relevant v run) + values :: List.choose reason v.Values
+        verdict "" v (relevant v run) + values :: stuck v
         |> String.concat ". "
 
     let make =

@@ -9,6 +9,7 @@ open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
 open Mommie.Core.Semantics.Trace
+open Mommie.Checking.Runs.TriggerProbe
 open Mommie.Checking.Runs.StepDiagnosis
 
 /// What is not as the program has it.

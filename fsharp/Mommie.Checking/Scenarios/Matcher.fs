@@ -84,6 +84,7 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
                 report
                     {
                         Model = world.Model.Name
+                        Search = "SCENARIO"
                         Distinct = visited
                         Generated = visited
                         Depth = 0

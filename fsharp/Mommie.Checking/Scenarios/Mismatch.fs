@@ -84,15 +84,18 @@ let private ofMove
             Restrictions.calls world.Program world.Model (fst call)
             |> List.map (fun (limit: Restrictions.Limit) -> $"{limit.Text} (to widen: {limit.Widen})")
             |> String.concat ", and "
-        | Some(_, _ :: _) -> "its trigger is false for every argument that the MODEL offers"
-        | Some(_, [])
-        | None ->
+        | call ->
             let held = machine.Arriving(move.Instance, Plain state) |> Array.map set
+            let arguments = call |> Option.fold (fun _ -> snd) [] |> List.map _.Name
+            let noArgument = "its trigger is false for every argument that the MODEL offers"
 
-            StepDiagnosis
-                .Explainer(started, machine)
-                .NotEnabled(move.Instance, move.Transition, state, held, past)
-                .Message
+            match Obstacles.find started (move.Instance, move.Transition) (state, held) past with
+            | Some({ Need = Obstacles.Need.Condition e } as found) when List.exists (Walk.localNames e).Contains arguments ->
+                $"{noArgument}: {found.Message}"
+            | Some found -> found.Message
+            | None when arguments.IsEmpty ->
+                $"{node.Plan.Transitions[move.Transition].Transition.Name} is not enabled at {cue.Actor}"
+            | None -> noArgument
     | _ -> "RESTARTS AT MOST or FAULTS allows no further restart"
 
 /// The reason, as a clause. `past`: the steps that have led to the state.

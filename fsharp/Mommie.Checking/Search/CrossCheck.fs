@@ -43,7 +43,13 @@ type Claim =
     }
 
 let private without (claim: Claim) (off: Set<Reduction>) : Options =
-    { claim.Options with
+    let names =
+        if off = allReductions then
+            "reductions"
+        else
+            String.concat " and " (Checker.names off)
+
+    { renamed (fun search -> $"{search} without {names}") claim.Options with
         Reductions = claim.Options.Reductions - off
     }
 

@@ -208,6 +208,7 @@ let run
                         f
                             {
                                 Model = world.Model.Name
+                                Search = if options.Manner.IsSimulation then "random walks" else "invariants"
                                 Distinct = distinct
                                 Generated = generated
                                 Depth = depth

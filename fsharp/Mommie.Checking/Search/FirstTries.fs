@@ -42,7 +42,7 @@ let private tryPart
     (program: Program, part: Model)
     : ModelResult =
     search
-        { options with
+        { renamed (fun search -> $"{search} in a part of the MODEL") options with
             MaxStates = Some(options.MaxStates |> Option.fold min mostStates)
             Checkpoint = None
         }

@@ -249,9 +249,7 @@ type private Trials(options: Options, program: Program, model: Model) =
             MaxStates = Some(max 1L states)
             MaxEffort = min states (Int64.MaxValue / effortPerState) * effortPerState
             SuccessorEffort = successorEffort
-            Progress =
-                options.Progress
-                |> Option.map (fun report p -> report { p with Model = $"{p.Model}, wider" })
+            Progress = (renamed (fun search -> $"{search} with wider bounds") options).Progress
             Cancel = options.Cancel
         }
 

@@ -511,6 +511,7 @@ let internal listen
                     tell
                         {
                             Model = emitted.Model
+                            Search = "TLC"
                             Distinct = report.Distinct
                             Generated = report.Generated
                             Depth = max 0 (report.Depth - 1)

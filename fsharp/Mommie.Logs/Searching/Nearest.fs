@@ -9,6 +9,7 @@ open Mommie.Core.Model.Tree
 open Mommie.Core.Semantics
 open Mommie.Core.Semantics.Value
 open Mommie.Core.Semantics.World
+open Mommie.Checking.Runs.TriggerProbe
 open Mommie.Checking.Runs.StepDiagnosis
 open Mommie.Checking.Logs.Events
 open Mommie.Checking.Logs.Candidates

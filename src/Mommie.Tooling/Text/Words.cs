@@ -116,9 +116,9 @@ internal static class Words
         $"{(changes.Length > 0 ? "changed " : "")}MODEL {name}";
 
     /// <summary><c>r1: Execute(m = ..., c = c1)</c>; of the start, what was chosen before the first step.</summary>
-    internal static string Title(TraceStep step)
+    internal static string Title(TraceStep step, IEnumerable<NamedValue>? shown = null)
     {
-        var bindings = string.Join(", ", step.Bindings.Select(b => $"{b.Name} = {b.Value}"));
+        var bindings = string.Join(", ", (shown ?? step.Bindings).Select(b => $"{b.Name} = {b.Value}"));
         if (step.Number == 0)
             return bindings.Length == 0 ? "the start" : $"the start, {bindings}";
         return bindings.Length == 0 ? $"{step.Node}: {step.Transition}" : $"{step.Node}: {step.Transition}({bindings})";

@@ -182,7 +182,7 @@ public sealed class WiderBoundTests
 
         Verifier.Verify(new SourceText("P.mommie", program), [], options, new Collector(lines), CancellationToken.None);
 
-        Assert.Contains("MODEL m (cannot hold until it writes RESTARTS AT MOST 1;)", lines);
+        Assert.Contains("MODEL m, invariants (cannot hold until it writes RESTARTS AT MOST 1;)", lines);
     }
 
     [Fact]

@@ -226,6 +226,7 @@ type Explorer(started: Started) =
         tell
             {
                 Model = started.World.Model.Name
+                Search = "PROPERTY"
                 Distinct = int64 builder.Count
                 Generated = int64 builder.Count
                 Depth = 0

@@ -13,7 +13,7 @@ open Mommie.Core.Semantics.Value
 let private magic = "mommie checkpoint "
 
 /// What stands in a checkpoint, and in what order.
-let private version = "7"
+let private version = "8"
 
 /// Writes values, each different one once.
 [<Sealed>]

@@ -34,6 +34,7 @@ let private partsOf (fact: Fact) : int * int64 * string list =
     | Fact.Accepts shape -> 6, shape, []
     | Fact.Mixes record -> 7, 0L, [ record ]
     | Fact.Withheld -> 8, 0L, []
+    | Fact.SkipsOrders -> 9, 0L, []
 
 let private ofParts (tag: int, number: int64, texts: string list) : Fact =
     match tag, texts with
@@ -46,6 +47,7 @@ let private ofParts (tag: int, number: int64, texts: string list) : Fact =
     | 6, [] -> Fact.Accepts number
     | 7, [ record ] -> Fact.Mixes record
     | 8, [] -> Fact.Withheld
+    | 9, [] -> Fact.SkipsOrders
     | _ -> raise (InvalidDataException "unknown kind of note")
 
 let write (out: BinaryWriter) (plan: Plan.Plan) : unit =

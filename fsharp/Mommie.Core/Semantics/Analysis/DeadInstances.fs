@@ -64,3 +64,9 @@ let neverLowered (program: Program) (node: Node) : Set<string> =
                 if v.Type.IsTInt && (firings.LoweredBy v).IsNone then
                     v.Name
         ]
+
+/// Whether each firing leaves its own instance dead.
+let diesByFiring (program: Program) (node: Node) (t: Transition) : bool =
+    let firings = Stability.Firings(Inlining.Inliner(program, node), fun _ -> false)
+    let dead = Deadness.ofTrigger firings t
+    dead <> Deadness.never && firings.Ensures(t, [], Deadness.conditionOf dead)

@@ -152,6 +152,25 @@ let calls (program: Program) (model: Model) (input: string) : Limit list =
             }
     ]
 
+/// The limit of LINK AT MOST, if the MODEL has one.
+let ofQueues (program: Program) (model: Model) : Limit list =
+    [
+        for scope, most in Option.toList (Links.limitIn model) do
+            {
+                Text =
+                    if scope.IsPerVerifier then
+                        $"a run ends when a link has more than {Show.expr program most} messages for one verifier"
+                    else
+                        $"a run ends when a queue is longer than {Show.expr program most}"
+                Widen =
+                    if scope.IsPerVerifier then
+                        "LINK AT MOST n PER VERIFIER;"
+                    else
+                        "LINK AT MOST n;"
+                Chosen = Chosen.ByUser
+            }
+    ]
+
 /// The bounds that a line of the MODEL widens. `looked`: the records that patterns read; `chosen`: the EXTERNs that the MODEL answers.
 let limits (program: Program) (model: Model) byzantine looked (chosen: Extern list) : Limit list =
     let lies =
@@ -200,20 +219,7 @@ let limits (program: Program) (model: Model) byzantine looked (chosen: Extern li
         for budget in Mommie.Core.Syntax.RunBudgets.all do
             if Budgets.applies program model budget then
                 perRun program model budget
-        for scope, most in Option.toList (Links.limitIn model) do
-            {
-                Text =
-                    if scope.IsPerVerifier then
-                        $"a run ends when a link has more than {Show.expr program most} messages for one verifier"
-                    else
-                        $"a run ends when a queue is longer than {Show.expr program most}"
-                Widen =
-                    if scope.IsPerVerifier then
-                        "LINK AT MOST n PER VERIFIER;"
-                    else
-                        "LINK AT MOST n;"
-                Chosen = Chosen.ByUser
-            }
+        yield! ofQueues program model
     ]
 
 /// What a verdict assumes about time: a sentence for each pair of DURATIONs that orders deadlines.

@@ -35,6 +35,10 @@ let private isSmall (program: Program) (model: Model) (t: Types.Type) : bool =
     | Types.TPrincipal -> count (List.collect snd model.Principals)
     | _ -> false
 
+/// The line for a loop that may be too long to run in every order.
+let someOrders: string =
+    $"a FOREACH over more than {LoopOrder.mostPermuted} members is run in some orders only"
+
 let private ofLoops (program: Program) (model: Model) (node: Node) : string list =
     let mayBeLong (loop: Statement) : bool =
         match loop.Node with
@@ -43,7 +47,7 @@ let private ofLoops (program: Program) (model: Model) (node: Node) : string list
 
     [
         if List.exists mayBeLong (LoopOrder.interfering program node) then
-            $"a FOREACH over more than {LoopOrder.mostPermuted} members is run in some orders only"
+            someOrders
     ]
 
 /// The expressions that are evaluated for each statement that a pattern examines.

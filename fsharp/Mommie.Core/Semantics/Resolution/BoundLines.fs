@@ -127,3 +127,31 @@ let describe (resolved: ResolvedModel) (first: Plan) (others: Check list) : Line
         Remarks = remarks
         All = List.map _.Text limits @ bounds |> List.distinct
     }
+
+/// The lines without the limits that a MODEL which holds has never reached. `notes` are those of its searches for invariants and
+/// PROPERTYs, and `isCut` says whether they left a state unexplored.
+///
+/// A REACHABLE has a search of its own, of which nothing is known here. It may fill a queue that the others leave out. But *sinks* keeps
+/// every loop whose order may matter, with all that it reads, so that search meets no longer loop unless it has larger values.
+let reached (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list, isCut: bool) (lines: Lines) : Lines =
+    let hasOwnSizes (goal: Reachable) : bool =
+        Bounding.describe (resolved.Plan(Check.Reachable goal, allReductions))
+        <> Bounding.describe first
+
+    let unreached: string list =
+        [
+            if resolved.Goals.IsEmpty && not isCut then
+                yield! ofQueues first.Program first.Model |> List.map _.Text
+
+            if
+                List.contains SkippedChecks.someOrders lines.All
+                && not (notes |> List.exists _.Fact.IsSkipsOrders)
+                && not (List.exists hasOwnSizes resolved.Goals)
+            then
+                SkippedChecks.someOrders
+        ]
+
+    { lines with
+        Limits = lines.Limits |> List.filter (fun limit -> not (List.contains limit.Text unreached))
+        All = List.except unreached lines.All
+    }

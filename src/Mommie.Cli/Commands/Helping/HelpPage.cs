@@ -27,7 +27,7 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 "prove Counter.mommie --invariant Survives --explain",
                 new("What to prove", "--invariant --lemma --step --no-infer"),
                 new("Solver", "--solver --time-limit --workers --seed --no-cache"),
-                new("Reports and files", "--explain --proofs --html")
+                new("Reports and files", "--explain --verbose --proofs --html")
             ),
             "mutate" => new(
                 "mutate Counter.mommie --only Replica --prove",
@@ -39,6 +39,7 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
             "gate" => new(
                 "gate protocols --update --hashes",
                 new("What to check", "--long --strict --solver"),
+                new("Reports", "--verbose"),
                 new("Recording", "--update --accept --hashes --emit"),
                 new("Several machines", "--shard --results --merge")
             ),
@@ -47,13 +48,13 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
                 new("Search", "--model --workers --continue --simulate --depth --seed"),
                 new("Distributed mode", "--distributed --host --port"),
                 new("Checkpoints", "--checkpoint --states --recover"),
-                new("Files", "--tla2tools --trace --export")
+                new("Reports and files", "--verbose --tla2tools --trace --export")
             ),
             "simulate" => new(
                 $"simulate {Lan} --steps 2000",
                 Deployment(),
                 new("Runs", "--seed --steps --runs --calls --no-faults --log-mode"),
-                new("Checks and results", "--check --no-invariants --trace")
+                new("Checks and results", "--check --no-invariants --verbose --trace")
             ),
             _ => null,
         };

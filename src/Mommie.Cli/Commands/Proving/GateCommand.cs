@@ -59,6 +59,7 @@ internal static class GateCommand
             searchLong,
             strict,
             solver,
+            session.Verbose,
         };
         command.Validators.Add(result =>
         {

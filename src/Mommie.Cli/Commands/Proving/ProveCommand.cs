@@ -90,6 +90,7 @@ internal static class ProveCommand
             timeLimit,
             workers,
             solver,
+            session.Verbose,
         };
         command.Validators.Add(result =>
         {

@@ -101,6 +101,7 @@ internal static class TlcCommand
             export,
             traces,
             jar,
+            session.Verbose,
         };
         command.SetAction(parse => session.Run(parse, renderer =>
             {

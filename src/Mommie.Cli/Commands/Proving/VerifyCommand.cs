@@ -96,11 +96,6 @@ internal static class VerifyCommand
         {
             Description = "Report the program as undecided for any gap, even one that an EXPECT line states",
         };
-        var verbose = new Option<bool>("--verbose")
-        {
-            Description =
-                "Print a section per MODEL and deployment, including every bound, the reductions and the obligations by kind",
-        };
         var prove = new Option<bool>("--prove")
         {
             Description = "Also prove the invariants for every size, as `mommie prove` does",
@@ -145,7 +140,7 @@ internal static class VerifyCommand
             noAdvice,
             all,
             strict,
-            verbose,
+            session.Verbose,
             prove,
             timeLimit,
             session.ImportList,
@@ -174,7 +169,7 @@ internal static class VerifyCommand
                     parse.GetValue(traces),
                     parse.GetValue(pages),
                     parse.GetValue(all),
-                    parse.GetValue(verbose),
+                    parse.GetValue(session.Verbose),
                     plan.Read(parse),
                     new VerifyOptions
                     {

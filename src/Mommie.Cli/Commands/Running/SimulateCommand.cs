@@ -94,6 +94,7 @@ internal static class SimulateCommand
         )
         {
             program,
+            session.Verbose,
         };
         plan.AddTo(command, withAddresses: false);
         command.Add(seed);

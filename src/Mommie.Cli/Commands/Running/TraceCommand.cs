@@ -17,7 +17,7 @@ internal static class TraceCommand
             Description = "Write the trace to this file as an HTML page",
             HelpName = "OUT",
         };
-        var command = new Command("trace", "Show a trace step by step") { file, html };
+        var command = new Command("trace", "Show a trace step by step") { file, html, session.Verbose };
         command.SetAction(parse => session.Run(parse, renderer =>
             {
                 Files.ExpectWritable(parse.GetValue(html));

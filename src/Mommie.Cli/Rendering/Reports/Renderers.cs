@@ -6,12 +6,12 @@ namespace Mommie.Cli.Rendering;
 internal static class Renderers
 {
     /// <summary>The renderer for a format's name.</summary>
-    internal static IRenderer Of(string format, Terminal terminal, Files files) =>
+    internal static IRenderer Of(string format, Terminal terminal, Files files, bool fullRuns = false) =>
         format switch
         {
             "json" => Jit.IsPresent ? new JsonRenderer(terminal.Output) : throw Jit.TakeOver(),
             "sarif" => Jit.IsPresent ? new SarifRenderer(terminal.Output) : throw Jit.TakeOver(),
             "msbuild" => new MSBuildRenderer(terminal.Output),
-            _ => new TextRenderer(terminal, files),
+            _ => new TextRenderer(terminal, files, fullRuns),
         };
 }

@@ -112,8 +112,10 @@ internal sealed class ProgressLine : IProgressDisplay, IDisposable
         if (p.Obligations)
             return $"{p.What}: {Words.Number(p.Done)} of {Words.Number(p.Done + p.Left)} obligations";
         var rate = statesPerSecond is { } n ? $", {Words.Number(n)} states/s" : "";
+        // The searches of PROPERTYs and SCENARIOs have no depth.
+        var depth = p.Depth == 0 ? "" : $", depth {p.Depth}";
         var queue = p.Left < 0 ? "" : $", {Words.Number(p.Left)} queued";
         var memory = Environment.WorkingSet / (1024 * 1024);
-        return $"{p.What}: {Words.Number(p.Done)} states{rate}, depth {p.Depth}{queue}, {Words.Number(memory)} MiB";
+        return $"{p.What}: {Words.Number(p.Done)} states{rate}{depth}{queue}, {Words.Number(memory)} MiB";
     }
 }

@@ -2,32 +2,56 @@ using Mommie.Api;
 
 namespace Mommie.Cli.Rendering;
 
-/// <summary>A run as text: one block per step.</summary>
+/// <summary>A run as text, in full: one block per step.</summary>
 internal static class TraceText
 {
     // More initial values than this are grouped by the nodes that share them.
     private const int MaxSingleInitials = 6;
+
+    private const int Width = 80;
 
     /// <summary>The lines of a whole run.</summary>
     /// <param name="steps">The steps, the start first.</param>
     /// <param name="cycle">How many steps lead to the cycle of a run without end; -1 of a run that ends.</param>
     /// <param name="program">The program's own file.</param>
     /// <param name="style">Colours.</param>
-    internal static IEnumerable<string> Lines(IReadOnlyList<StoryStep> steps, int cycle, string program, Style style)
+    internal static IEnumerable<string> Lines(IReadOnlyList<StoryStep> steps, int cycle, string program, Style style) =>
+        WithCycle(
+            steps,
+            cycle,
+            style,
+            told =>
+            {
+                var step = told.Step;
+                var at = step.Span.StartLine > 0 ? style.Faint($"   line {ProgramLines.Of(step.Span, program)}") : "";
+                return Details(told)
+                    .Select(detail => Detail(detail.Label, detail.Text, style))
+                    .Prepend($"  {step.Number, 3}. {style.Strong(Words.Printable(Words.Title(step)))}{at}");
+            }
+        );
+
+    /// <summary>A labelled line under a step.</summary>
+    internal static string Detail(string label, string text, Style style)
+    {
+        var word = label.PadRight(9);
+        return $"         {(label is "lie" or "lies" or "knows lie" ? style.Bad(word) : style.Faint(word))} {Words.Printable(text)}";
+    }
+
+    /// <summary>The lines of each step, and those that mark the cycle of a run without end.</summary>
+    internal static IEnumerable<string> WithCycle(
+        IReadOnlyList<StoryStep> steps,
+        int cycle,
+        Style style,
+        Func<StoryStep, IEnumerable<string>> linesOf
+    )
     {
         var last = steps.Count == 0 ? 0 : steps[^1].Step.Number;
         foreach (var told in steps)
         {
-            var step = told.Step;
-            if (cycle >= 0 && cycle < last && step.Number == cycle + 1)
+            if (cycle >= 0 && cycle < last && told.Step.Number == cycle + 1)
                 yield return $"  {style.Strong("what follows is repeated for ever:")}";
-            var at = step.Span.StartLine > 0 ? style.Faint($"   line {ProgramLines.Of(step.Span, program)}") : "";
-            yield return $"  {step.Number, 3}. {style.Strong(Words.Printable(Words.Title(step)))}{at}";
-            foreach (var (label, text) in Details(told))
-            {
-                var word = label.PadRight(9);
-                yield return $"         {(label is "lie" or "lies" or "knows lie" ? style.Bad(word) : style.Faint(word))} {Words.Printable(text)}";
-            }
+            foreach (var line in linesOf(told))
+                yield return line;
         }
 
         if (cycle >= 0)
@@ -37,19 +61,19 @@ internal static class TraceText
     }
 
     /// <summary>What it takes to read the steps: the notation of statements, the names of fields, and the constants.</summary>
-    internal static IEnumerable<string> Key(Story story, Style style)
+    internal static IEnumerable<string> Key(Story story, Style style, bool isBrief)
     {
         var statements = story.Steps.SelectMany(s => s.Step.Used.Concat(s.Step.Published).Concat(s.Known)).ToList();
         var lies = statements.Exists(s => s.Lie) ? "; a lie is any statement of a Byzantine node" : "";
         (string Label, IEnumerable<string> Items)[] rows =
         [
-            ("notation", statements.Count == 0 ? [] : [$"[issuer, verifiers, auditors] Record{lies}"]),
+            ("notation", isBrief || statements.Count == 0 ? [] : [$"[issuer, verifiers, auditors] Record{lies}"]),
             ("fields", story.Records),
             ("constants", story.Constants),
         ];
         return rows.Where(row => row.Items.Any())
             .SelectMany(row =>
-                Filled(row.Items).Select(line => style.Faint($"         {row.Label, -9} {Words.Printable(line)}"))
+                Filled(row.Items, isBrief ? 100 : Width).Select(line => style.Faint($"         {row.Label, -9} {Words.Printable(line)}"))
             );
     }
 
@@ -102,15 +126,15 @@ internal static class TraceText
             : initial
                 .GroupBy(c => $"{c.Variable} = {c.After}", c => c.Node)
                 .GroupBy(nodes => string.Join(", ", nodes), nodes => nodes.Key)
-                .SelectMany(values => Filled(values).Select(line => $"{values.Key}: {line}"));
+                .SelectMany(values => Filled(values, Width).Select(line => $"{values.Key}: {line}"));
 
-    private static IEnumerable<string> Filled(IEnumerable<string> values)
+    /// <summary>The values, separated by commas, in lines of about this width.</summary>
+    internal static IEnumerable<string> Filled(IEnumerable<string> values, int width)
     {
-        const int Width = 80;
         var line = "";
         foreach (var value in values)
         {
-            if (line.Length > 0 && line.Length + value.Length > Width)
+            if (line.Length > 0 && line.Length + value.Length > width)
             {
                 yield return line;
                 line = "";

@@ -1,4 +1,4 @@
-/// What a search has observed about its lies, from which `Omissions` tells which ones it lacked.
+/// What a search has observed about its lies and loops, from which `Omissions` and `BoundLines` tell what it left out.
 module Mommie.Core.Semantics.LieLog
 
 open System.Collections.Concurrent
@@ -26,6 +26,8 @@ type Fact =
     | Mixes of record: string
     /// Anywhere: a lie lacked a value at a node that was past the limit on accepted lies.
     | Withheld
+    /// Anywhere: a FOREACH whose iterations may interfere had too many members to be run in every order.
+    | SkipsOrders
 
 /// The notes of a whole MODEL are those of its parts together.
 [<NoEquality; NoComparison>]

@@ -317,12 +317,10 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
     | ForEach(b, source, inner) ->
         let isOrdered = source.Type.IsTSeq
 
-        let permuted =
-            if LoopOrder.isIndependent world.Program scope.Node.Value.Node b inner then
-                2
-            else
-                LoopOrder.mostPermuted
+        let isIndependent =
+            LoopOrder.isIndependent world.Program scope.Node.Value.Node b inner
 
+        let permuted = if isIndependent then 2 else LoopOrder.mostPermuted
         let source = expr source
         let slot = scope.Slot b.Name
         let checks = loopChecks compiler scope inner
@@ -346,6 +344,9 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
             if isOrdered || items.Length < 2 then
                 run items
             else
+                if items.Length > permuted && not isIndependent then
+                    world.Plan.LieLog.Add(Mommie.Core.Text.Span.none, LieLog.Fact.SkipsOrders)
+
                 let start = ctx.State.Copy()
                 let choices, chosen = ctx.Position, ctx.Chosen.Count
                 let own = ctx.OwnHeld.Count

@@ -6,8 +6,8 @@ namespace Mommie.Cli.Rendering;
 /// <summary>Diagnostics as text: location, message, source snippet and fix.</summary>
 internal sealed class DiagnosticText(TextWriter output, Style style, Files files)
 {
-    /// <summary>Writes one diagnostic. With a story, its headline and cause stand for the message.</summary>
-    internal void Write(Diagnostic d, bool withSource = true, Story? story = null)
+    /// <summary>Writes one diagnostic. With a story, its headline and cause stand for the message, and brief values share lines.</summary>
+    internal void Write(Diagnostic d, bool withSource = true, Story? story = null, bool isBrief = false)
     {
         var severity = d.Severity switch
         {
@@ -21,7 +21,7 @@ internal sealed class DiagnosticText(TextWriter output, Style style, Files files
         foreach (var line in Source(d.Span))
             output.WriteLine(line);
         foreach (var lines in story?.Cause.GroupBy(line => line.Name, line => line.Value) ?? [])
-        foreach (var (i, line) in lines.Index())
+        foreach (var (i, line) in (isBrief && lines.Key == "with" ? TraceText.Filled(lines, 100) : lines).Index())
             output.WriteLine($"  {style.Strong((i == 0 ? $"{lines.Key}:" : "").PadRight(6))} {Words.Printable(line)}");
         foreach (var related in d.Related)
         {

@@ -10,15 +10,15 @@ using Mommie.Tooling.Input;
 
 namespace Mommie.Cli.Rendering;
 
-/// <summary>Text for people.</summary>
-internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
+/// <summary>Text for people. <paramref name="fullRuns"/> says whether counterexamples have every detail.</summary>
+internal sealed class TextRenderer(Terminal terminal, Files files, bool fullRuns) : IRenderer
 {
     private readonly TextWriter output = terminal.Output;
     private readonly Style style = new(terminal.ColouredOutput);
 
     private DiagnosticText DiagnosticText => new(output, style, files);
 
-    private VerificationText VerificationText => field ??= new(output, style, DiagnosticText);
+    private VerificationText VerificationText => field ??= new(output, style, DiagnosticText, fullRuns);
 
     /// <inheritdoc/>
     public bool ForPeople => true;
@@ -73,7 +73,7 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
         if (trace.Violation.Property.Length > 0)
             VerificationText.WriteViolation(trace.Violation);
         else
-            VerificationText.WriteRun(trace.Violation);
+            VerificationText.WriteRun(trace.Violation, isBrief: false);
     }
 
     /// <inheritdoc/>
@@ -97,11 +97,7 @@ internal sealed class TextRenderer(Terminal terminal, Files files) : IRenderer
     {
         Diagnostics(report.Diagnostics, report.Code);
         if (report.Trace is { } trace)
-        {
-            output.WriteLine($"  the run, {Words.Count(trace.Violation.Trace.Count(s => s.Number > 0), "step")}:");
-            VerificationText.WriteRun(trace.Violation);
-        }
-
+            VerificationText.WriteCounterexample(trace.Violation);
         foreach (var line in SimulationText.Lines(report))
             output.WriteLine(line);
     }

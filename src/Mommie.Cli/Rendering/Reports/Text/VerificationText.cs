@@ -4,7 +4,7 @@ using Mommie.Gate;
 namespace Mommie.Cli.Rendering;
 
 /// <summary>A verification report as text: verdicts, what qualifies them, and counterexamples and attacks.</summary>
-internal sealed class VerificationText(TextWriter output, Style style, DiagnosticText diagnostics)
+internal sealed class VerificationText(TextWriter output, Style style, DiagnosticText diagnostics, bool fullRuns)
 {
     // A longer label overhangs instead of pushing the whole block to the right.
     private const int MaxLabelWidth = 32;
@@ -227,7 +227,7 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
     internal void WriteViolation(Violation v, Diagnostic? headline = null)
     {
         var story = v.Story.Value;
-        diagnostics.Write(headline ?? v.Diagnostic, story: headline is null ? story : null);
+        diagnostics.Write(headline ?? v.Diagnostic, story: headline is null ? story : null, isBrief: !fullRuns);
         if (!v.IsRunKnown)
         {
             output.WriteLine("  to see the run, check this MODEL with `mommie verify`, or with TLC in one process");
@@ -238,12 +238,19 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
         if (story.Steps.Count > 1 && !printedRuns.TryAdd(run, story.Headline))
         {
             output.WriteLine($"  the run is the one above, under \"{Words.Printable(printedRuns[run])}\"");
-            WriteEnd(story);
+            WriteEnd(story, isBrief: !fullRuns);
             return;
         }
 
-        output.WriteLine($"  the run, {Words.Count(story.Steps.Count - 1, "step")}:");
-        WriteRun(v);
+        WriteCounterexample(v);
+    }
+
+    /// <summary>The run of a violation, under its length.</summary>
+    internal void WriteCounterexample(Violation v)
+    {
+        var hint = fullRuns ? "" : style.Faint(" (details: --verbose)");
+        output.WriteLine($"  the run, {Words.Count(v.Story.Value.Steps.Count - 1, "step")}{hint}:");
+        WriteRun(v, isBrief: !fullRuns);
     }
 
     /// <summary>A verdict that the gate has lost, and the run, attack or open obligations behind that.</summary>
@@ -260,21 +267,20 @@ internal sealed class VerificationText(TextWriter output, Style style, Diagnosti
     }
 
     /// <summary>The steps of a trace.</summary>
-    internal void WriteRun(Violation v)
+    internal void WriteRun(Violation v, bool isBrief)
     {
         var story = v.Story.Value;
-        foreach (
-            var line in TraceText
-                .Key(story, style)
-                .Concat(TraceText.Lines(story.Steps, story.Cycle, v.ProgramFile, style))
-        )
+        var steps = isBrief
+            ? BriefTraceText.Lines(story, style)
+            : TraceText.Lines(story.Steps, story.Cycle, v.ProgramFile, style);
+        foreach (var line in TraceText.Key(story, style, isBrief).Concat(steps))
             output.WriteLine(line);
-        WriteEnd(story);
+        WriteEnd(story, isBrief);
     }
 
-    private void WriteEnd(Story story)
+    private void WriteEnd(Story story, bool isBrief)
     {
-        foreach (var line in TraceText.State(story, style))
+        foreach (var line in isBrief ? BriefTraceText.State(story, style) : TraceText.State(story, style))
             output.WriteLine(line);
         output.WriteLine();
     }
