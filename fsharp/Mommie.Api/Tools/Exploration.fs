@@ -357,7 +357,15 @@ type Exploration
                     [
                         refusal $"'{which}' is neither a node nor a step" "Name one such as `r1` or `r1.Timeout`."
                     ]
-            | disabled -> Ok([ for label, why in disabled -> $"{label}: {why.Value}" ], []))
+            | disabled ->
+                // What a constant switches off blocks nothing, so it is explained only if nothing else was asked for.
+                let off = stepper.SwitchedOff
+
+                match disabled |> List.filter (fun (label, _) -> not (List.contains label off)) with
+                | [] -> disabled
+                | blocked -> blocked
+                |> List.map (fun (label, why) -> $"{label}: {why.Value}")
+                |> fun lines -> Ok(lines, []))
 
     /// Undoes a number of steps, given as text.
     member _.Undo(count: string) : ExplorationReply =

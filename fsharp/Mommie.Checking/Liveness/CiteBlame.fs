@@ -54,3 +54,28 @@ let explainArrival (machine: LiveMachine) (state: State) (node: Instance) (used:
         |> Array.exists (fun other -> not (isByzantine state other.Principal) && isSure machine state other u)
 
     explain machine state node (List.filter isHeldElsewhere used)
+
+/// A sentence on the first statement used that nobody promises to the node, if nothing above explains that.
+let unpromised (machine: LiveMachine) (state: State) (node: Instance) (used: Used list) : string =
+    let world = machine.World
+
+    let reason (u: Used) : string option =
+        if u.Lie then
+            Some "its issuer is Byzantine"
+        elif isSure machine state node u || Value.Same(u.Issuer, node.Principal) then
+            None
+        elif contains state[Place.crashed] u.Issuer then
+            Some "its issuer has crashed"
+        elif not u.Mine then
+            Some "this node is only an auditor"
+        elif world.Plan.Live.Value.Until.Contains u.Record then
+            Some "its UNTIL holds"
+        else
+            None
+
+    used
+    |> List.tryPick (fun u ->
+        reason u
+        |> Option.map (fun why ->
+            $"it needs {Show.value world.Program u.Value} from {u.Issuer.Text}, whose delivery is not guaranteed: {why}"))
+    |> Option.defaultValue "it needs a statement whose delivery is not guaranteed"

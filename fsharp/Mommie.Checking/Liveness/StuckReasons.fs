@@ -131,10 +131,8 @@ let private untaken (machine: LiveMachine) (started: Started) (graph: Graph, las
         | _ when fingerprint next = fingerprint state -> Rank.Remote, "firing it changes nothing"
         | _ ->
             undelivered state d (CiteBlame.explain machine state)
-            |> Option.defaultValue (
-                unforced
-                    "it needs a statement whose delivery is not guaranteed: its issuer is Byzantine or has crashed, this node is only an auditor, or its UNTIL holds"
-            )
+            |> Option.defaultWith (fun () ->
+                unforced (CiteBlame.unpromised machine state world.Instances[d.Instance] machine.Details.Used))
 
     for duty in owed - taken do
         if graph.Duties[duty].Kind.IsTransition then

@@ -327,9 +327,9 @@ type private Finder(started: Started, index: int, transition: int, state: State,
             || (t.When.IsEmpty && not (Reads.atNode node.Plan.Node probe.Conditions).IsEmpty)
 
         if probe.Matches(state, most, (fun () -> probe.HasFired state && probe.Satisfies probe.Conditions)) then
-            at t.Span (StepDiagnosis.hasFired t.Name)
-            |> obstacle Need.Unknown (if isRearmed then Standing.Blocked else standing.Value)
-            |> Some
+            let standing = if isRearmed then Standing.Blocked else standing.Value
+            let remark = if standing.IsBlocked then "; its trigger holds, but binds nothing new" else ""
+            Some(obstacle Need.Unknown standing (at t.Span (StepDiagnosis.hasFired t.Name + remark)))
         else
             None
 

@@ -300,6 +300,15 @@ type Stepper private (started: Start.Started, starts: State[]) =
                         lazy (Mismatch.explain started this.Trace.Steps state (ScenarioStep.Take [ cue ]))
         ]
 
+    /// The labels of the transitions that the MODEL's constants switch off.
+    member _.SwitchedOff: string list =
+        [
+            for node in world.Instances do
+                for t in node.Plan.Transitions do
+                    if Switches.isOff started node t.Transition then
+                        $"{node.Principal.Text}.{t.Transition.Name}"
+        ]
+
     /// What is wrong with the state: the invariants that it violates, and whether it is outside BOUND.
     member this.Remarks: string list =
         [

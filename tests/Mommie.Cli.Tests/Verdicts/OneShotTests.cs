@@ -117,6 +117,33 @@ public sealed class OneShotTests
     }
 
     [Theory]
+    [InlineData("FOR Peer p IN P WHERE open && p IN alive AFTER pause", "alive <- alive MINUS { p };")]
+    [InlineData("FOR Peer p IN P WHERE open && up[p] AFTER pause", "up[p] <- FALSE;")]
+    [InlineData("WHEN [q P == 1, ME, NOONE] Ack WHERE q IN alive", "alive <- alive MINUS { q };")]
+    [InlineData("WHERE open && LEN(log) < 1 AFTER pause", "log <- APPEND(log, round);")]
+    public void An_instance_that_can_never_be_enabled_again_gets_no_warning(string trigger, string body)
+    {
+        const string Reset = "alive <- P; up <- MAP{ each: TRUE | each IN P }; log <- SEQ{};";
+        string With(string toggle) =>
+            Rounds(trigger, body)
+                .Replace(
+                    "INPUT begin();",
+                    $$"""
+                    VAR SET<Peer> alive <- P;
+                    VAR MAP<Peer, Bool> up <- MAP{ each: TRUE | each IN P };
+                    VAR SEQ<Int> log <- SEQ{};
+                    INPUT begin();
+                    INPUT toggle();
+                    TRANSITION Toggle ON toggle() @@{ open <- !open; {{toggle}} @@}
+                    """,
+                    StringComparison.Ordinal
+                );
+
+        Assert.DoesNotContain(Verify(With(""), models: false).Diagnostics, d => d.Code == "MOM4018");
+        Assert.Contains(Verify(With(Reset), models: false).Diagnostics, d => d.Code == "MOM4018");
+    }
+
+    [Theory]
     [Integration]
     [InlineData("specs")]
     [InlineData("src/Mommie.Templates")]

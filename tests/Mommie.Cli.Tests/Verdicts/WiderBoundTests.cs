@@ -186,6 +186,32 @@ public sealed class WiderBoundTests
     }
 
     [Fact]
+    public void Progress_says_which_search_it_counts()
+    {
+        const string Program = """
+            PROGRAM Grid
+            ROLE Node N;
+            NODE Node IN N {
+              VAR Int x <- 0;
+              INPUT step();
+              TRANSITION Step ON step() @@{ x <- x + 1; @@}
+            }
+            INVARIANT Small : FORALL n IN N : n.x <= 80
+            PROPERTY Stays : FORALL n IN N : EVENTUALLY n.x >= 0
+            REACHABLE Full : FORALL n IN N : n.x == 80
+            MODEL m { N = { a, b }; INPUT step AT MOST 80; }
+            """;
+        var lines = new List<string>();
+
+        Verifier.Verify(new SourceText("P.mommie", Program), [], new(), new Collector(lines), CancellationToken.None);
+
+        Assert.Equal(
+            ["MODEL m, invariants", "MODEL m, PROPERTY Stays", "MODEL m, REACHABLE Full"],
+            lines.Where(line => line.StartsWith("MODEL m,", StringComparison.Ordinal)).Distinct()
+        );
+    }
+
+    [Fact]
     public void A_correct_program_prints_its_table_one_line_of_bounds_and_its_verdict()
     {
         var program = Cell("c.total >= 0 && c.starts >= 0", "INT 0 .. 1;");

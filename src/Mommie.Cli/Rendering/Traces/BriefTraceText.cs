@@ -10,7 +10,7 @@ internal static partial class BriefTraceText
     private const int Width = 120;
 
     // A value of at most this length is always shown.
-    private const int ShortValue = 24;
+    private const int ShortValue = 32;
 
     // A part of a step's line, and what is left of it without its value.
     private readonly record struct Effect(string Whole, string Elided);
@@ -55,7 +55,7 @@ internal static partial class BriefTraceText
         var bindings = step.Number == 0 ? step.Bindings : [.. step.Bindings.Where(b => !Repeats(b.Value, step.Used))];
         var title = Words.Title(step, bindings);
         var uses = Received(step.Used.Where(s => !s.Lie));
-        var trigger = uses.Length == 0 ? "" : $" on {uses}";
+        var trigger = uses.Length == 0 ? "" : $"{(step.Transition == "receives" ? "" : " on")} {uses}";
 
         var changes = told.Changes.Where(change => step.Number > 0).ToLookup(change => IsRead(change, story));
         var effects = Effects(told, changes[false]).ToList();
@@ -84,14 +84,15 @@ internal static partial class BriefTraceText
             yield return new($"knows {known}", $"knows {known}");
         foreach (var answer in step.Answers)
             yield return new($"{answer.Name} = {answer.Value}", $"{answer.Name} = {Elided(answer.Value)}");
-
-        // What belongs to no node counts crashes, restarts and the like, which the titles of the steps show.
-        foreach (var change in changes.Where(change => change.Name.Contains('.', StringComparison.Ordinal)))
+        foreach (var change in changes)
         {
             var name = change.Name.StartsWith($"{step.Node}.", StringComparison.Ordinal)
                 ? change.Name[(step.Node.Length + 1)..]
                 : change.Name;
-            yield return new($"{name}: {change.Value}", $"{name}: {Elided(change.Value)}");
+            var elided = change.Value.Split(" -> ") is [var before, var after]
+                ? $"{Elided(before)} -> {Elided(after)}"
+                : Elided(change.Value);
+            yield return new($"{name}: {change.Value}", $"{name}: {(elided == "... -> ..." ? "..." : elided)}");
         }
 
         foreach (var same in step.Published.GroupBy(s => (s.Value, s.Lie)))
