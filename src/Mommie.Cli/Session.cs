@@ -47,7 +47,12 @@ internal sealed class Session(Terminal terminal)
     /// <returns>The exit code of the process.</returns>
     internal int Run(ParseResult parse, Func<IRenderer, ExitCode> work)
     {
-        var renderer = current = Renderers.Of(parse.GetValue(Format) ?? "text", Terminal, Files, parse.GetValue(Verbose));
+        var renderer = current = Renderers.Of(
+            parse.GetValue(Format) ?? "text",
+            Terminal,
+            Files,
+            parse.GetValue(Verbose)
+        );
         // Machine-readable output must stay parseable under 2>&1.
         Terminal.LogsProgress &= renderer.ForPeople;
         var code = ExitCode.Internal;

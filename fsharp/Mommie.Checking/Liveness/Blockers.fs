@@ -149,22 +149,28 @@ type Dependencies(started: Started, state: State) =
         let t = me.Plan.Transitions[k].Transition
 
         let ofExprs (exprs: Expr list) : Site list =
-            Reads.atNode me.Plan.Node exprs |> List.ofSeq |> List.collect (writers (Some me))
+            Reads.atNode me.Plan.Node exprs
+            |> List.ofSeq
+            |> List.collect (writers (Some me))
 
         let ofPattern (isIssuer: Value -> bool) (p: Pattern) : Site list =
             List.collect (publishers isIssuer) (Views.typesOf p)
 
-        let ofPatterns () : Site list = List.collect (ofPattern anyIssuer) t.When
+        let ofPatterns () : Site list =
+            List.collect (ofPattern anyIssuer) t.When
 
         match status with
         | Status.Optional
         | Status.Crashed -> []
-        | Status.Disabled { Need = Need.Statements(p, Some lacking) } ->
+        | Status.Disabled {
+                              Need = Need.Statements(p, Some lacking)
+                          } ->
             ofPattern (fun issuer -> lacking |> List.exists (fun other -> Value.Same(other, issuer))) p
         | Status.Disabled { Need = Need.Statements(p, None) } -> ofPattern anyIssuer p @ ofExprs (Walk.patternExprs p)
         | Status.Disabled { Need = Need.Removal record } ->
             sites (fun node taker _ ->
-                Value.Same(node.Principal, me.Principal) && List.exists (Views.matches record) taker.When)
+                Value.Same(node.Principal, me.Principal)
+                && List.exists (Views.matches record) taker.When)
         // Another statement may satisfy a condition that reads the trigger's names.
         | Status.Disabled { Need = Need.Condition e } ->
             ofExprs [ e ] @ (if (Walk.localNames e).IsEmpty then [] else ofPatterns ())
@@ -182,7 +188,10 @@ type Dependencies(started: Started, state: State) =
             let role = world.Instances[i].Plan.Node.Role
 
             isNamed world.Instances[i]
-            || not (world.Instances |> Array.exists (fun node -> node.Plan.Node.Role = role && isNamed node))
+            || not (
+                world.Instances
+                |> Array.exists (fun node -> node.Plan.Node.Role = role && isNamed node)
+            )
 
         let first, others =
             Reads.inProgram world.Program (awaited formula)
@@ -206,6 +215,7 @@ type Dependencies(started: Started, state: State) =
                             }
                     ]
 
-                found @ from (distance + 1) (found |> List.collect (fun b -> helpers b.Site b.Status))
+                found
+                @ from (distance + 1) (found |> List.collect (fun b -> helpers b.Site b.Status))
 
         from 0 (if first.IsEmpty then others else first)

@@ -27,7 +27,11 @@ open Mommie.Checking.Liveness.LassoReports
 let defaultLimit: int64 = 50_000_000L
 
 /// The first of the ways to violate the property that the graph has a fair run for, with that run.
-let firstLasso (options: Options) (cases: Case list, conditions: Condition[]) (graph: Graph) : (Case * Cycles.Lasso) option =
+let firstLasso
+    (options: Options)
+    (cases: Case list, conditions: Condition[])
+    (graph: Graph)
+    : (Case * Cycles.Lasso) option =
     cases
     |> List.tryPick (fun case ->
         if options.Cancel.IsCancellationRequested then

@@ -26,7 +26,8 @@ type Lasso =
 
 /// The states that a lasso passes, from its start to the end of its cycle.
 let statesOf (graph: Graph) (lasso: Lasso) : Mommie.Core.Semantics.World.State list =
-    graph.States[lasso.Start] :: [ for hop in lasso.Way @ lasso.Cycle -> graph.States[hop.To] ]
+    graph.States[lasso.Start]
+    :: [ for hop in lasso.Way @ lasso.Cycle -> graph.States[hop.To] ]
 
 let private stutter = -2
 

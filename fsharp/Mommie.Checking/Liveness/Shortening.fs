@@ -139,7 +139,10 @@ let private shorten (options: Options) (runs: Runs) (judge: State list -> Found 
     let without (found: Found) (from: int, count: int) : Found option =
         let states = Cycles.statesOf found.Graph found.Lasso
         let steps = runs.Steps states
-        let kept = List.truncate from steps @ List.skip (min steps.Length (from + count)) steps
+
+        let kept =
+            List.truncate from steps @ List.skip (min steps.Length (from + count)) steps
+
         let run = runs.Follow(states.Head, kept) |> List.distinctBy fingerprint
 
         judge (run @ runs.Continued(List.last run, max 0 (found.Length - run.Length)))

@@ -80,7 +80,11 @@ let private asFired (started: Started) (graph: Graph) (lasso: Cycles.Lasso) : Cy
     { lasso with Way = way; Cycle = cycle }
 
 /// The steps that are possible in the cycle and are never taken, each with why a fair run may leave it out. A transition has its site.
-let private untaken (machine: LiveMachine) (started: Started) (graph: Graph, lasso: Cycles.Lasso) : (Site option * Line) list =
+let private untaken
+    (machine: LiveMachine)
+    (started: Started)
+    (graph: Graph, lasso: Cycles.Lasso)
+    : (Site option * Line) list =
     let world = started.World
     let fair = world.Plan.Live.Value.Property.Fair
     let turn = lasso.Way |> List.fold (fun _ h -> h.To) lasso.Start
@@ -95,7 +99,8 @@ let private untaken (machine: LiveMachine) (started: Started) (graph: Graph, las
 
         let site, name =
             if d.Kind.IsTransition then
-                Some(d.Instance, d.Transition), $"{node.Principal.Text}.{node.Plan.Transitions[d.Transition].Transition.Name}"
+                Some(d.Instance, d.Transition),
+                $"{node.Principal.Text}.{node.Plan.Transitions[d.Transition].Transition.Name}"
             else
                 None, $"{node.Principal.Text} gets {node.Plan.Tracked[d.Transition]}"
 
@@ -111,7 +116,11 @@ let private untaken (machine: LiveMachine) (started: Started) (graph: Graph, las
 
     let unforced (why: string) : Rank * string = Rank.Unforced, why
 
-    let undelivered (state: State) (d: Duty) (uncited: Instance -> Context.Used list -> string option) : (Rank * string) option =
+    let undelivered
+        (state: State)
+        (d: Duty)
+        (uncited: Instance -> Context.Used list -> string option)
+        : (Rank * string) option =
         let node, used = world.Instances[d.Instance], machine.Details.Used
 
         match LossBlame.explain machine state node used with
@@ -127,7 +136,8 @@ let private untaken (machine: LiveMachine) (started: Started) (graph: Graph, las
         match t.On, t.Delay with
         | Some(input, _), _ when not (List.contains input fair) ->
             unforced $"the input {input} is not FAIR, so it need not be called"
-        | _, Some delay when not (List.contains delay.Duration fair) -> unforced $"the duration {delay.Duration} is not FAIR"
+        | _, Some delay when not (List.contains delay.Duration fair) ->
+            unforced $"the duration {delay.Duration} is not FAIR"
         | _ when fingerprint next = fingerprint state -> Rank.Remote, "firing it changes nothing"
         | _ ->
             undelivered state d (CiteBlame.explain machine state)
@@ -150,7 +160,8 @@ let private untaken (machine: LiveMachine) (started: Started) (graph: Graph, las
                 if not (taken.Contains number || owed.Contains number) then
                     say d (ofFiring (state, next) d)
             | ValueSome d when d.Kind.IsDeliver ->
-                undelivered state d (CiteBlame.explainArrival machine state) |> Option.iter (say d)
+                undelivered state d (CiteBlame.explainArrival machine state)
+                |> Option.iter (say d)
             | _ -> ()
 
         machine.Successors(state, MoveVisit visit)
@@ -170,8 +181,13 @@ let private select (lines: Line list) : Line list =
     let near, remote = sorted |> List.partition (fun line -> not line.Rank.IsRemote)
 
     let reasons =
-        (List.map _.Why (if near.IsEmpty then remote else near) |> List.distinct |> List.truncate mostReasons)
-        @ (sorted |> List.filter (fun line -> line.Distance = 0) |> List.truncate 1 |> List.map _.Why)
+        (List.map _.Why (if near.IsEmpty then remote else near)
+         |> List.distinct
+         |> List.truncate mostReasons)
+        @ (sorted
+           |> List.filter (fun line -> line.Distance = 0)
+           |> List.truncate 1
+           |> List.map _.Why)
 
     sorted
     |> List.filter (fun line ->
@@ -187,7 +203,9 @@ let find (started: Started) (graph: Graph, lasso: Cycles.Lasso) (case: Case) (ru
     let dependencies = Dependencies(started, last)
     let possible = untaken machine started (graph, lasso)
 
-    let transitionAt ((i, k): Site) : Transition = world.Instances[i].Plan.Transitions[k].Transition
+    let transitionAt ((i, k): Site) : Transition =
+        world.Instances[i].Plan.Transitions[k].Transition
+
     let nodeAt ((i, _): Site) : Value = world.Instances[i].Principal
 
     let firesIn (steps: Step list) (site: Site) : bool =
@@ -247,7 +265,11 @@ let find (started: Started) (graph: Graph, lasso: Cycles.Lasso) (case: Case) (ru
         match b.Status with
         | Status.Optional
         | Status.Working -> None
-        | Status.Crashed when crashes |> List.exists (fun (_, why) -> why.StartsWith(crashed, System.StringComparison.Ordinal)) -> None
+        | Status.Crashed when
+            crashes
+            |> List.exists (fun (_, why) -> why.StartsWith(crashed, System.StringComparison.Ordinal))
+            ->
+            None
         | Status.Crashed -> say Rank.Crashed crashed
         | Status.Disabled _ when (transitionAt b.Site).Passes.IsSome -> None
         | Status.Disabled found when isUnfairInput b.Site -> say Rank.Remote found.Message

@@ -101,13 +101,18 @@ let rec evaluate (node: Node) (state: State) (e: Expr) : Abstract =
     | BuiltinCall(Builtin.Domain, [ map ]) -> value map
     | BuiltinCall((Builtin.Count | Builtin.Len), [ items ]) when value items = Abstract.Empty -> Abstract.Number 0L
     // Compared with 0 or 1, all lengths above 1 are alike.
-    | Binary(op, { Node = BuiltinCall((Builtin.Count | Builtin.Len), [ items ]) }, { Node = IntLiteral n }) when
-        e.Type = TBool && n <= 1L && value items = Abstract.Other
-        ->
+    | Binary(op,
+             {
+                 Node = BuiltinCall((Builtin.Count | Builtin.Len), [ items ])
+             },
+             { Node = IntLiteral n }) when e.Type = TBool && n <= 1L && value items = Abstract.Other ->
         let ofLength (length: int64) : Abstract =
             binary op (Abstract.Number length) (Abstract.Number n)
 
-        if ofLength 1L = ofLength 2L then ofLength 1L else Abstract.Unknown
+        if ofLength 1L = ofLength 2L then
+            ofLength 1L
+        else
+            Abstract.Unknown
     | Binary(BinaryOp.In, item, { Node = SetLiteral items }) ->
         items
         |> List.map (value >> equal (value item))

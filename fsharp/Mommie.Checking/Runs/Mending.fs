@@ -42,7 +42,8 @@ let withFix (kind: ErrorKind) (d: Diagnostic) : Diagnostic = Diagnostic.withMend
 /// a predicate in the singular and the plural.
 let private clause (x: Trace.NamedValue) : (string * (string * string)) option =
     match x.Name.Split ' ', x.Value with
-    | [| "never:"; transition |], TraceValue.Datum.String why -> Some(transition, ($"never fires: {why}", $"never fire: {why}"))
+    | [| "never:"; transition |], TraceValue.Datum.String why ->
+        Some(transition, ($"never fires: {why}", $"never fire: {why}"))
     | [| "never"; "again:"; transition |], TraceValue.Datum.String why ->
         Some(transition, ($"never fires again: {why}", $"never fire again: {why}"))
     | [| "never:"; node; "gets"; record |], TraceValue.Datum.String why ->
@@ -190,8 +191,7 @@ let diagnostic (model: string) (v: Trace.Violated) (run: Trace.Trace) (error: Er
         | shown -> " with " + String.concat ", " shown
 
     let message =
-        verdict "" v (relevant v run) + values :: stuck v
-        |> String.concat ". "
+        verdict "" v (relevant v run) + values :: stuck v |> String.concat ". "
 
     let make =
         if code = "MOM4025" then

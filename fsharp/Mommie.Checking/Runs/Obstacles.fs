@@ -55,7 +55,9 @@ let private listed (items: string list) : string =
 let private queuesOf (world: World) (node: Instance) (p: Pattern) : LinkQueue list =
     [
         if Links.isLinked world.Program p.Record then
-            yield! (Queues.incoming world p.Record)[int node.Principal.Number] |> Seq.filter (_.IsBag >> not)
+            yield!
+                (Queues.incoming world p.Record)[int node.Principal.Number]
+                |> Seq.filter (_.IsBag >> not)
     ]
 
 /// The statements of the pattern's type that are there, none of which matches, as the end of a sentence.
@@ -68,7 +70,11 @@ let private available (world: World) (state: State) (node: Instance) (p: Pattern
         |> List.rev
         |> List.map (fun (record, same) ->
             let names = List.collect snd same |> List.map _.Text |> List.distinct
-            $"""{record} {preposition} {if names.IsEmpty then "no verifier" else String.concat " and " names}""")
+
+            $"""{record} {preposition} {if names.IsEmpty then
+                                            "no verifier"
+                                        else
+                                            String.concat " and " names}""")
         |> listed
 
     let queued =
@@ -141,7 +147,9 @@ type private Finder(started: Started, index: int, transition: int, state: State,
 
         let isSame (step: Trace.Step) : bool =
             let earlier = step.Used |> List.map (fun s -> TraceValue.normal s.Value)
-            List.forall (fun record -> List.contains record earlier) used && probe.Binds step
+
+            List.forall (fun record -> List.contains record earlier) used
+            && probe.Binds step
 
         t.On.IsNone && not (recurs t) && List.exists isSame firings
 
@@ -188,7 +196,10 @@ type private Finder(started: Started, index: int, transition: int, state: State,
             |> List.sortBy (fun e -> Switches.valueOf started node e <> Some false)
 
         let ask () : bool =
-            found.Value <- closed |> List.tryPick (fun e -> probe.Refutes e |> Option.map (fun why -> e, why))
+            found.Value <-
+                closed
+                |> List.tryPick (fun e -> probe.Refutes e |> Option.map (fun why -> e, why))
+
             true
 
         probe.Matches(t.When, 0, state, known, ask) |> ignore
@@ -217,7 +228,8 @@ type private Finder(started: Started, index: int, transition: int, state: State,
             let messages = state[queue.Contents].Items
 
             seq { 1 .. messages.Length - 1 }
-            |> Seq.tryFind (fun position -> Views.matches messages[position].Text t.When[i] && wouldMatch queue position)
+            |> Seq.tryFind (fun position ->
+                Views.matches messages[position].Text t.When[i] && wouldMatch queue position)
             |> Option.map (fun position ->
                 let ahead = Array.take position messages |> Seq.map show |> List.ofSeq
 
@@ -234,7 +246,11 @@ type private Finder(started: Started, index: int, transition: int, state: State,
 
         let names (principals: Value seq) : string =
             principals
-            |> Seq.map (fun v -> if isByzantine state v then $"{v.Text} (Byzantine)" else v.Text)
+            |> Seq.map (fun v ->
+                if isByzantine state v then
+                    $"{v.Text} (Byzantine)"
+                else
+                    v.Text)
             |> String.concat ", "
 
         let describe (issuers: Value) (members: Expr) (threshold: Threshold) : Obstacle option =
@@ -247,14 +263,21 @@ type private Finder(started: Started, index: int, transition: int, state: State,
                     Some $"has {issuers.Items.Length} of {(probe.Value needed).Number} issuers"
                 | Threshold.Members _ -> None
 
-            let others = if lacking.Length = 0 then "" else $"; it lacks {names lacking}"
+            let others =
+                if lacking.Length = 0 then
+                    ""
+                else
+                    $"; it lacks {names lacking}"
 
             has
             |> Option.map (fun text ->
                 probe.Describe(conjunct, $"{text}: {names issuers.Items}{others}")
                 |> obstacle
                     (Need.Statements(p, Some(List.ofArray lacking)))
-                    (if Array.forall (isByzantine state) issuers.Items then Standing.Idle else Standing.Blocked))
+                    (if Array.forall (isByzantine state) issuers.Items then
+                         Standing.Idle
+                     else
+                         Standing.Blocked))
 
         let among (binder: Binder option) (members: Expr) (threshold: Threshold) : Obstacle option =
             // No program can write this name.
@@ -294,7 +317,9 @@ type private Finder(started: Started, index: int, transition: int, state: State,
 
     /// A quorum that is all that a new firing lacks. A condition on its issuers says nothing about a part of it.
     let incompleteQuorum (conjunct: Order.Conjunct, i: int) : Obstacle option =
-        let ofIssuers = patternBinders t.When[i] |> List.except (Option.toList t.When[i].Binder)
+        let ofIssuers =
+            patternBinders t.When[i] |> List.except (Option.toList t.When[i].Binder)
+
         let conditions = probe.Conditions |> List.filter (mentions ofIssuers >> not)
 
         let wouldFire () : bool = isNews () && probe.Satisfies conditions
@@ -328,7 +353,13 @@ type private Finder(started: Started, index: int, transition: int, state: State,
 
         if probe.Matches(state, most, (fun () -> probe.HasFired state && probe.Satisfies probe.Conditions)) then
             let standing = if isRearmed then Standing.Blocked else standing.Value
-            let remark = if standing.IsBlocked then "; its trigger holds, but binds nothing new" else ""
+
+            let remark =
+                if standing.IsBlocked then
+                    "; its trigger holds, but binds nothing new"
+                else
+                    ""
+
             Some(obstacle Need.Unknown standing (at t.Span (StepDiagnosis.hasFired t.Name + remark)))
         else
             None
@@ -341,7 +372,9 @@ type private Finder(started: Started, index: int, transition: int, state: State,
             fun () -> probe.FirstUnmatched(state, most) |> Option.map unmatched
             falseCondition isNews
             falseCondition (fun () -> true)
-            fun () -> probe.MatchingUnless(state, known) |> Option.map (obstacle Need.Unknown standing.Value)
+            fun () ->
+                probe.MatchingUnless(state, known)
+                |> Option.map (obstacle Need.Unknown standing.Value)
             refracted
         ]
         |> List.tryPick (fun ask ->
@@ -353,5 +386,10 @@ type private Finder(started: Started, index: int, transition: int, state: State,
 
 /// The obstacle of a node's transition, both by index; None if none is found. `sure` is what the node holds or is promised, by tracked
 /// type, and `past` has the steps that have led to the state.
-let find (started: Started) (index: int, transition: int) (state: State, sure: Value[]) (past: Trace.Step list) : Obstacle option =
+let find
+    (started: Started)
+    (index: int, transition: int)
+    (state: State, sure: Value[])
+    (past: Trace.Step list)
+    : Obstacle option =
     Finder(started, index, transition, state, sure, past).Obstacle

@@ -49,7 +49,10 @@ let private partsOf (program: Program) (e: Expr) : Expr list =
         | Unary(_, a) -> [ a ]
         | _ -> []
 
-    sides @ (Walk.all e |> Seq.filter (fun part -> part.Node.IsVariable || part.Node.IsLocal) |> List.ofSeq)
+    sides
+    @ (Walk.all e
+       |> Seq.filter (fun part -> part.Node.IsVariable || part.Node.IsLocal)
+       |> List.ofSeq)
     |> List.distinctBy (Show.expr program)
     |> List.filter (fun part ->
         match part.Node with
@@ -77,7 +80,10 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
     let compile (patterns: Pattern list) (count: int) : Trigger.Trigger =
         Trigger.compile
             started.Compiler
-            (if deliver then Trigger.Reading.Reduced else Trigger.Reading.Held)
+            (if deliver then
+                 Trigger.Reading.Reduced
+             else
+                 Trigger.Reading.Held)
             instance.Plan
             transition
             { plan with
@@ -100,7 +106,8 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
         |> List.forall (fun (name, slot) ->
             slot >= ctx.Frame.Length
             || isAbsent ctx.Frame[slot]
-            || bindings.TryFind name |> Option.forall (fun v -> datum world ctx.Frame[slot] = v))
+            || bindings.TryFind name
+               |> Option.forall (fun v -> datum world ctx.Frame[slot] = v))
 
     // Where calls wait, the first one is asked.
     let calls (trigger: Trigger.Trigger) (state: State) : Value[] seq =
@@ -258,8 +265,15 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
     member this.MatchingUnless(state: State, held: Value[]) : Reason option =
         let isFree () : bool =
             takeIn ()
-            not (current.Value.Unless |> Option.exists (fun unless -> unless ctx (fun () -> true)))
+
+            not (
+                current.Value.Unless
+                |> Option.exists (fun unless -> unless ctx (fun () -> true))
+            )
 
         t.Unless
-        |> Option.filter (fun _ -> this.Matches(state, held, (fun () -> true)) && not (this.Matches(state, held, isFree)))
-        |> Option.map (fun p -> at p.Span $"UNLESS {Show.pattern program p} matches what {instance.Principal.Text} holds")
+        |> Option.filter (fun _ ->
+            this.Matches(state, held, (fun () -> true))
+            && not (this.Matches(state, held, isFree)))
+        |> Option.map (fun p ->
+            at p.Span $"UNLESS {Show.pattern program p} matches what {instance.Principal.Text} holds")

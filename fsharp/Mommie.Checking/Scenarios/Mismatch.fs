@@ -90,7 +90,9 @@ let private ofMove
             let noArgument = "its trigger is false for every argument that the MODEL offers"
 
             match Obstacles.find started (move.Instance, move.Transition) (state, held) past with
-            | Some({ Need = Obstacles.Need.Condition e } as found) when List.exists (Walk.localNames e).Contains arguments ->
+            | Some({ Need = Obstacles.Need.Condition e } as found) when
+                List.exists (Walk.localNames e).Contains arguments
+                ->
                 $"{noArgument}: {found.Message}"
             | Some found -> found.Message
             | None when arguments.IsEmpty ->

@@ -325,7 +325,10 @@ let private searchUnwatched
             | [], Ok placements ->
                 started.World.Interrupt <- Result.interrupt options.Cancel
                 started.World.Left <- options.MaxEffort
-                let matcher = Matcher(Result.renamed (fun kind -> $"{kind} {written.Title}") options, started, steps)
+
+                let matcher =
+                    Matcher(Result.renamed (fun kind -> $"{kind} {written.Title}") options, started, steps)
+
                 let outside = ResizeArray<State>()
 
                 let made =

@@ -208,7 +208,11 @@ let run
                         f
                             {
                                 Model = world.Model.Name
-                                Search = if options.Manner.IsSimulation then "random walks" else "invariants"
+                                Search =
+                                    if options.Manner.IsSimulation then
+                                        "random walks"
+                                    else
+                                        "invariants"
                                 Distinct = distinct
                                 Generated = generated
                                 Depth = depth

@@ -32,9 +32,9 @@ public sealed class PageSessionTests : IDisposable
     }
 
     [Theory]
-    [InlineData("V >= 3", "has 2 of 3 issuers: v1 (Byzantine), v2")]
-    [InlineData("q V == COUNT(V)", "has 2 of 4 issuers: v1 (Byzantine), v2")]
-    [InlineData("V >= 6 BY stake", "has issuers of too little weight: v1 (Byzantine), v2")]
+    [InlineData("V >= 3", "has 2 of 3 issuers: v1 (Byzantine), v2; it lacks v3, v4")]
+    [InlineData("q V == COUNT(V)", "has 2 of 4 issuers: v1 (Byzantine), v2; it lacks v3, v4")]
+    [InlineData("V >= 6 BY stake", "has issuers of too little weight: v1 (Byzantine), v2; it lacks v3, v4")]
     public async Task A_short_quorum_names_its_issuers(string quorum, string reason)
     {
         var program = Explored
@@ -42,7 +42,7 @@ public sealed class PageSessionTests : IDisposable
             .Replace("RECORD", "CONST MAP<Voter, Int> stake;\nRECORD")
             .Replace("v4 };", "v4 }; stake = MAP{ v1: 2, v2: 2, v3: 2, v4: 2 };");
         await using var page = await ServedPage.Start(Write(program));
-        Assert.EndsWith("matches nothing", await page.Send("why", "c1.Win"));
+        Assert.EndsWith("matches nothing; there is no Vote", await page.Send("why", "c1.Win"));
         await page.Equivocate(1);
         Assert.EndsWith(reason, await page.Send("why", "c1.Win"));
     }

@@ -9,12 +9,12 @@ namespace Mommie.Cli.Tests.Rendering;
 
 public sealed class RenderingTests
 {
-    private static string Render(string format, Action<IRenderer> print, bool coloured = false)
+    private static string Render(string format, Action<IRenderer> print, bool coloured = false, bool fullRuns = false)
     {
         using var scratch = new Scratch();
         var output = new StringWriter { NewLine = "\n" };
         var terminal = new Terminal { Output = output, ColouredOutput = coloured };
-        print(Renderers.Of(format, terminal, new Files(terminal.Input)));
+        print(Renderers.Of(format, terminal, new Files(terminal.Input), fullRuns));
         return output.ToString();
     }
 
@@ -172,7 +172,7 @@ public sealed class RenderingTests
     [Fact]
     public void Text_shows_a_run_step_by_step()
     {
-        var text = Render("text", r => r.Verification(Samples.Whole));
+        var text = Render("text", r => r.Verification(Samples.Whole), fullRuns: true);
         var expected = new[]
         {
             "  0. the start, byz = {r1}",
@@ -206,7 +206,7 @@ public sealed class RenderingTests
     public void The_summary_prints_verdicts_then_qualifications_then_complete_failures() =>
         Assert.Matches(
             @"(?s)\AMODEL +verdict.*undecided: 10 distinct.*DEPLOYMENT +verdict.*warning MOM8005.*first seen here"
-                + @".*assumes +SHA-256 is secure.*the run, 1 step:.*fix: Use HMAC-SHA256.*attack:.*3\. r2 accepts it\n\nP: refuted\n\z",
+                + @".*assumes +SHA-256 is secure.*the run, 1 step .*fix: Use HMAC-SHA256.*attack:.*3\. r2 accepts it\n\nP: refuted\n\z",
             Render("text", r => r.Verification(Samples.Whole))
         );
 

@@ -50,9 +50,13 @@ public sealed class StoryTests : IDisposable
         var text = Verify(Vault + Shut);
         Assert.Matches(@"error MOM4008: Shut is violated in MODEL m after 2 steps\n", text);
         Assert.Contains("fields    Permit(shift)\n", text);
-        Assert.Matches(@"knows +\[g[23], \{d\d\}, NOONE\] Permit\(1\)\n", text);
-        Assert.Matches(@"knows lie \[g1, \{d\d\}, NOONE\] Permit\(1\)\n", text);
-        Assert.Matches(@"the state that the claim reads:\n +d1.open = \w+\n +d2.open = \w+\n\n", text);
+        Assert.Matches(@"Open; knows Permit\(1\) from g[23]\n +lie +Permit\(1\) from g1\n", text);
+        Assert.Matches(@"at the end: d1.open = \w+, d2.open = \w+\n\n", text);
+
+        var full = Tool.RunWith(Vault + Shut, "verify", "-", "--verbose").Output;
+        Assert.Matches(@"knows +\[g[23], \{d\d\}, NOONE\] Permit\(1\)\n", full);
+        Assert.Matches(@"knows lie \[g1, \{d\d\}, NOONE\] Permit\(1\)\n", full);
+        Assert.Matches(@"the state that the claim reads:\n +d1.open = \w+\n +d2.open = \w+\n\n", full);
     }
 
     [Fact]
@@ -60,7 +64,7 @@ public sealed class StoryTests : IDisposable
     {
         var text = Verify(Vault.Replace("FAULTY", "INT 1 .. 5; FAULTY") + "INVARIANT I : TRUE");
         Assert.Contains("an ASSERT of Hear fails in MODEL m after 3 steps\n", text);
-        Assert.Matches(@"reads:\n +d\d.heard = 0\n\n", text);
+        Assert.Matches(@"at the end: d\d.heard = 0\n\n", text);
     }
 
     [Fact]
@@ -70,7 +74,7 @@ public sealed class StoryTests : IDisposable
             Vault + Shut + "MODEL n { G = { g1, g2, g3 }; D = { d1, d2 }; FAULTY = { g1 }; INT 0 .. 2; }"
         );
         Assert.Equal(2, Regex.Count(text, "error MOM4008"));
-        Assert.Equal(1, Regex.Count(text, ": Open "));
+        Assert.Equal(1, Regex.Count(text, ": Open;"));
     }
 
     [Fact]
@@ -79,7 +83,7 @@ public sealed class StoryTests : IDisposable
         var text = Verify(Vault + "PROPERTY Stays : FORALL d IN D : ALWAYS (d.heard == 1 => ALWAYS d.heard == 1)");
         Assert.Contains("cause: these steps make the property false, whatever happens afterwards", text);
         Assert.DoesNotContain("never fires", text);
-        Assert.Matches(@"heard: 1 -> 0\n  the state that", text);
+        Assert.Matches(@"heard: 1 -> 0\n  at the end", text);
     }
 
     [Fact]

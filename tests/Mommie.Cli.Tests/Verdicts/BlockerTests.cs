@@ -49,7 +49,12 @@ public sealed class BlockerTests
         var run = Tool.RunWith(program, "verify", "-");
         Assert.True(run.Code == ExitCode.Refuted, run.Output);
         var lines = run.Output.Split('\n').SkipWhile(line => !line.StartsWith("  stuck:", StringComparison.Ordinal));
-        return [.. lines.TakeWhile(line => !line.StartsWith("  the run", StringComparison.Ordinal)).Select(line => line[9..])];
+        return
+        [
+            .. lines
+                .TakeWhile(line => !line.StartsWith("  the run", StringComparison.Ordinal))
+                .Select(line => line[9..]),
+        ];
     }
 
     [Theory]
@@ -99,6 +104,9 @@ public sealed class BlockerTests
         Assert.Contains("c1.Take: Data() from s1 waits behind Hello()", all);
         Assert.Contains("c1.Jump: WHERE ready is false", all);
         Assert.DoesNotContain("Legacy", all);
-        Assert.Contains("c1.Legacy: WHERE legacy is false", Tool.RunWith("c1.INIT\nwhy c1.Legacy\n", "explore", program).Output);
+        Assert.Contains(
+            "c1.Legacy: WHERE legacy is false",
+            Tool.RunWith("c1.INIT\nwhy c1.Legacy\n", "explore", program).Output
+        );
     }
 }

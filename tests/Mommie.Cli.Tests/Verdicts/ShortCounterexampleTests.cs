@@ -15,12 +15,12 @@ public sealed class ShortCounterexampleTests
           VAR Bool asked <- FALSE;
           VAR Bool done <- FALSE;
           INPUT go(Bool b);
-          TRANSITION Go ON go(b) WHERE b @@{ asked <- TRUE; PUBLISH [ME, S, NOONE] Ask(b); @@}
+          TRANSITION Go ON go(b) WHERE b && !asked @@{ asked <- TRUE; PUBLISH [ME, S, NOONE] Ask(b); @@}
           TRANSITION Take WHEN [q S >= 2, ME, NOONE] Reply r @@{ done <- TRUE; @@}
         }
         NODE Server IN S {
           VAR SET<Bool> seen <- {};
-          TRANSITION Serve WHEN [c C == 1, ME, NOONE] Ask a @@{ seen <- seen UNION { a.b }; PUBLISH [ME, c, NOONE] Reply(a.b); @@}
+          TRANSITION Serve WHEN [c C == 1, ME, NOONE] Ask a WHERE seen == {} @@{ seen <- seen UNION { a.b }; PUBLISH [ME, c, NOONE] Reply(a.b); @@}
         }
         INVARIANT Both : FORALL c IN C : c.done => COUNT(HONEST(S)) == 2
         MODEL m { C = { c1 }; S = { s1, s2 }; }

@@ -152,6 +152,8 @@ let reached (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list, is
         ]
 
     { lines with
-        Limits = lines.Limits |> List.filter (fun limit -> not (List.contains limit.Text unreached))
+        Limits =
+            lines.Limits
+            |> List.filter (fun limit -> not (List.contains limit.Text unreached))
         All = List.except unreached lines.All
     }

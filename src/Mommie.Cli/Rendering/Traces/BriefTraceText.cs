@@ -27,16 +27,12 @@ internal static partial class BriefTraceText
             story,
             [.. steps.Values.SelectMany(lines => lines), .. story.Cause.Concat(story.State).Select(x => x.Value)]
         );
-        return TraceText.WithCycle(
-            story.Steps,
-            story.Cycle,
-            style,
-            told =>
-                steps[told]
-                    .Concat(
-                        told.Digests.Where(digest => shown.Contains(digest.Name))
-                            .Select(digest => TraceText.Detail("where", $"{digest.Name} = {digest.Value}", style))
-                    )
+        return TraceText.WithCycle(story.Steps, story.Cycle, style, told =>
+            steps[told]
+                .Concat(
+                    told.Digests.Where(digest => shown.Contains(digest.Name))
+                        .Select(digest => TraceText.Detail("where", $"{digest.Name} = {digest.Value}", style))
+                )
         );
     }
 

@@ -16,19 +16,14 @@ internal static class TraceText
     /// <param name="program">The program's own file.</param>
     /// <param name="style">Colours.</param>
     internal static IEnumerable<string> Lines(IReadOnlyList<StoryStep> steps, int cycle, string program, Style style) =>
-        WithCycle(
-            steps,
-            cycle,
-            style,
-            told =>
-            {
-                var step = told.Step;
-                var at = step.Span.StartLine > 0 ? style.Faint($"   line {ProgramLines.Of(step.Span, program)}") : "";
-                return Details(told)
-                    .Select(detail => Detail(detail.Label, detail.Text, style))
-                    .Prepend($"  {step.Number, 3}. {style.Strong(Words.Printable(Words.Title(step)))}{at}");
-            }
-        );
+        WithCycle(steps, cycle, style, told =>
+        {
+            var step = told.Step;
+            var at = step.Span.StartLine > 0 ? style.Faint($"   line {ProgramLines.Of(step.Span, program)}") : "";
+            return Details(told)
+                .Select(detail => Detail(detail.Label, detail.Text, style))
+                .Prepend($"  {step.Number, 3}. {style.Strong(Words.Printable(Words.Title(step)))}{at}");
+        });
 
     /// <summary>A labelled line under a step.</summary>
     internal static string Detail(string label, string text, Style style)
@@ -73,7 +68,8 @@ internal static class TraceText
         ];
         return rows.Where(row => row.Items.Any())
             .SelectMany(row =>
-                Filled(row.Items, isBrief ? 100 : Width).Select(line => style.Faint($"         {row.Label, -9} {Words.Printable(line)}"))
+                Filled(row.Items, isBrief ? 100 : Width)
+                    .Select(line => style.Faint($"         {row.Label, -9} {Words.Printable(line)}"))
             );
     }
 
