@@ -112,8 +112,10 @@ type Dependencies(started: Started, state: State) =
     /// To assign a literal that the variable already holds changes nothing.
     let changes (node: Instance) (variable: string) (body: Statement list) : bool =
         let holds (e: Expr) : bool =
-            let offset = node.Plan.Node.Variables |> List.findIndex (fun v -> v.Name = variable)
-            Show.expr world.Program e = Show.value world.Program state[node.Base + offset]
+            node.Plan.Node.Variables
+            |> List.tryFindIndex (fun v -> v.Name = variable)
+            |> Option.map (fun offset -> state[node.Base + offset])
+            |> Option.exists (fun now -> not (isAbsent now) && Show.expr world.Program e = Show.value world.Program now)
 
         body
         |> List.exists (fun s ->
