@@ -27,6 +27,7 @@ internal sealed class GateRun(
     private int obligations;
     private int invariants;
     private int properties;
+    private int conditional;
     private int left;
     private bool interrupted;
 
@@ -77,6 +78,7 @@ internal sealed class GateRun(
             + $"{Words.Count(obligations, "obligation")}, {Words.Count(GeneratedFiles, "generated file")}"
             + (invariants == 0 ? "" : $", {Words.Count(invariants, "invariant proof")}")
             + (properties == 0 ? "" : $", {Words.Count(properties, "liveness proof")}")
+            + (conditional == 0 ? "" : $", {Words.Count(conditional, "conditional proof")}")
             + (left == 0 ? "" : $"; {Words.Count(left, "long MODEL")} not searched (use --long)");
         if (Changes.Count > 0)
             summary += $"; {Words.Count(Changes.Count, "verdict")} changed";
@@ -125,18 +127,22 @@ internal sealed class GateRun(
         // A syntax error may hide the program's name, and must not cost it its lemmas.
         var name = report.ProgramName.Length > 0 ? report.ProgramName : Path.GetFileNameWithoutExtension(entry.File);
         var folder = Path.Combine(Proofs(manifest, root), name);
+        var conditions = new ProofConditions(
+            manifest.Path,
+            [.. entry.Assume.Select(SourceText.OfAssumption)],
+            entry.Assume.Count == 0 ? [] : [.. report.Deployments.Select(d => disk.Read(d.File))]
+        );
         var proofs = new StoredProofs(
             disk,
             source,
             entry.Proved,
+            conditions,
             folder,
             outputs.Keeps(InvariantCertificate.ScriptFile),
             options => Prove(source, options)
         );
         stored.UnionWith(proofs.Paths);
-        var temporal = entry.Proved.Intersect(InvariantCertificate.PropertiesOf(source)).Count();
-        invariants += entry.Proved.Count - temporal;
-        properties += temporal;
+        CountProofs(entry, source);
         if (outputs.Files.Any(file => file.Name == InvariantCertificate.ScriptFile))
         {
             Find(
@@ -147,9 +153,10 @@ internal sealed class GateRun(
             return null;
         }
 
+        var excluded = ProgramProver.Excluded(source, conditions.Assume);
         foreach (
             var model in report.Models.Where(m =>
-                m.Violated is { Code: "MOM4008" } v && entry.Proved.Contains(v.Property)
+                m.Violated is { Code: "MOM4008" } v && entry.Proved.Contains(v.Property) && !excluded.Contains(m.Name)
             )
         )
             Find(
@@ -159,6 +166,19 @@ internal sealed class GateRun(
                 model.Violated.Span
             );
         return report.Verdict == Verdict.Error ? null : proofs;
+    }
+
+    private void CountProofs(ProgramEntry entry, SourceText source)
+    {
+        if (entry.Assume.Count > 0)
+        {
+            conditional += entry.Proved.Count;
+            return;
+        }
+
+        var temporal = entry.Proved.Intersect(InvariantCertificate.PropertiesOf(source)).Count();
+        invariants += entry.Proved.Count - temporal;
+        properties += temporal;
     }
 
     private VerifyReport Prove(SourceText source, ProveOptions options)

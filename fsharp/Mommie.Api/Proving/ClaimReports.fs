@@ -44,6 +44,7 @@ let private bare (subject: Subject) (verdict: ProofVerdict) : ClaimReport =
         Lemmas = [||]
         RestsOn = [||]
         Needs = [||]
+        Assumed = [||]
         ConfirmedBy = [||]
         Obstacle = null
         Approximations = [||]
@@ -65,7 +66,12 @@ let private lemma (l: Outcome.Lemma) : LemmaReport =
         RestsOn = Convert.strings l.RestsOn
     }
 
-let proved (subject: Subject) (proof: Outcome.Proof) (confirmedBy: string list) : ClaimReport =
+let proved
+    (assumed: ProofAssumptions.Assumption list)
+    (subject: Subject)
+    (proof: Outcome.Proof)
+    (confirmedBy: string list)
+    : ClaimReport =
     let own, others =
         proof.Lemmas
         |> List.partition (fun l -> l.IsWritten && Claims.Claim.Invariant l.Name = subject.Claim)
@@ -73,7 +79,8 @@ let proved (subject: Subject) (proof: Outcome.Proof) (confirmedBy: string list) 
     { bare subject ProofVerdict.Proved with
         Lemmas = Convert.list lemma others
         RestsOn = own |> List.collect _.RestsOn |> Convert.strings
-        Needs = proof.Needs |> Convert.list _.Text
+        Needs = proof.Needs |> Convert.list (ProofAssumptions.describe assumed)
+        Assumed = assumed |> List.map _.Shown |> Convert.strings
         ConfirmedBy = Convert.strings confirmedBy
     }
 
@@ -380,7 +387,7 @@ let undecided
 /// A warning for each transition that one of the proofs shows to be disabled forever, unless it is `expected` to be.
 let impossibleSteps
     (file: Mommie.Core.Text.Span)
-    (program: Program, expected: string list)
+    (program: Program, assumed: string list, expected: string list)
     (proofs: Outcome.Proof list)
     : Diagnostic list =
     let impossible =
@@ -395,7 +402,7 @@ let impossibleSteps
                 let name = $"{node.Role}.{transition.Name}"
 
                 if impossible.Contains name && not (List.contains name expected) then
-                    Diagnostic.warning "MOM3205" transition.Span $"{name} can never fire, at any size"
+                    Diagnostic.warning "MOM3205" transition.Span $"{name} can never fire, at any size{ProofAssumptions.given assumed}"
                     |> Diagnostic.withMend
                         $"Check its trigger: the invariants may hold only because it is disabled. If that is intended, add `EXPECT UNFIRED {name};` to the program."
     ]

@@ -11,7 +11,7 @@ let nameOf (program: Model.Tree.Program) : string = $"{program.Name}.proof"
 /// The undecided `goals` are listed too, since a lemma may assume only the INVARIANTs that the file lists.
 let write
     (written: Syntax.Tree.Program)
-    (program: Model.Tree.Program)
+    (program: Model.Tree.Program, assumed: string list)
     (proofs: Outcome.Proof list)
     (unfinished: Outcome.Failure list)
     (goals: string list)
@@ -65,6 +65,8 @@ let write
         String.concat
             ""
             [
+                if not assumed.IsEmpty then
+                    $"// These lemmas were inferred{ProofAssumptions.given assumed}. They may be false otherwise.\n"
                 header
                 yield! lines [] inductive
                 if not unproved.IsEmpty then

@@ -30,7 +30,12 @@ type InvariantCertificate =
 
     // Scripts depend on the solver's models, so a regenerated one cannot be compared with a committed one. This first line
     // ties a script to its inputs instead. Layout, comments and MODELs do not change it.
-    static let fingerprint (program: Syntax.Tree.Program) (proved: string seq) (lemmas: string) (rest: string) =
+    static let fingerprint
+        (program: Syntax.Tree.Program)
+        (proved: string seq, assumed: string seq)
+        (lemmas: string)
+        (rest: string)
+        : string =
         let hash =
             [
                 Mommie.Core.Typing.Typing.programHash program
@@ -38,6 +43,7 @@ type InvariantCertificate =
                 String.concat " " (Seq.sort proved)
                 lemmas
                 rest
+                yield! Seq.sort (Seq.distinct assumed)
             ]
             |> String.concat "\000"
             |> _.Replace("\r\n", "\n")
@@ -55,7 +61,9 @@ type InvariantCertificate =
                 | _ -> ()
         ]
 
-    static let section (program: Syntax.Tree.Program) (claim: Claims.Claim, script: Claims.Script) : string =
+    static let assumptionPrefix: string = "; Only given: "
+
+    static let section (program: Syntax.Tree.Program, assumed: string list) (claim: Claims.Claim, script: Claims.Script) : string =
         let title =
             match claim with
             | Claims.Claim.Invariant name when List.contains name (propertiesOf program) -> $"PROPERTY {name}"
@@ -63,7 +71,7 @@ type InvariantCertificate =
             | Claims.Claim.NoErrors -> "no evaluation error or failed ASSERT"
 
         [
-            $"\n; ==== {title}"
+            $"\n; ==== {title}{ProofAssumptions.given assumed}"
             script.Body.TrimEnd '\n'
             for question in script.Questions do
                 let status = if question.IsSatisfiable then "sat" else "unsat"
@@ -95,18 +103,34 @@ type InvariantCertificate =
         | Some tree, _ -> Syntax.Printer.printProof tree
         | None, _ -> proof.Text
 
+    /// A lemma file with a comment for each assumption after its first line, in place of any that it had.
+    static member internal Naming(assumed: string list, text: string) : string =
+        let lines =
+            text.Split '\n'
+            |> Seq.filter (fun line -> not (line.StartsWith(assumptionPrefix, StringComparison.Ordinal)))
+            |> List.ofSeq
+
+        lines
+        |> List.insertManyAt (min 1 lines.Length) [ for shown in assumed -> assumptionPrefix + shown ]
+        |> String.concat "\n"
+
     static member internal Files
-        (program: Syntax.Tree.Program, proved: string list, proofs: (Claims.Claim * Claims.Script) list, lemmas: string)
-        : EmittedFile list =
+        (
+            program: Syntax.Tree.Program,
+            proved: string list,
+            assumed: string list,
+            proofs: (Claims.Claim * Claims.Script) list,
+            lemmas: string
+        ) : EmittedFile list =
         let rest =
             $"; {program.Name.Text}: inductive proofs for every size. Run `z3 FILE` or `cvc5 --incremental FILE`.\n"
             + "; Each query states its expected answer; a solver that disagrees reports an error.\n"
-            + (proofs |> List.map (section program) |> String.concat "(reset)\n")
+            + (proofs |> List.map (section (program, assumed)) |> String.concat "(reset)\n")
 
         [
             {
                 Name = InvariantCertificate.ScriptFile
-                Text = fingerprint program proved lemmas rest + "\n" + rest
+                Text = fingerprint program (proved, assumed) lemmas rest + "\n" + rest
             }
             {
                 Name = InvariantCertificate.LemmaFile
@@ -114,15 +138,25 @@ type InvariantCertificate =
             }
         ]
 
-    /// Whether `script` was written for this program, these invariants and these lemmas, and is unchanged since.
-    static member IsCurrent(source: SourceText, proved: IReadOnlyList<string>, lemmas: string, script: string) : bool =
+    /// Whether `script` was written for this program, these invariants, assumptions and lemmas, and is unchanged since.
+    static member IsCurrent
+        (
+            source: SourceText,
+            proved: IReadOnlyList<string>,
+            assume: IReadOnlyList<SourceText>,
+            lemmas: string,
+            script: string
+        ) : bool =
         match (Load.program source).Written, script.Split('\n', 2) with
-        | Some program, [| first; rest |] -> first.TrimEnd '\r' = fingerprint program proved lemmas rest
+        | Some program, [| first; rest |] ->
+            first.TrimEnd '\r' = fingerprint program (proved, Seq.map ProofAssumptions.show assume) lemmas rest
         | _ -> false
 
     /// What a proof of these invariants is about and rests on, whatever the layout and comments of the program and its
     /// proof file.
-    static member Inputs(source: SourceText, proved: IReadOnlyList<string>, lemmas: string) : string =
+    static member Inputs
+        (source: SourceText, proved: IReadOnlyList<string>, assume: IReadOnlyList<SourceText>, lemmas: string)
+        : string =
         let significant =
             lemmas.Split '\n'
             |> Seq.filter (fun line -> not (line.TrimStart().StartsWith ';'))
@@ -130,5 +164,5 @@ type InvariantCertificate =
             |> Convert.withoutLayout
 
         match (Load.program source).Written with
-        | Some program -> fingerprint program proved significant ""
+        | Some program -> fingerprint program (proved, Seq.map ProofAssumptions.show assume) significant ""
         | None -> ""

@@ -114,13 +114,14 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Cla
             InvariantCertificate.Files(
                 job.Written,
                 proved,
+                assumed job,
                 scripts,
-                defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas
+                InvariantCertificate.Naming(assumed job, defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas)
             )
         | proof ->
             List.truncate
                 1
-                (InvariantCertificate.Files(job.Written, proved, scripts, InvariantCertificate.LemmasOf proof))
+                (InvariantCertificate.Files(job.Written, proved, assumed job, scripts, InvariantCertificate.LemmasOf proof))
 
 /// The inferred lemmas as a proof file, even if the proof is unfinished.
 let private inferred
@@ -148,7 +149,7 @@ let private inferred
         if isNull job.Options.Proof && (hasDerived || not unfinished.IsEmpty) then
             {
                 Name = InferredProofs.nameOf job.Typed
-                Text = InferredProofs.write job.Written job.Typed proofs unfinished goals
+                Text = InferredProofs.write job.Written (job.Typed, assumed job) proofs unfinished goals
             }
     ]
 
@@ -175,7 +176,7 @@ let private impossibleSteps (job: Job) (proofs: Outcome.Proof list) : Diagnostic
     |> List.filter (fun proof -> proof.ImpossibleSteps.IsSome || not job.Cancel.IsCancellationRequested)
     |> ClaimReports.impossibleSteps
         (Load.wholeFile job.Source.Path)
-        (job.Typed, StatedGaps.subjects _.IsUnfired job.Written)
+        (job.Typed, assumed job, StatedGaps.subjects _.IsUnfired job.Written)
 
 /// The last search may refute an INVARIANT that an unfinished proof has relied on.
 let private withoutRefuted (refuted: Claims.Claim list) (result: Outcome.Result) : Outcome.Result =
@@ -262,8 +263,8 @@ let private conclude
             ClaimReports.undecided job.Options violated (subject claim time) failure
         | Outcome.Verdict.Proved _, Some objection -> ClaimReports.withheld (subject claim time) objection
         | Outcome.Verdict.Proved proof, None when opinions.TryFind claim |> Option.exists _.IsConfirms ->
-            ClaimReports.proved (subject claim time) proof [ second ]
-        | Outcome.Verdict.Proved proof, None -> ClaimReports.proved (subject claim time) proof []
+            ClaimReports.proved job.Assumed (subject claim time) proof [ second ]
+        | Outcome.Verdict.Proved proof, None -> ClaimReports.proved job.Assumed (subject claim time) proof []
 
     let timeOf (claim: Claims.Claim) : TimeSpan =
         result.Verdicts
@@ -327,6 +328,7 @@ let private conclude
             |> List.map reportOn
             |> fun found -> List.toArray (found @ untouched job result)
         IsPartial = isPartial job
+        Assumed = Convert.strings (assumed job)
         Uses = result.Uses
         Cache =
             if isConfirmed && not job.Cancel.IsCancellationRequested then
@@ -348,7 +350,8 @@ let private conclude
     @ Overflows.warnings job result
     @ unconfirmed job second (reported |> Map.filter (fun claim _ -> claim.IsNoErrors || isListed job claim))
 
-/// The verdicts and the remarks on them; no verdicts if there is no solver. `known` claims are refuted already.
+/// The verdicts and the remarks on them; no verdicts without a solver, or an instance of the assumptions.
+/// `known` claims are refuted already.
 let run (job: Job) (known: Refutations.Found list) : InductionReport option * Diagnostic list =
     let choice =
         if job.Options.Solver = "" then
@@ -366,10 +369,13 @@ let run (job: Job) (known: Refutations.Found list) : InductionReport option * Di
     | Ok found ->
         use solver = found
 
-        let result, violations =
-            Deciding.decide (forProver job (known |> List.map _.Refutes)) solver
+        match AssumptionChecks.unsatisfied job solver with
+        | Some problem -> None, [ problem ]
+        | None ->
+            let result, violations =
+                Deciding.decide (forProver job (known |> List.map _.Refutes)) solver
 
-        let report, remarks =
-            conclude job solver (result, known @ List.map (Refutations.ofSearch job.Source) violations)
+            let report, remarks =
+                conclude job solver (result, known @ List.map (Refutations.ofSearch job.Source) violations)
 
-        Some report, remarks
+            Some report, remarks @ AssumptionChecks.uncovered job solver

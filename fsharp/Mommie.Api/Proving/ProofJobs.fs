@@ -16,6 +16,8 @@ type Job =
         Typed: Model.Tree.Program
         /// without it
         Alone: Model.Tree.Program
+        /// among the ASSUMEs of both, but not of `Written`
+        Assumed: ProofAssumptions.Assumption list
         Options: ProveOptions
         Progress: IProgress<Progress>
         Cancel: CancellationToken
@@ -118,6 +120,9 @@ let workers (job: Job) : int =
     else
         Environment.ProcessorCount
 
+/// The assumptions as reports name them.
+let assumed (job: Job) : string list = job.Assumed |> List.map _.Shown
+
 /// Reports progress.
 let show (job: Job) (status: string) : unit =
     job.Progress.Report(Mommie.Api.Progress.Status status)
@@ -127,7 +132,8 @@ let forProver (job: Job) (known: Claims.Claim list) : ProofAttempts.Job =
     {
         Typed = job.Typed
         Alone = job.Alone
-        WholeText = job.Source.WholeText
+        // An attempt that failed under other assumptions may succeed under these.
+        WholeText = String.concat "\000" (job.Source.WholeText :: assumed job)
         Requested = requested job
         Known = known
         IsPartial = isPartial job

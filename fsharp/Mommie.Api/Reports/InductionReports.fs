@@ -86,6 +86,9 @@ type ClaimReport =
         RestsOn: IReadOnlyList<string>
         /// The ASSUMEs, FAULTS clauses and standing assumptions that the proof uses.
         Needs: IReadOnlyList<string>
+        /// Of a proved claim: `InductionReport.Assumed`. The search for overflow and for transitions that never fire assumes them too,
+        /// so a proof is conditional even if `Needs` has none of them.
+        Assumed: IReadOnlyList<string>
         /// The other solvers that accepted the proof.
         ConfirmedBy: IReadOnlyList<string>
         /// Why it is undecided; null otherwise.
@@ -104,9 +107,11 @@ type ClaimReport =
         Conjectures: IReadOnlyList<LemmaReport>
     }
 
-    /// Those of `Needs` that exclude runs which the program and its FAULTS allow, such as `finitely many lies`.
+    /// What excludes runs that the program and its FAULTS allow: `Assumed` in backquotes, and `Needs` such as `finitely many lies`.
     member claim.Provisos: IReadOnlyList<string> =
         [|
+            for text in claim.Assumed do
+                $"`{text}`"
             for need in claim.Needs do
                 if need.StartsWith("finitely many ", System.StringComparison.Ordinal) then
                     need.Split(':')[0]
@@ -127,6 +132,8 @@ type InductionReport =
         Obligations: IReadOnlyList<LemmaObligation>
         /// Whether only selected obligations were checked, so that nothing is proved.
         IsPartial: bool
+        /// `ProveOptions.Assume`, each on one line. Nothing is known of other role sizes and constants.
+        Assumed: IReadOnlyList<string>
         /// The lemmas that each obligation used, to be kept beside the proof file.
         Uses: string
         /// The obligations that hold, for `ProveOptions.Cache`; null if the second solver left any in doubt.

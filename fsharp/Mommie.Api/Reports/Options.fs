@@ -15,6 +15,12 @@ type ProveOptions() =
     /// The temporal PROPERTYs to prove, by name. If there are any, only the INVARIANTs in `Invariants` are proved.
     member val Properties: IReadOnlyList<string> = [||] with get, set
 
+    /// Conditions on role sizes and constants that the proofs may assume. See `SourceText.OfAssumption`. `Verifier.Verify` assumes none.
+    member val Assume: IReadOnlyList<SourceText> = [||] with get, set
+
+    /// The deployments that have to imply `Assume`. The report has an error for each that does not.
+    member val Deployments: IReadOnlyList<SourceText> = [||] with get, set
+
     /// Whether to derive lemmas. Otherwise only INVARIANTs serve as lemmas.
     member val Infer = true with get, set
 

@@ -87,6 +87,10 @@ type SourceText
     static member OfSet(items: string) : SourceText =
         SourceText($"--set '{Mommie.Core.Text.OneLine.oneLine items}'", items)
 
+    /// The argument of `--assume`, under the name that messages give it.
+    static member OfAssumption(condition: string) : SourceText =
+        SourceText($"--assume '{Mommie.Core.Text.OneLine.oneLine condition}'", condition)
+
     member _.Path: string = path
 
     /// The text of this file alone. To notice an edit of a program, use `WholeText`.

@@ -1,6 +1,7 @@
 namespace Mommie.Api
 
 open System
+open System.Collections.Generic
 open System.Threading
 open Mommie.Core
 open Mommie.Core.Model.Tree
@@ -13,16 +14,20 @@ type ProgramProver =
     /// A row for each PROPERTY that was not attempted, if a short search refutes it or nothing checks it.
     static let unattempted
         (source: SourceText, written: Syntax.Tree.Program, program: Program)
-        (names: string list)
+        (names: string list, excluded: string list)
         (progress: IProgress<Progress>, cancel: CancellationToken)
         : ClaimReport list =
         let checking (names: string list) : string[] =
             [|
                 for model in program.Models do
-                    if model.Check |> List.exists (fun name -> List.contains name names) then
+                    if
+                        not (List.contains model.Name excluded)
+                        && model.Check |> List.exists (fun name -> List.contains name names)
+                    then
                         model.Name
             |]
 
+        let models = if excluded.IsEmpty then "MODEL" else "MODEL that satisfies the assumptions"
         let elsewhere = StatedGaps.subjects _.IsUnchecked written
 
         let refuted =
@@ -53,10 +58,37 @@ type ProgramProver =
                     ClaimReports.withheld
                         (subject name 0.0)
                         ("MOM4013",
-                         "it was not attempted, and no MODEL checks it",
+                         $"it was not attempted, and no {models} checks it",
                          $"Check it in a MODEL. Or prove it with `--property {name}`, and add `EXPECT UNCHECKED {name};` to the program.")
                 | None -> ()
         ]
+
+    /// An assumption is often meant to disable a transition. That is only a note if the transition fires in a MODEL that is `excluded`,
+    /// since its trigger is then known to be satisfiable, and `EXPECT UNFIRED` would be untrue.
+    static let excusing
+        (source: SourceText, excluded: IReadOnlyList<string>)
+        (progress: IProgress<Progress>, cancel: CancellationToken)
+        : Diagnostic -> Diagnostic =
+        let fired = Seq.cache (ShortSearch.Fired(source, excluded, progress, cancel))
+
+        fun (d: Diagnostic) ->
+            if
+                d.Code = "MOM3205"
+                && fired |> Seq.exists (fun name -> d.Message.StartsWith(name + " ", StringComparison.Ordinal))
+            then
+                Diagnostic.Create(d.Code, Severity.Info, d.Span, d.Message, null)
+            else
+                d
+
+    /// The MODELs that contradict the assumptions. A proof under those says nothing about them.
+    static member Excluded(source: SourceText, assume: IReadOnlyList<SourceText>) : IReadOnlyList<string> =
+        [|
+            if assume.Count > 0 then
+                let loaded = Load.withoutFixes source
+
+                for written, program in Seq.zip (Option.toList loaded.Written) (Option.toList loaded.Program) do
+                    yield! ProofAssumptions.excluded (fst (ProofAssumptions.load (written, program) assume)) program
+        |]
 
     /// `Verifier.Prove`, with the gaps of its report counted. What the options do not select is no gap.
     static member Prove
@@ -70,6 +102,11 @@ type ProgramProver =
             let selected =
                 options.Invariants.Count + options.Properties.Count + options.Lemmas.Count
 
+            let excluded = ProgramProver.Excluded(source, options.Assume)
+
+            let diagnostics =
+                report.Diagnostics |> Seq.map (excusing (source, excluded) (progress, cancel)) |> Array.ofSeq
+
             let rows: ClaimReport list =
                 [
                     if selected = 0 && induction.Temporal.Count > 0 then
@@ -79,7 +116,7 @@ type ProgramProver =
                             yield!
                                 unattempted
                                     (source, written, program)
-                                    (List.ofSeq induction.Temporal)
+                                    (List.ofSeq induction.Temporal, List.ofSeq excluded)
                                     (progress, cancel)
                 ]
 
@@ -92,7 +129,7 @@ type ProgramProver =
                         else
                             Verdict.Undecided
                     // The claims may hold only because a transition can never fire.
-                    if report.Diagnostics |> Seq.exists (fun d -> d.Code = "MOM3205") then
+                    if diagnostics |> Array.exists (fun d -> d.Code = "MOM3205" && d.Severity <> Severity.Info) then
                         Verdict.Undecided
                     if cancel.IsCancellationRequested then
                         Verdict.Undecided
@@ -105,6 +142,7 @@ type ProgramProver =
 
             { report with
                 Verdict = List.max verdicts
+                Diagnostics = diagnostics
                 Interrupted = cancel.IsCancellationRequested
                 Induction =
                     { induction with

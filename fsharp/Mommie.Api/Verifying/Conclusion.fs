@@ -37,7 +37,7 @@ let private report
 let refused source loaded diagnostics : VerifyReport =
     report source loaded Verdict.Error diagnostics [] [] None false
 
-/// The report of a shard, which leaves the verdict to the merge.
+/// A report without results: that of a shard, which leaves the verdict to the merge, or of proofs that could be vacuous.
 let pending (source: SourceText) (loaded: Load.Loaded) (diagnostics: Diagnostic list) : VerifyReport =
     report source loaded Verdict.Undecided diagnostics [] [] None false
 

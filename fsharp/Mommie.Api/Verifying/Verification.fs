@@ -61,6 +61,7 @@ let proveInvariants
     (cancel: CancellationToken)
     (source: SourceText, written: Syntax.Tree.Program)
     (alone: Model.Tree.Program, program: Model.Tree.Program)
+    (assumed: ProofAssumptions.Assumption list)
     (known: Refutations.Found list)
     =
     InvariantProofs.run
@@ -70,6 +71,7 @@ let proveInvariants
             // The samples that guide inference must have the variables that the prover has.
             Typed = Semantics.Lowering.observingAll program |> ProofJobs.pursuing options
             Alone = Semantics.Lowering.observingAll alone |> ProofJobs.pursuing options
+            Assumed = assumed
             Options = options
             Progress = progress
             Cancel = cancel
@@ -174,7 +176,7 @@ type Verification
         | null -> fun _ -> None, []
         | asked ->
             let prove: Refutations.Found list -> Proved =
-                proveInvariants asked progress cancel (source, written) (program, proved)
+                proveInvariants asked progress cancel (source, written) (program, proved) []
 
             let unrefuted = units.Declare("proof", [], proofWeight, fun () -> prove [])
             fun known -> if known.IsEmpty then unrefuted.Value else prove known

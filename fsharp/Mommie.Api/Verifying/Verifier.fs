@@ -175,8 +175,11 @@ type Verifier =
         let loaded = Load.program source
 
         match loaded.Written, loaded.Program with
-        | Some written, Some alone ->
-            let program, problems = withProof options.Proof (written, alone)
+        | Some written, Some plain ->
+            let assumed, mistakes = ProofAssumptions.load (written, plain) options.Assume
+            let alone = ProofAssumptions.add assumed plain
+            let program, proofProblems = withProof options.Proof (written, alone)
+            let problems = mistakes @ proofProblems
 
             match
                 (if List.exists Diagnostic.isError problems then
@@ -193,12 +196,17 @@ type Verifier =
                         [],
                         Verification.proofWeight,
                         fun () ->
-                            Verification.proveInvariants options progress cancel (source, written) (alone, program) []
+                            Verification.proveInvariants options progress cancel (source, written) (alone, program) assumed []
                     )
 
                 match (if units.OnlyDeclares then None else Some proof.Value) with
                 | None -> Conclusion.pending source loaded loaded.Diagnostics
-                | Some(None, errors) -> Conclusion.refused source loaded (loaded.Diagnostics @ errors)
+                | Some(None, errors) when List.exists Diagnostic.isError errors ->
+                    Conclusion.refused source loaded (loaded.Diagnostics @ errors)
+                | Some(None, warnings) ->
+                    { Conclusion.pending source loaded (loaded.Diagnostics @ warnings) with
+                        Interrupted = cancel.IsCancellationRequested
+                    }
                 | Some(induction, remarks) ->
                     Conclusion.report' source loaded (loaded.Diagnostics @ remarks) [] [] induction cancel
             | unknown -> Conclusion.refused source loaded (loaded.Diagnostics @ unknown)

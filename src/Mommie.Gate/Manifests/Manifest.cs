@@ -44,6 +44,9 @@ internal sealed record ProgramEntry(
     IReadOnlyList<string> Proved
 )
 {
+    /// <summary>The conditions on role sizes and constants under which <see cref="Proved"/> are proved. Set by hand.</summary>
+    internal IReadOnlyList<string> Assume { get; init; } = [];
+
     /// <summary>If the manifest keeps hashes: patterns for the outputs whose text is committed too. Set by hand.</summary>
     internal IReadOnlyList<string> Keep { get; init; } = [];
 

@@ -93,9 +93,9 @@ internal sealed class ManifestReader
 
     private ProgramEntry Program(JsonElement e, bool listsClaims)
     {
-        Keys(e, "a program", "file", "tla", "keep", "proved", "claims", "inherited", "models", "deployments", "hashes");
+        Keys(e, "a program", "file", "tla", "keep", "proved", "assume", "claims", "inherited", "models", "deployments", "hashes");
         var file = RelativePath(e, "file", "a program");
-        return new ProgramEntry(
+        var entry = new ProgramEntry(
             file,
             Strings(e, "tla", file),
             List(e, "models", file, Model),
@@ -104,10 +104,14 @@ internal sealed class ManifestReader
         )
         {
             Keep = Get(e, "keep") is null ? [] : Strings(e, "keep", file),
+            Assume = Get(e, "assume") is null ? [] : Strings(e, "assume", file),
             Hashes = Hashes(e, file),
             Claims = listsClaims ? Strings(e, "claims", file) : null,
             Inherited = Get(e, "inherited") is null ? null : String(e, "inherited", file),
         };
+        if (entry is { Assume.Count: > 0, Proved.Count: 0 })
+            Error($"{file}: \"assume\" applies only to the claims under \"proved\", and there are none");
+        return entry;
     }
 
     private Dictionary<string, string> Hashes(JsonElement e, string file)

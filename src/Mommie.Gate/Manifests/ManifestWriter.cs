@@ -30,6 +30,8 @@ internal static class ManifestWriter
             Strings(json, "keep", program.Keep);
         if (program.Proved.Count > 0)
             Strings(json, "proved", program.Proved);
+        if (program.Assume.Count > 0)
+            Strings(json, "assume", program.Assume);
         Strings(json, "claims", program.Claims ?? []);
         if (program.Inherited is not null)
             json.WriteString("inherited", program.Inherited);

@@ -7,6 +7,7 @@ namespace Mommie.Gate;
 /// <param name="disk">Reads the committed files.</param>
 /// <param name="program">The program; it has no errors.</param>
 /// <param name="invariants">The INVARIANTs and PROPERTYs that the manifest lists as proved.</param>
+/// <param name="conditions">What their proofs may assume.</param>
 /// <param name="folder">Where the program's proofs are kept.</param>
 /// <param name="keepsScript">Whether the solver's script is committed. Inferred lemmas always are.</param>
 /// <param name="prove">Runs the prover on the program.</param>
@@ -14,6 +15,7 @@ internal sealed class StoredProofs(
     Files disk,
     SourceText program,
     IReadOnlyList<string> invariants,
+    ProofConditions conditions,
     string folder,
     bool keepsScript,
     Func<ProveOptions, VerifyReport> prove
@@ -141,7 +143,7 @@ internal sealed class StoredProofs(
     private void Remember(VerifyReport report, string lemmas)
     {
         Script = report.Induction?.Certificate.FirstOrDefault(f => f.Name == InvariantCertificate.ScriptFile);
-        Inputs = InvariantCertificate.Inputs(program, invariants, lemmas);
+        Inputs = InvariantCertificate.Inputs(program, invariants, conditions.Assume, lemmas);
     }
 
     private string? Lemmas() =>
@@ -154,6 +156,8 @@ internal sealed class StoredProofs(
         {
             Invariants = [.. invariants.Except(temporal)],
             Properties = [.. invariants.Intersect(temporal)],
+            Assume = conditions.Assume,
+            Deployments = conditions.Deployments,
             AcceptOverflow = acceptsOverflow,
         };
         if (written is null)
@@ -168,26 +172,24 @@ internal sealed class StoredProofs(
     }
 
     private string Command(ClaimReport claim) =>
-        $"`mommie prove {program.Path} --{(claim.IsProperty ? "property" : "invariant")} {claim.Invariant}`";
+        $"`mommie prove {program.Path} --{(claim.IsProperty ? "property" : "invariant")} {claim.Invariant}{conditions.Options}`";
 
     private bool IsScriptCurrent(string lemmas) =>
         disk.TryRead(ScriptPath) is { } script
         && new[] { lemmas, written is null ? lemmas : InvariantCertificate.DocumentedLemmasOf(written) }.Any(text =>
-            InvariantCertificate.IsCurrent(program, invariants, text, script.Text)
+            InvariantCertificate.IsCurrent(program, invariants, conditions.Assume, text, script.Text)
         );
 
     private void Record(VerifyReport report, Func<ClaimReport, (string Code, string Message, string Fix)> failure)
     {
-        // The program's own warnings came with its MODELs.
-        findings.AddRange(
-            report.Diagnostics.Where(d => d.Severity == Severity.Error || d.Code is "MOM3205" or "MOM8111")
-        );
+        findings.AddRange(Remarks(report).Select(conditions.Located));
+        findings.AddRange(ClaimFindings.Conditions(report));
         foreach (var claim in report.Induction?.Invariants ?? [])
         {
             var isProved = claim.Verdict == ProofVerdict.Proved;
             lines.Add(
                 $"  {(claim.IsProperty ? "PROPERTY" : "INVARIANT")} {claim.Invariant}: {Words.Of(claim.Verdict)}"
-                    + (isProved ? $", {Words.Count(claim.Lemmas.Count, "lemma")}" : "")
+                    + (isProved ? $"{ClaimFindings.Given(claim.Assumed)}, {Words.Count(claim.Lemmas.Count, "lemma")}" : "")
             );
             // An edit can add such a premise without a word in the PROPERTY.
             foreach (var need in claim.Needs.Where(need => need.StartsWith("finitely many ", StringComparison.Ordinal)))
@@ -203,6 +205,20 @@ internal sealed class StoredProofs(
                     OpenClaims = [.. Unexplained(claim, report.Induction!)],
                 }
             );
+        }
+    }
+
+    // The program's own warnings came with its MODELs.
+    private IEnumerable<Diagnostic> Remarks(VerifyReport report)
+    {
+        foreach (var d in report.Diagnostics)
+        {
+            // If the assumptions have no known instance, no claim is attempted, and so none is reported as lost.
+            if (d.Code == "MOM3204" && report.Induction is null)
+                yield return d.AsError();
+            // An assumption may be meant to disable a transition. One that no MODEL fires is a gap in any case.
+            else if (d.Severity == Severity.Error || d.Code == "MOM8111" || (d.Code == "MOM3205" && conditions.Assume.Count == 0))
+                yield return d;
         }
     }
 

@@ -84,7 +84,8 @@ internal sealed class Acceptance(GateRun run, IReadOnlyList<string> accepted)
             );
     }
 
-    private static string Quoted(string word) =>
+    /// <summary>The word as a shell needs it.</summary>
+    internal static string Quoted(string word) =>
         word.Length > 0 && word.All(c => char.IsLetterOrDigit(c) || "-_./:".Contains(c, StringComparison.Ordinal))
             ? word
             : $"'{word.Replace("'", @"'\''", StringComparison.Ordinal)}'";

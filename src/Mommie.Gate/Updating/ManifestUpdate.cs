@@ -106,6 +106,7 @@ internal sealed class ManifestUpdate(GateRun run, Acceptance acceptance, Manifes
             )
             {
                 Keep = entry?.Keep ?? [],
+                Assume = entry?.Assume ?? [],
                 Hashes = outputs.Hashes,
                 Claims = baseline.Now.Claims,
                 Inherited = run.Review(observed).NeedsInheritance ? baseline.Now.Hash : null,

@@ -38,14 +38,11 @@ internal static class WrittenProof
         return options;
     }
 
-    /// <summary>The cache of this proof's obligations; null if the user has no cache folder.</summary>
-    internal static string? CachePath(SourceText proof, Func<string, string?> variable)
+    /// <summary>The cache of this proof's obligations under these assumptions; null if the user has no cache folder.</summary>
+    internal static string? CachePath(SourceText proof, IEnumerable<SourceText> assume, Func<string, string?> variable)
     {
-        var name = Convert.ToHexStringLower(
-            SHA256.HashData(Encoding.UTF8.GetBytes(Path.GetFullPath(proof.Path))),
-            0,
-            16
-        );
+        var key = string.Join('\0', assume.Select(condition => condition.Text).Prepend(Path.GetFullPath(proof.Path)));
+        var name = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(key)), 0, 16);
         return CacheFolder.Of(variable) is { } folder ? Path.Combine(folder, "obligations", name) : null;
     }
 

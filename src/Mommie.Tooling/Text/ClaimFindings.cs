@@ -8,6 +8,26 @@ internal static class ClaimFindings
     /// <summary>The name of a claim in a table.</summary>
     internal static string Name(ClaimReport claim) => claim.Invariant ?? "(no errors)";
 
+    /// <summary>What follows a verdict, such as <c>, given `fix`</c>; empty without assumptions.</summary>
+    internal static string Given(IReadOnlyList<string> assumed) =>
+        assumed.Count == 0 ? "" : $", given {string.Join(" and ", assumed.Select(text => $"`{text}`"))}";
+
+    /// <summary>A note for each result that is conditional, for the formats that have only diagnostics.</summary>
+    internal static IEnumerable<Diagnostic> Conditions(VerifyReport report)
+    {
+        if (report.Induction is not { Assumed.Count: > 0 } induction)
+            return [];
+        var only = $"only{Given(induction.Assumed)[1..]}";
+        return induction.IsPartial
+            ? [Note(SourceSpan.WholeFile(report.Program), $"the obligations are checked {only}")]
+            : induction
+                .Claims.Where(claim => claim.Verdict == ProofVerdict.Proved)
+                .Select(claim => Note(claim.Span, $"{claim.Invariant ?? "the absence of errors"} is proved {only}"));
+
+        static Diagnostic Note(SourceSpan span, string message) =>
+            Diagnostic.Create("MOM4013", Severity.Info, span, message, null);
+    }
+
     /// <summary>The findings of all claims that are not proved, except runs that a MODEL already reports.</summary>
     internal static IEnumerable<Finding> Of(InductionReport report)
     {

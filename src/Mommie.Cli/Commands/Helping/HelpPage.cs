@@ -25,7 +25,7 @@ internal sealed record HelpPage(string Example, params HelpPage.Group[] Groups)
             ),
             "prove" => new(
                 "prove Counter.mommie --invariant Survives --explain",
-                new("What to prove", "--invariant --lemma --step --no-infer"),
+                new("What to prove", "--invariant --assume --lemma --step --no-infer"),
                 new("Solver", "--solver --time-limit --workers --seed --no-cache"),
                 new("Reports and files", "--explain --proofs --html")
             ),

@@ -27,6 +27,12 @@ internal static class ProveCommand
             HelpName = "NAME",
             DefaultValueFactory = _ => [],
         };
+        var assume = new Option<string[]>("--assume")
+        {
+            Description = "Prove only for the role sizes and constants that satisfy this condition (repeatable)",
+            HelpName = "CONDITION",
+            DefaultValueFactory = _ => [],
+        };
         var noInfer = new Option<bool>("--no-infer")
         {
             Description = "Derive no lemmas: check that the INVARIANTs are inductive as written",
@@ -79,6 +85,7 @@ internal static class ProveCommand
             program,
             invariants,
             properties,
+            assume,
             noInfer,
             lemmas,
             step,
@@ -112,6 +119,7 @@ internal static class ProveCommand
                     {
                         Invariants = parse.GetRequiredValue(invariants),
                         Properties = parse.GetRequiredValue(properties),
+                        Assume = [.. parse.GetRequiredValue(assume).Select(SourceText.OfAssumption)],
                         Lemmas = parse.GetRequiredValue(lemmas),
                         Step = parse.GetValue(step) ?? "",
                         Seed = parse.GetValue(seed),
@@ -149,6 +157,9 @@ internal static class ProveCommand
     {
         if (cache is not null && report.Cache is not null)
             WrittenProof.TryWrite(session.Files, cache, report.Cache);
+        // The committed record must keep the lemmas that the proofs need without an assumption.
+        if (report.Assumed.Count > 0)
+            return;
         if (WrittenProof.TryWrite(session.Files, WrittenProof.UsesPath(proof), report.Uses) && renderer.ForPeople)
             renderer.Line($"wrote {WrittenProof.UsesPath(proof)}");
     }
@@ -167,8 +178,11 @@ internal static class ProveCommand
         Files.ExpectWritableDirectory(proofs);
         Files.ExpectWritableDirectory(pages);
 
+        foreach (var condition in options.Assume)
+            session.Files.Remember(condition);
+
         var proof = WrittenProof.Attach(session.Files, source, options).Proof;
-        var cache = proof is not null && mode.Caches ? WrittenProof.CachePath(proof, session.Terminal.Variable) : null;
+        var cache = proof is not null && mode.Caches ? WrittenProof.CachePath(proof, options.Assume, session.Terminal.Variable) : null;
         // A certificate needs every obligation.
         options.Cache = proofs is null ? WrittenProof.ReadCache(cache) : "";
 

@@ -23,6 +23,7 @@ internal static class LeftOut
         [
             .. Findings.Of(report),
             .. report.Models.Where(m => m.ModelChanges.Length > 0).Select(Changed).Select(Findings.Plain),
+            .. ClaimFindings.Conditions(report).Select(Findings.Plain),
             .. Remarks(
                     report.Models.SelectMany(m =>
                         Of(m, verbose)

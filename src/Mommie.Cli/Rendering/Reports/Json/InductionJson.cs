@@ -13,6 +13,7 @@ internal static class InductionJson
                 ? new { Properties = report.Invariants.Where(c => c.IsProperty).Select(Named) }
                 : null,
             new { NoErrors = report.NoErrors is { } noErrors ? Of(noErrors) : null },
+            Assumed(report.Assumed),
             report.Retire is { } retire ? new { Retire = Of(retire) } : null,
             new
             {
@@ -24,7 +25,11 @@ internal static class InductionJson
 
     private static object Named(ClaimReport claim) => Merge(new { Name = claim.Invariant }, Of(claim));
 
-    private static object Of(ClaimReport claim) =>
+    private static object? Assumed(IReadOnlyList<string> assumed) => assumed.Count == 0 ? null : new { Assumed = assumed };
+
+    private static object Of(ClaimReport claim) => Merge(Verdict(claim), Assumed(claim.Assumed));
+
+    private static object Verdict(ClaimReport claim) =>
         new
         {
             Verdict = Words.Of(claim.Verdict),

@@ -14,7 +14,7 @@ internal static class ProofSummary
             return "";
         var isOk = report.Verdict == Verdict.Ok;
         if (induction.IsPartial)
-            return isOk ? " for the selected obligations; no claim is proved" : "; no claim is proved";
+            return $"{(isOk ? $" for the selected obligations{ClaimFindings.Given(induction.Assumed)}" : "")}; no claim is proved";
 
         var proved = induction.Claims.Where(claim => claim.Verdict == ProofVerdict.Proved).ToList();
         // One clause for each set of provisos, so that none seems to qualify a claim that does not need it.
