@@ -15,16 +15,13 @@ type private Operator = Mommie.Core.Syntax.Tree.BinaryOp
 let private longestSearch: TimeSpan = TimeSpan.FromMinutes 1.0
 
 /// Has the prover decide whether ASSUME, FAULTS and `facts` imply a condition on role sizes and constants.
-let private ask (job: Job, solver: Solver.ISolver) (program: Program) (facts: Expr list) (condition: Expr) : Outcome.Result =
+let private ask
+    (job: Job, solver: Solver.ISolver)
+    (program: Program)
+    (facts: Expr list)
+    (condition: Expr)
+    : Outcome.Result =
     let name = "Assumed"
-
-    // The prover leaves out the clauses that no claim depends on, but no instance has a negative bound.
-    let bounds =
-        [
-            for fault in program.Faults @ program.Restarts do
-                for most in Option.toList fault.AtMost @ (Option.toList fault.ByWeight |> List.map _.Most) ->
-                    Build.test Operator.GreaterEqual most (Build.integer 0L)
-        ]
 
     let claim: Property =
         {
@@ -40,7 +37,7 @@ let private ask (job: Job, solver: Solver.ISolver) (program: Program) (facts: Ex
 
     let declarations: Program =
         { program with
-            Assumptions = program.Assumptions @ bounds @ facts
+            Assumptions = List.distinct (program.Assumptions @ facts)
             Restarts = []
             Links = []
             Clock = noClock
@@ -80,13 +77,18 @@ let unsatisfied (job: Job) (solver: Solver.ISolver) : Diagnostic option =
     | [] -> None
     | _ when hasInstance () -> None
     | last :: others ->
-        let result = ask (job, solver) job.Alone [] (Build.truth true)
+        // A proof may also assume that no bound of FAULTS is negative, and that no quorum is empty.
+        let result =
+            ask (job, solver) job.Alone (Mommie.Checking.Refutation.premises job.Alone) (Build.truth true)
 
         let subject =
             if others.IsEmpty then
-                "this assumption together with ASSUME and FAULTS"
+                "this assumption"
             else
-                "these assumptions together with ASSUME and FAULTS"
+                "these assumptions"
+
+        let conditions =
+            $"{subject} together with ASSUME, FAULTS and quorum sizes of at least 1"
 
         let withOthers (d: Diagnostic) : Diagnostic option =
             List.rev others
@@ -95,15 +97,21 @@ let unsatisfied (job: Job) (solver: Solver.ISolver) : Diagnostic option =
 
         if isProved result && result.Doubtful.IsEmpty then
             None
-        elif ProofAttempts.failuresOf result |> List.exists (fun (_, failure) -> failure.Obstacle.IsContradictory) then
-            Diagnostic.error "MOM3204" last.Place $"no role sizes and constants satisfy {subject}, so a proof would be vacuous"
+        elif
+            ProofAttempts.failuresOf result
+            |> List.exists (fun (_, failure) -> failure.Obstacle.IsContradictory)
+        then
+            Diagnostic.error
+                "MOM3204"
+                last.Place
+                $"no role sizes and constants satisfy {conditions}, so a proof would be vacuous"
             |> Diagnostic.withMend "Correct or remove the assumption."
             |> withOthers
         else
             Diagnostic.warning
                 "MOM3204"
                 last.Place
-                $"nothing is proved: the prover found no role sizes and constants that satisfy {subject}"
+                $"nothing is proved: the prover found no role sizes and constants that satisfy {conditions}"
             |> Diagnostic.withMend "Correct the assumption, or declare a MODEL whose constants satisfy it."
             |> withOthers
 
@@ -119,7 +127,8 @@ let rec private constantsOf (program: Program) (e: Expr) : string list =
     |> List.distinct
 
 let rec private isWithin (program: Program) (role: string) (own: string) : bool =
-    own = role || (program.FindRole own).Parent |> Option.exists (isWithin program role)
+    own = role
+    || (program.FindRole own).Parent |> Option.exists (isWithin program role)
 
 /// Whether the condition is true in every cluster of the deployment, or false in every one. None if neither is shown.
 let private truthIn
@@ -128,7 +137,10 @@ let private truthIn
     (condition: Expr)
     : bool option =
     let comparedWithNamed (op: Operator) (role: Role) : Expr =
-        let named = deployment.Atoms |> List.filter (fun atom -> Option.exists (isWithin program role.Name) atom.Role)
+        let named =
+            deployment.Atoms
+            |> List.filter (fun atom -> Option.exists (isWithin program role.Name) atom.Role)
+
         let members = Build.make (TSet(TRole role.Name)) (RoleSet role.Name)
         Build.test op (Build.countOf members) (Build.integer (int64 named.Length))
 
@@ -139,7 +151,12 @@ let private truthIn
                 comparedWithNamed Operator.GreaterEqual role
             for constant in program.Constants do
                 for binding in deployment.Bindings |> List.filter (fun b -> b.Constant = constant.Name) do
-                    if not (binding.Expression |> Walk.exists (fun e -> e.Node.IsPrincipalAtom || e.Node.IsOpaqueAtom)) then
+                    if
+                        not (
+                            binding.Expression
+                            |> Walk.exists (fun e -> e.Node.IsPrincipalAtom || e.Node.IsOpaqueAtom)
+                        )
+                    then
                         Build.test Operator.Equal (Build.make constant.Type (Constant constant.Name)) binding.Expression
         ]
 
@@ -168,7 +185,10 @@ let private uncoveredBy
     : Diagnostic option =
     let shown = Mommie.Core.Semantics.Show.expr program condition
     let read = constantsOf program condition
-    let bound = deployment.Bindings |> List.filter (fun b -> List.contains b.Constant read)
+
+    let bound =
+        deployment.Bindings |> List.filter (fun b -> List.contains b.Constant read)
+
     let unbound = List.except [ for b in bound -> b.Constant ] read
     let file = Load.wholeFile deployment.File
 
@@ -177,7 +197,10 @@ let private uncoveredBy
     | Some false ->
         let place = List.tryLast bound |> Option.fold (fun _ b -> b.Span) file
 
-        Diagnostic.error "MOM8116" place $"the program is proved only given `{shown}`, which this deployment contradicts"
+        Diagnostic.error
+            "MOM8116"
+            place
+            $"the program is proved only given `{shown}`, which this deployment contradicts"
         |> Diagnostic.withMend "Change the deployment so that the assumption holds, or prove the claims without it."
         |> Some
     | None ->
@@ -185,7 +208,10 @@ let private uncoveredBy
             match condition.Node, unbound with
             | Constant name, _ -> $"Add `{name} = TRUE;` under [Constants]"
             | _, [] -> "Name enough members under [Principals], or bind the constants that fix their number"
-            | _ -> "Bind " + String.concat " and " [ for name in unbound -> $"`{name}`" ] + " under [Constants]"
+            | _ ->
+                "Bind "
+                + String.concat " and " [ for name in unbound -> $"`{name}`" ]
+                + " under [Constants]"
 
         Diagnostic.error
             "MOM8116"
@@ -210,6 +236,7 @@ let uncovered (job: Job) (solver: Solver.ISolver) : Diagnostic list =
                     | None, errors -> None, errors
 
                 match resolved with
-                | Some(deployment, _) -> yield! conditions |> List.choose (uncoveredBy (job, solver) (program, deployment))
+                | Some(deployment, _) ->
+                    yield! conditions |> List.choose (uncoveredBy (job, solver) (program, deployment))
                 | None -> yield! List.filter Diagnostic.isError problems
     ]

@@ -402,7 +402,10 @@ let impossibleSteps
                 let name = $"{node.Role}.{transition.Name}"
 
                 if impossible.Contains name && not (List.contains name expected) then
-                    Diagnostic.warning "MOM3205" transition.Span $"{name} can never fire, at any size{ProofAssumptions.given assumed}"
+                    Diagnostic.warning
+                        "MOM3205"
+                        transition.Span
+                        $"{name} can never fire, at any size{ProofAssumptions.given assumed}"
                     |> Diagnostic.withMend
                         $"Check its trigger: the invariants may hold only because it is disabled. If that is intended, add `EXPECT UNFIRED {name};` to the program."
     ]

@@ -63,7 +63,10 @@ type InvariantCertificate =
 
     static let assumptionPrefix: string = "; Only given: "
 
-    static let section (program: Syntax.Tree.Program, assumed: string list) (claim: Claims.Claim, script: Claims.Script) : string =
+    static let section
+        (program: Syntax.Tree.Program, assumed: string list)
+        (claim: Claims.Claim, script: Claims.Script)
+        : string =
         let title =
             match claim with
             | Claims.Claim.Invariant name when List.contains name (propertiesOf program) -> $"PROPERTY {name}"

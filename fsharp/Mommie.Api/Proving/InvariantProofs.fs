@@ -116,12 +116,21 @@ let private certificate (job: Job) (result: Outcome.Result) (proofs: (Claims.Cla
                 proved,
                 assumed job,
                 scripts,
-                InvariantCertificate.Naming(assumed job, defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas)
+                InvariantCertificate.Naming(
+                    assumed job,
+                    defaultArg (Option.ofObj job.Options.StoredLemmas) result.StoredLemmas
+                )
             )
         | proof ->
             List.truncate
                 1
-                (InvariantCertificate.Files(job.Written, proved, assumed job, scripts, InvariantCertificate.LemmasOf proof))
+                (InvariantCertificate.Files(
+                    job.Written,
+                    proved,
+                    assumed job,
+                    scripts,
+                    InvariantCertificate.LemmasOf proof
+                ))
 
 /// The inferred lemmas as a proof file, even if the proof is unfinished.
 let private inferred

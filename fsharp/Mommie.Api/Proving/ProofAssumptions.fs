@@ -49,9 +49,19 @@ let private check
     (written: Syntax.Tree.Program, program: Program)
     (option: SourceText)
     : Assumption option * Diagnostic list =
-    // No tool can edit an option.
+    // No tool can edit an option, and the type checker's advice on reading a state is meant for a NODE.
     let errorsOf (problems: Diagnostic list) : Diagnostic list =
-        [ for d in List.filter Diagnostic.isError problems -> { d with Fix = None } ]
+        [
+            for d in List.filter Diagnostic.isError problems ->
+                { d with
+                    Fix = None
+                    Mend =
+                        if List.contains d.Code [ "MOM2204"; "MOM2205" ] then
+                            Some "An assumption can read only constants, role sets and FUNCTIONs of them."
+                        else
+                            d.Mend
+                }
+        ]
 
     match Syntax.Parser.parseExpression option.Path option.Text with
     | None, syntax -> None, errorsOf syntax

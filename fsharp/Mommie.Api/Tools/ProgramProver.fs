@@ -27,7 +27,12 @@ type ProgramProver =
                         model.Name
             |]
 
-        let models = if excluded.IsEmpty then "MODEL" else "MODEL that satisfies the assumptions"
+        let models =
+            if excluded.IsEmpty then
+                "MODEL"
+            else
+                "MODEL that satisfies the assumptions"
+
         let elsewhere = StatedGaps.subjects _.IsUnchecked written
 
         let refuted =
@@ -74,7 +79,8 @@ type ProgramProver =
         fun (d: Diagnostic) ->
             if
                 d.Code = "MOM3205"
-                && fired |> Seq.exists (fun name -> d.Message.StartsWith(name + " ", StringComparison.Ordinal))
+                && fired
+                   |> Seq.exists (fun name -> d.Message.StartsWith(name + " ", StringComparison.Ordinal))
             then
                 Diagnostic.Create(d.Code, Severity.Info, d.Span, d.Message, null)
             else
@@ -105,7 +111,9 @@ type ProgramProver =
             let excluded = ProgramProver.Excluded(source, options.Assume)
 
             let diagnostics =
-                report.Diagnostics |> Seq.map (excusing (source, excluded) (progress, cancel)) |> Array.ofSeq
+                report.Diagnostics
+                |> Seq.map (excusing (source, excluded) (progress, cancel))
+                |> Array.ofSeq
 
             let rows: ClaimReport list =
                 [
@@ -129,7 +137,10 @@ type ProgramProver =
                         else
                             Verdict.Undecided
                     // The claims may hold only because a transition can never fire.
-                    if diagnostics |> Array.exists (fun d -> d.Code = "MOM3205" && d.Severity <> Severity.Info) then
+                    if
+                        diagnostics
+                        |> Array.exists (fun d -> d.Code = "MOM3205" && d.Severity <> Severity.Info)
+                    then
                         Verdict.Undecided
                     if cancel.IsCancellationRequested then
                         Verdict.Undecided

@@ -24,7 +24,10 @@ type ShortSearch =
         : ModelReport seq =
         let search (name: string) : IReadOnlyList<ModelReport> =
             use limited = Mommie.Induction.Outcome.limited cancel longest
-            let options = VerifyOptions(Models = [| name |], MaxStates = mostStates, ContinueAfterViolation = goesOn)
+
+            let options =
+                VerifyOptions(Models = [| name |], MaxStates = mostStates, ContinueAfterViolation = goesOn)
+
             Verifier.Verify(source, [||], options, progress, limited.Token).Models
 
         models

@@ -196,7 +196,14 @@ type Verifier =
                         [],
                         Verification.proofWeight,
                         fun () ->
-                            Verification.proveInvariants options progress cancel (source, written) (alone, program) assumed []
+                            Verification.proveInvariants
+                                options
+                                progress
+                                cancel
+                                (source, written)
+                                (alone, program)
+                                assumed
+                                []
                     )
 
                 match (if units.OnlyDeclares then None else Some proof.Value) with

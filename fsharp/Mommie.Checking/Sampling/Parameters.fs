@@ -85,7 +85,7 @@ let private boundOf (fault: Fault) : Expr option =
     fault.AtMost |> Option.orElse (fault.ByWeight |> Option.map _.Most)
 
 /// What every instance satisfies: the ASSUMEs, fault bounds of at least 0, and constant quorum sizes of at least 1.
-let private premises (program: Program) : Expr list =
+let premises (program: Program) : Expr list =
     let atLeast (least: int64) (e: Expr) =
         make TBool (Binary(BinaryOp.GreaterEqual, e, integer least))
 

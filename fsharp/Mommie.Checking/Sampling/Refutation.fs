@@ -97,6 +97,9 @@ let refutes (program: Program) (model: Model) (result: ModelResult) : Goal optio
     | Some v -> Some(Goal.Invariant v.Property)
     | None -> None
 
+/// The conditions on role sizes and constants that every instance of a proof satisfies.
+let premises (program: Program) : Expr list = Parameters.premises program
+
 /// The written MODELs that a proof speaks about: the ASSUMEs hold, and no constant quorum size is below 1.
 let writtenModels (program: Program) : Model list = (Instances.Synthesiser program).Written
 

@@ -65,7 +65,8 @@ internal sealed class GapReview(Observation observed, bool strict)
     private bool IsStated(Found gap) => baseline.Now.StatedGaps.Contains(gap.Line);
 
     // A conditional proof leaves the claim unchecked for all other constants.
-    private bool IsProvedInstead(string line) => baseline.Entry is { Assume.Count: 0 } && Proved.Any(claim => line == Line("UNCHECKED", claim));
+    private bool IsProvedInstead(string line) =>
+        baseline.Entry is { Assume.Count: 0 } && Proved.Any(claim => line == Line("UNCHECKED", claim));
 
     // Otherwise any edit under the manifest of an earlier release could add a gap.
     private bool HasCeasedToFire(Found gap) =>

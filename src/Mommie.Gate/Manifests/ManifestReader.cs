@@ -93,7 +93,20 @@ internal sealed class ManifestReader
 
     private ProgramEntry Program(JsonElement e, bool listsClaims)
     {
-        Keys(e, "a program", "file", "tla", "keep", "proved", "assume", "claims", "inherited", "models", "deployments", "hashes");
+        Keys(
+            e,
+            "a program",
+            "file",
+            "tla",
+            "keep",
+            "proved",
+            "assume",
+            "claims",
+            "inherited",
+            "models",
+            "deployments",
+            "hashes"
+        );
         var file = RelativePath(e, "file", "a program");
         var entry = new ProgramEntry(
             file,

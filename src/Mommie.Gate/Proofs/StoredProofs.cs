@@ -189,7 +189,11 @@ internal sealed class StoredProofs(
             var isProved = claim.Verdict == ProofVerdict.Proved;
             lines.Add(
                 $"  {(claim.IsProperty ? "PROPERTY" : "INVARIANT")} {claim.Invariant}: {Words.Of(claim.Verdict)}"
-                    + (isProved ? $"{ClaimFindings.Given(claim.Assumed)}, {Words.Count(claim.Lemmas.Count, "lemma")}" : "")
+                    + (
+                        isProved
+                            ? $"{ClaimFindings.Given(claim.Assumed)}, {Words.Count(claim.Lemmas.Count, "lemma")}"
+                            : ""
+                    )
             );
             // An edit can add such a premise without a word in the PROPERTY.
             foreach (var need in claim.Needs.Where(need => need.StartsWith("finitely many ", StringComparison.Ordinal)))
@@ -217,7 +221,11 @@ internal sealed class StoredProofs(
             if (d.Code == "MOM3204" && report.Induction is null)
                 yield return d.AsError();
             // An assumption may be meant to disable a transition. One that no MODEL fires is a gap in any case.
-            else if (d.Severity == Severity.Error || d.Code == "MOM8111" || (d.Code == "MOM3205" && conditions.Assume.Count == 0))
+            else if (
+                d.Severity == Severity.Error
+                || d.Code == "MOM8111"
+                || (d.Code == "MOM3205" && conditions.Assume.Count == 0)
+            )
                 yield return d;
         }
     }

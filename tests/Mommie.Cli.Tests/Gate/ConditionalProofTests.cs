@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Mommie.Cli.Tests.Commands;
+using Mommie.Cli.Tests.Commands.Proving;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Gate;
@@ -24,7 +24,7 @@ public sealed class ConditionalProofTests : IDisposable
     private void Deploy(string sections) =>
         scratch.Write(
             "specs/Counter/lan.deploy",
-            $"DEPLOYMENT lan FOR Counter\n{sections}\n[Authentication]\n* -> * : Signature;\n"
+            $"DEPLOYMENT lan FOR Counter\n{sections}\n[Authentication]\nP <-> P : HMAC-SHA256;\n"
         );
 
     private void Edit(Action<JsonNode> edit)
@@ -70,7 +70,7 @@ public sealed class ConditionalProofTests : IDisposable
 
     [Theory]
     [InlineData("fix && !fix", "MOM3204")]
-    [InlineData("fix && COUNT(1 .. f) < 0", "MOM3204")]
+    [InlineData("fix && f * f == 1000000", "MOM3204")]
     [InlineData("fixx", "MOM2")]
     public void A_bad_assumption_is_an_error_of_the_manifest(string condition, string code)
     {
@@ -82,9 +82,13 @@ public sealed class ConditionalProofTests : IDisposable
     [InlineData("fix", "[Constants]\nfix = TRUE;", null)]
     [InlineData("fix", "[Constants]\nfix = FALSE;", "which this deployment contradicts")]
     [InlineData("fix", "", "Add `fix = TRUE;` under [Constants]")]
-    [InlineData("fix && COUNT(P) > f", "[Constants]\nfix = TRUE; f = 1;\n[Principals]\na, b : Peer;", null)]
-    [InlineData("fix && COUNT(P) > f", "[Constants]\nfix = TRUE; f = 2;\n[Principals]\na, b : Peer;", "Name enough")]
-    [InlineData("fix && COUNT(P) < 2", "[Constants]\nfix = TRUE;\n[Principals]\na, b : Peer;", "contradicts")]
+    [InlineData("fix && COUNT(P) > f", "[Constants]\nfix = TRUE; f = 1;\n[Principals]\na : Peer; b : Peer;", null)]
+    [InlineData(
+        "fix && COUNT(P) > f",
+        "[Constants]\nfix = TRUE; f = 2;\n[Principals]\na : Peer; b : Peer;",
+        "Name enough"
+    )]
+    [InlineData("fix && COUNT(P) < 2", "[Constants]\nfix = TRUE;\n[Principals]\na : Peer; b : Peer;", "contradicts")]
     public void A_deployment_must_imply_the_assumption(string condition, string sections, string? complaint)
     {
         Assume(condition);
@@ -109,7 +113,7 @@ public sealed class ConditionalProofTests : IDisposable
         Deploy("[Constants]\nfix = TRUE;");
         Green("--update");
         Deploy("[Constants]\nfix = FALSE;");
-        Assert.Contains("lan.deploy:3:1: error MOM8116", Red());
+        Assert.Contains("lan.deploy(3,1,3,13): error MOM8116", Red());
     }
 
     [Fact]

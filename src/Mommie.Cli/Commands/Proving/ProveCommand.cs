@@ -182,7 +182,10 @@ internal static class ProveCommand
             session.Files.Remember(condition);
 
         var proof = WrittenProof.Attach(session.Files, source, options).Proof;
-        var cache = proof is not null && mode.Caches ? WrittenProof.CachePath(proof, options.Assume, session.Terminal.Variable) : null;
+        var cache =
+            proof is not null && mode.Caches
+                ? WrittenProof.CachePath(proof, options.Assume, session.Terminal.Variable)
+                : null;
         // A certificate needs every obligation.
         options.Cache = proofs is null ? WrittenProof.ReadCache(cache) : "";
 

@@ -1,7 +1,7 @@
 using System.Text.Json.Nodes;
 using Xunit;
 
-namespace Mommie.Cli.Tests.Commands;
+namespace Mommie.Cli.Tests.Commands.Proving;
 
 /// <summary><c>prove --assume</c>.</summary>
 public sealed class AssumeTests : IDisposable
@@ -12,7 +12,7 @@ public sealed class AssumeTests : IDisposable
         ROLE Peer P;
         CONST Bool fix;
         CONST Int f;
-        FAULTS P CRASH AT MOST f;
+        FAULTS { P CRASH AT MOST f; }
         RECORD Done { }
         NODE Peer IN P {
           VAR Int n <- 0;
@@ -61,14 +61,20 @@ public sealed class AssumeTests : IDisposable
     [Fact]
     public void JSON_and_SARIF_name_the_assumptions()
     {
-        var json = JsonNode.Parse(Prove(ExitCode.Ok, Counter, "--assume", "fix", "--assume", "f>=0", "--format", "json"))!;
+        var json = JsonNode.Parse(
+            Prove(ExitCode.Ok, Counter, "--assume", "fix", "--assume", "f>=0", "--format", "json")
+        )!;
         Assert.Equal(["fix", "f >= 0"], json["invariants"]![0]!["assumed"]!.AsArray().Select(text => (string?)text));
-        Assert.Contains("Small is proved only given", Prove(ExitCode.Ok, Counter, "--assume", "fix", "--format", "sarif"));
+        Assert.Contains(
+            "Small is proved only given",
+            Prove(ExitCode.Ok, Counter, "--assume", "fix", "--format", "sarif")
+        );
     }
 
     [Theory]
     [InlineData("fix && !fix", "MOM3204")]
     [InlineData("f < 0", "MOM3204")]
+    [InlineData("f == 1", "MOM3204")]
     [InlineData("COUNT(P) > 100", "MOM3204")]
     [InlineData("EXISTS p IN P : p.n > 0", "MOM2")]
     [InlineData("f", "MOM2")]
@@ -77,15 +83,17 @@ public sealed class AssumeTests : IDisposable
     [InlineData("term <= guard", "MOM8001")]
     public void A_bad_assumption_is_an_error_in_the_option(string assumption, string code)
     {
-        var program = Counter + "DURATION term;\nDURATION guard;\nASSUME COUNT(P) < 50;\n";
-        var output = Prove(ExitCode.BadInput, program, "--assume", assumption);
-        Assert.Matches($@"--assume '.*':1:\d+: error {code}", output);
+        var program =
+            Counter.Replace("P >= 1", "P >= 1 - f", StringComparison.Ordinal)
+            + "DURATION term;\nDURATION guard;\nASSUME COUNT(P) < 50;\n";
+        var output = Prove(ExitCode.Input, program, "--assume", assumption);
+        Assert.Matches($@"--assume '.*'\(1,[\d,]+\): error {code}", output);
     }
 
     [Fact]
     public void Nothing_is_proved_if_no_instance_of_an_assumption_is_found()
     {
-        var output = Prove(ExitCode.Undecided, Counter, "--assume", "fix", "--assume", "COUNT(1 .. f) < 0");
+        var output = Prove(ExitCode.Undecided, Counter, "--assume", "fix", "--assume", "f * f == 1000000");
         Assert.Contains("warning MOM3204: nothing is proved", output);
         Assert.DoesNotContain("proved for every size", output);
     }
@@ -104,14 +112,20 @@ public sealed class AssumeTests : IDisposable
         var program = Counter + Rests + "MODEL live = bug WITH { CHECK Rests; }\n";
         Prove(ExitCode.Ok, program, "--assume", "fix");
         var alone = program.Replace("fix = TRUE;", "fix = TRUE; CHECK Small;", StringComparison.Ordinal);
-        Assert.Contains("no MODEL that satisfies the assumptions checks it", Prove(ExitCode.Undecided, alone, "--assume", "fix"));
+        Assert.Contains(
+            "no MODEL that satisfies the assumptions checks it",
+            Prove(ExitCode.Undecided, alone, "--assume", "fix")
+        );
     }
 
     [Fact]
     public void A_transition_that_fires_in_no_MODEL_still_leaves_the_program_undecided()
     {
-        var program = Counter
-            .Replace("heard <- TRUE; @@}", "heard <- TRUE; @@}\nTRANSITION Odd WHERE fix && !fix @@{ n <- 0; @@}", StringComparison.Ordinal);
+        var program = Counter.Replace(
+            "heard <- TRUE; @@}",
+            "heard <- TRUE; @@}\nTRANSITION Odd WHERE fix && !fix @@{ n <- 0; @@}",
+            StringComparison.Ordinal
+        );
         Assert.Contains("warning MOM3205: Peer.Odd", Prove(ExitCode.Undecided, program, "--assume", "fix"));
     }
 

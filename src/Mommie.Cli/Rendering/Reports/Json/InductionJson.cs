@@ -25,7 +25,8 @@ internal static class InductionJson
 
     private static object Named(ClaimReport claim) => Merge(new { Name = claim.Invariant }, Of(claim));
 
-    private static object? Assumed(IReadOnlyList<string> assumed) => assumed.Count == 0 ? null : new { Assumed = assumed };
+    private static object? Assumed(IReadOnlyList<string> assumed) =>
+        assumed.Count == 0 ? null : new { Assumed = assumed };
 
     private static object Of(ClaimReport claim) => Merge(Verdict(claim), Assumed(claim.Assumed));
 
