@@ -16,14 +16,18 @@ internal sealed record ProofConditions(
     internal string Options => string.Concat(Assume.Select(a => $" --assume {Acceptance.Quoted(a.Text)}"));
 
     /// <summary>The diagnostic, moved to the manifest if it is about an assumption.</summary>
-    internal Diagnostic Located(Diagnostic d) =>
-        Assume.FirstOrDefault(a => a.Path == d.Span.File) is { } assumption
-            ? Diagnostic.Create(
+    internal Diagnostic Located(Diagnostic d)
+    {
+        var files = d.Related.Select(r => r.Span.File).Append(d.Span.File).ToList();
+        var about = Assume.Where(a => files.Contains(a.Path)).Select(a => $"`{a.Text}`").ToList();
+        return about.Count == 0
+            ? d
+            : Diagnostic.Create(
                 d.Code,
                 d.Severity,
                 SourceSpan.WholeFile(ManifestPath),
-                $"\"assume\" has `{assumption.Text}`: {d.Message}",
+                $"\"assume\" has {Words.List(about)}: {d.Message}",
                 d.Mend
-            )
-            : d;
+            );
+    }
 }

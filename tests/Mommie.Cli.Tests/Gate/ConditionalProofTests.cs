@@ -5,6 +5,7 @@ using Xunit;
 namespace Mommie.Cli.Tests.Gate;
 
 /// <summary>The gate keeps proofs under the assumptions that a manifest lists.</summary>
+[Integration]
 public sealed class ConditionalProofTests : IDisposable
 {
     private readonly Scratch scratch = new();
