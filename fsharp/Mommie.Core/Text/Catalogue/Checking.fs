@@ -97,8 +97,8 @@ let entries: CatalogueEntry list =
             "MOM4013"
             "unchecked claim"
             "No MODEL checks this claim, so the program is undecided. Name the claim after CHECK, or state that it is \
-             checked elsewhere with `EXPECT UNCHECKED`. As a remark, this code marks the claims of a proof file, and in SARIF \
-             and MSBuild output a MODEL that `--set` has changed."
+             checked elsewhere with `EXPECT UNCHECKED`. As a remark, this code marks the claims of a proof file, conditional \
+             proofs, and in SARIF and MSBuild output a MODEL that `--set` has changed."
             "PROPERTY Answered : c.stamp == 1 LEADSTO c.accepted != {}\nMODEL small { ... CHECK Agreement; }"
             "model-checking.md, Gaps"
         entry

@@ -35,7 +35,7 @@ let entries: CatalogueEntry list =
             "contradictory assumptions"
             "No role sizes and constants satisfy all ASSUME and FAULTS clauses, or the prover found none. A proof \
              could be vacuous, so the claim is undecided. If only large constants satisfy them, state those in a \
-             MODEL."
+             MODEL. An `--assume` that contradicts them is an error."
             "ASSUME COUNT(R) > 3 * f; ASSUME COUNT(R) < f;"
             "proving.md"
         entry

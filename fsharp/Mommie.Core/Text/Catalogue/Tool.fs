@@ -234,6 +234,13 @@ let entries: CatalogueEntry list =
             "a changed guard after which the left side of a LEADSTO is never true"
             "gate.md"
         entry
+            "MOM8116"
+            "deployment outside a conditional proof"
+            "The manifest lists claims as proved under `assume`, and this deployment contradicts a condition or leaves it \
+             open. The proofs then do not cover its clusters. Bind the constants or name the members that imply it."
+            "\"assume\": [\"fix\"] with [Constants] fix = FALSE;"
+            "gate.md"
+        entry
             "MOM8140"
             "no keys for a refuted program"
             "`keys` gives each MODEL of the program a short search, and this one is refuted. Fix the program. If the MODEL is \
