@@ -29,8 +29,13 @@ type Exploration
         model: Model,
         changes: string,
         crashes: bool,
-        stepper: Stepper.Stepper
+        stepper: Stepper.Stepper,
+        hash: string,
+        opened: Trace.Recording option
     ) =
+    /// The trace that the run was opened from, until the run changes.
+    let mutable recorded: Trace.Recording option = opened
+
     static let reply
         (lines: string list)
         (steps: StoryStep seq)
@@ -85,7 +90,7 @@ type Exploration
     /// The MODEL to explore, and the run to begin with.
     static let origin
         (program: Program)
-        (model: string, scenario: string, trace: SourceText option)
+        (model: string, scenario: string, trace: Trace.Recording option)
         (cancel: CancellationToken)
         =
         let named (otherwise: string) =
@@ -101,9 +106,8 @@ type Exploration
             | failed -> Error(Option.toList failed.Problem)
 
         match trace with
-        | Some text ->
-            TraceFile.read text.Path text.Text
-            |> Result.bind (fun run -> named run.Model |> Result.map (fun m -> m, Some run.Trace))
+        | Some run ->
+            named run.Model |> Result.map (fun m -> m, Some(RunViews.shownPart run))
         | None when scenario <> "" ->
             choose "SCENARIO" _.Title program.Scenarios scenario
             |> Result.bind (fun s ->
@@ -135,10 +139,18 @@ type Exploration
             | Error problems -> struct (null, Convert.diagnostics problems)
         | _ -> struct (null, Convert.diagnostics loaded.Diagnostics)
 
+    /// A recorded verdict, with its cause and its lines, is true only of the text that it was found in.
+    let shownRecording () : Trace.Recording option =
+        recorded |> Option.filter (fun r -> r.Hash = hash)
+
+    /// The steps that `View` has. Unlike the stepper's, those of a trace include arrivals, calls, and a last step that fails.
+    let shownSteps () : Trace.Step list =
+        (shownRecording () |> Option.fold (fun _ -> RunViews.shownPart) stepper.Trace).Steps
+
     let numbered (choices: (int * Stepper.Choice) list) : string list =
         [
             for index, choice in choices ->
-                $"{index + 1, 3}  {ScenarioText.label choice.Step}  {EnabledStep(choice).Summary}".TrimEnd()
+                $"{index + 1, 3}  {ScenarioText.label choice.Step}  {EnabledStep(choice).Line}".TrimEnd()
         ]
 
     let run () : StoryStep seq =
@@ -146,6 +158,7 @@ type Exploration
 
     let take (choice: Stepper.Choice) : Result<unit, Mommie.Core.Text.Diagnostic list> =
         stepper.Take choice
+        |> Result.map (fun () -> recorded <- None)
         |> Result.mapError (fun why ->
             [
                 refusal $"{ScenarioText.label choice.Step} fails: {why}" "Take another step."
@@ -176,6 +189,19 @@ type Exploration
             | Some e, _ -> Typing.Check.inModel written model e
             | None, problems -> Error problems
 
+    let valueAfter (steps: int) (text: string) : Result<TraceValue.Datum, Mommie.Core.Text.Diagnostic list> =
+        typedOf text
+        |> Result.bind (fun typed ->
+            if (Model.Outputs.unrecorded [ typed ] (Semantics.Lowering.observingAll program)).IsEmpty then
+                Ok(stepper.Evaluate(typed, steps))
+            else
+                Error
+                    [
+                        refusal
+                            "no claim of the program reads this OUTPUT, so the run does not keep it"
+                            "The steps of the run show each EMIT."
+                    ])
+
     /// Opens an exploration, or says why not. An empty name, or a null trace, is one that was not given.
     static member Open
         (source: SourceText, model: string, scenario: string, trace: SourceText | null, cancel: CancellationToken)
@@ -190,13 +216,17 @@ type Exploration
             else
                 ""
 
-        let opened (written: Syntax.Tree.Program) (program: Program) (chosen: Model, run: Trace.Trace option) =
+        let opened
+            (written: Syntax.Tree.Program, program: Program, recording: Trace.Recording option)
+            (chosen: Model, run: Trace.Trace option)
+            : Result<Exploration, Mommie.Core.Text.Diagnostic list> =
+            let own = recording |> Option.filter (fun r -> r.Model = chosen.Name)
             let crashes = run |> Option.exists (_.Steps >> List.exists _.Kind.IsCrash)
 
             Stepper.Stepper.Of(Semantics.Lowering.observingAll program, chosen, crashes)
             |> Result.bind (fun stepper ->
                 if Option.forall stepper.Follow run then
-                    Ok(Exploration(written, program, chosen, changes, crashes, stepper))
+                    Ok(Exploration(written, program, chosen, changes, crashes, stepper, TraceFile.hash source.WholeText, own))
                 else
                     Error
                         [
@@ -206,8 +236,11 @@ type Exploration
                         ])
 
         load (ModelChanges.loadRecorded source (header "model", changes)) (fun written program ->
-            origin program (model, scenario, Option.ofObj trace) cancel
-            |> Result.bind (opened written program))
+            Option.ofObj trace
+            |> Option.fold (fun _ text -> TraceFile.read text.Path text.Text |> Result.map Some) (Ok None)
+            |> Result.bind (fun recording ->
+                origin program (model, scenario, recording) cancel
+                |> Result.bind (opened (written, program, recording))))
 
     /// Why `verify` would not pass the program's SCENARIO of this name; empty if it would.
     static member CheckScenario
@@ -239,8 +272,18 @@ type Exploration
             |> Result.bind (fun chosen ->
                 Stepper.Stepper.Of(Semantics.Lowering.observingAll edited, chosen, crashes)
                 |> Result.map (fun fresh ->
-                    fresh.Refit stepper.Trace
-                    Exploration(rewritten, edited, chosen, changes, crashes, fresh))))
+                    let newHash = TraceFile.hash source.WholeText
+
+                    // A trace that is shown must be followed to its end, which `Refit` does not promise.
+                    match recorded with
+                    | Some r when r.Hash = newHash && fresh.Follow(RunViews.shownPart r) -> ()
+                    | _ -> fresh.Refit stepper.Trace
+
+                    Exploration(rewritten, edited, chosen, changes, crashes, fresh, newHash, recorded))))
+
+    /// An exploration with the same run, which changes independently.
+    member _.Copy() : Exploration =
+        Exploration(written, program, model, changes, crashes, stepper.Copy(), hash, recorded)
 
     /// The name of the MODEL.
     member _.Model: string = model.Name
@@ -249,24 +292,57 @@ type Exploration
     member _.Taken: IReadOnlyList<string> =
         Convert.list ScenarioText.label stepper.Trace.Steps
 
-    /// The run so far as a trace of the named file, with the first invariant that its last state violates.
-    member _.Report(file: string) : TraceReport =
-        Convert.recording
-            (Some program, false)
-            file
+    /// The number of steps in `View`, without the start.
+    member _.Length: int = (shownSteps ()).Length
+
+    /// Whether the run comes from a trace of another text, whose verdict `View` can neither show nor find again.
+    member _.HasOutdatedVerdict: bool =
+        recorded
+        |> Option.exists (fun r -> r.Hash <> hash && r.Violated |> Option.exists (fun v -> v.Kind <> "invariant"))
+
+    /// The trace that was opened, exactly as its own page shows it, until the run changes. From then on it is a run of the named
+    /// file, with its first violation of an invariant.
+    member _.View(file: string) : RunView =
+        let own () : Trace.Recording * Trace.Step list =
+            let run = stepper.Trace
+            let violation = guarded (fun () -> Ok stepper.Violation) |> Result.defaultValue None
+
+            let deciding, later =
+                List.splitAt (violation |> Option.fold (fun _ -> fst) run.Steps.Length) run.Steps
+
             {
                 Program = program.Name
                 File = file
-                Hash = ""
+                Hash = hash
                 Model = model.Name
                 ModelChanges = changes
                 Open = false
                 Nodes = []
                 Reductions = []
                 Principals = model.Principals
-                Violated = guarded (fun () -> Ok stepper.Violation) |> Result.defaultValue None
-                Trace = stepper.Trace
-            }
+                Violated = Option.map snd violation
+                Trace = { run with Steps = deciding }
+            },
+            later
+
+        let run =
+            shownRecording () |> Option.map (fun r -> r, []) |> Option.defaultWith own
+
+        RunViews.make (Some program) file run stepper.Queues
+
+    /// Undoes the steps after the one with this number in `View`. False if it is not an earlier step.
+    member _.GoBackTo(step: int) : bool =
+        let steps = shownSteps ()
+
+        let isDone =
+            0 <= step
+            && step < steps.Length
+            && stepper.Undo(stepper.Taken.Length - Stepper.countTaken (List.take step steps))
+
+        if isDone then
+            recorded <- None
+
+        isDone
 
     /// The invariants that the state violates, and whether it is outside BOUND.
     member _.Remarks() : ExplorationReply =
@@ -363,24 +439,23 @@ type Exploration
     member _.Undo(count: string) : ExplorationReply =
         answer (fun () ->
             match System.Int32.TryParse count, stepper.Taken.Length with
-            | (true, steps), _ when steps > 0 && stepper.Undo steps -> Ok([], [])
+            | (true, steps), _ when steps > 0 && stepper.Undo steps ->
+                recorded <- None
+                Ok([], [])
             | _, 0 -> Error [ refusal "there is no step to undo" "Take a step first." ]
             | _, taken -> Error [ refusal $"cannot undo '{count}' steps" $"Give a number from 1 to {taken}." ])
 
     /// The value of an expression, which may read `p.x` and PUBLISHED, or of a claim about a state, given by its name.
     member _.Evaluate(text: string) : ExplorationReply =
         answer (fun () ->
-            typedOf text
-            |> Result.bind (fun typed ->
-                if (Model.Outputs.unrecorded [ typed ] (Semantics.Lowering.observingAll program)).IsEmpty then
-                    Ok([ stepper.Evaluate typed ], Seq.empty)
-                else
-                    Error
-                        [
-                            refusal
-                                "no claim of the program reads this OUTPUT, so the run does not keep it"
-                                "The steps of the run show each EMIT."
-                        ]))
+            valueAfter stepper.Taken.Length text
+            |> Result.map (fun value -> [ TraceValue.show value ], Seq.empty))
+
+    /// The same after the step with this number in `View`. Records have the names of their fields.
+    member _.EvaluateAfter(step: int, text: string) : ExplorationReply =
+        answer (fun () ->
+            valueAfter (Stepper.countTaken (List.truncate step (shownSteps ()))) text
+            |> Result.map (fun value -> [ TraceValue.show (FieldNames.added value) ], Seq.empty))
 
     /// The variables of one honest node, or of all if the name is empty.
     member _.State(node: string) : ExplorationReply =
@@ -420,6 +495,7 @@ type Exploration
             match System.Int32.TryParse which with
             | true, number when number >= 1 && number <= Seq.length stepper.Starts ->
                 stepper.Begin(number - 1)
+                recorded <- None
                 Ok([], run ())
             | _ when which = "" ->
                 Ok(

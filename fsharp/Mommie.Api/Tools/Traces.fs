@@ -3,6 +3,12 @@ namespace Mommie.Api
 open System.Collections.Generic
 open Mommie.Core.Semantics
 
+module private RecordedProgram =
+    /// The program with the MODEL that the run was made in, if its text is at hand.
+    let load (run: Trace.Recording) (program: SourceText | null) : Mommie.Core.Model.Tree.Program option =
+        Option.ofObj program
+        |> Option.bind (fun text -> (ModelChanges.loadRecorded text (run.Model, run.ModelChanges)).Program)
+
 /// Trace files.
 [<AbstractClass; Sealed>]
 type Traces =
@@ -36,16 +42,23 @@ type Traces =
                 Diagnostics = Convert.diagnostics problems
             }
 
-    /// The same trace, with a story that draws on its program if that is at hand. `namesFields`: whether records show the names of their fields.
-    static member Retell(trace: TraceReport, program: SourceText | null, namesFields: bool) : TraceReport =
+    /// The same trace, with a story that draws on its program if that is at hand.
+    static member Retell(trace: TraceReport, program: SourceText | null) : TraceReport =
         match TraceFile.read trace.File trace.Violation.Recorded with
-        | Ok run ->
-            let typed =
-                Option.ofObj program
-                |> Option.bind (fun text -> (ModelChanges.loadRecorded text (run.Model, run.ModelChanges)).Program)
-
-            Convert.recording (typed, namesFields) trace.File run
+        | Ok run -> Convert.recording (RecordedProgram.load run program, false) trace.File run
         | Error _ -> trace
+
+    /// What a page shows of the trace. It draws on the program if that is at hand.
+    static member View(trace: TraceReport, program: SourceText | null) : RunView =
+        match TraceFile.read trace.File trace.Violation.Recorded with
+        | Ok run -> RunViews.ofRecording (RecordedProgram.load run program) trace.File run
+        | Error _ ->
+            {
+                Trace = trace
+                Steps = trace.Violation.Story.Value.Steps
+                Queues = [||]
+                Losses = [||]
+            }
 
     /// For each transition of the program, the PROCEDUREs and FUNCTIONs that it calls, directly or not.
     static member Callees(program: SourceText) : IReadOnlyDictionary<SourceSpan, IReadOnlyList<SourceSpan>> =

@@ -83,7 +83,7 @@ let private set (members: string list) =
     | members -> "{" + String.concat ", " members + "}"
 
 /// `[r1, {r2, r3}, NOONE] Order(...)`. A lie is said to everyone.
-let private statement (s: Trace.Statement) : StepStatement =
+let statement (s: Trace.Statement) : StepStatement =
     let verifiers =
         if s.Lie && s.Verifiers.IsEmpty then
             "everyone"

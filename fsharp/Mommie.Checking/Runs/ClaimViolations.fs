@@ -76,6 +76,21 @@ let inState (started: Started) (claim: Property) (run: Trace.Trace, last: State)
         }
     | None -> falsified started claim run (FalseConjunct.decide started None last claim.Formula)
 
+/// The last step of the run, from `last` to `next`, breaks the claim about steps.
+let byLastStep
+    (started: Started)
+    (judge: StepCheck.StepClaim)
+    (run: Trace.Trace)
+    (move: StepId, last: State, next: State)
+    : Violation =
+    try
+        judge.IsTrue(move, Plain last, Plain next) |> ignore
+
+        FalseConjunct.decide started (Some(last, StepCheck.isRestart move.Kind)) next judge.Claim.Formula
+        |> falsified started judge.Claim run
+    with NoValue(span, message, kind) ->
+        undefined started.World.Program judge.Claim.Name run (noSuccessor kind span message)
+
 /// The run with a further step that breaks one of these claims about steps, if there is such a step. `last` is its last state.
 let byNextStep (started: Started) (claims: Property list) (run: Trace.Trace, last: State) : Violation option =
     let machine = Step.Machine(started, Tracing = true)
@@ -96,13 +111,7 @@ let byNextStep (started: Started) (claims: Property list) (run: Trace.Trace, las
                 Steps = run.Steps @ [ step ]
             }
 
-        try
-            judge.IsTrue(move, Plain last, Plain next) |> ignore
-
-            FalseConjunct.decide started (Some(last, StepCheck.isRestart move.Kind)) next judge.Claim.Formula
-            |> falsified started judge.Claim whole
-        with NoValue(span, message, kind) ->
-            undefined started.World.Program judge.Claim.Name whole (noSuccessor kind span message)
+        byLastStep started judge whole (move, last, next)
 
     let visit (move: StepId) (next: State) (failure: Failure option) : unit =
         for judge in judges do

@@ -12,9 +12,6 @@ open Mommie.Core.Semantics.View
 open Mommie.Core.Semantics.Context
 open Mommie.Checking.Runs
 
-/// Beyond so many initial states, matches and lies, a run is shown without these statements.
-let private mostEffort: int64 = 500_000L
-
 let private asksKnown (program: Program) (step: Trace.Step) : bool =
     program.Nodes
     |> List.exists (fun node ->
@@ -108,30 +105,12 @@ let private along
                     |> List.map (TraceBuilder.used world step.Node)
         ]
 
-/// By step number. Empty if the run cannot be repeated within a fixed effort, as that of real nodes cannot.
+/// By step number. Empty if the run cannot be repeated.
 let find (program: Program) (model: string) (run: Trace.Trace) : Map<int, Trace.Statement list> =
-    let steps =
-        run.Steps |> List.filter (fun s -> not (Stepper.isImplied s || s.Kind.IsLoss))
+    let steps = run.Steps |> List.filter (Stepper.isImplied >> not)
 
-    match program.Models |> List.tryFind (fun m -> m.Name = model) with
-    | Some found when List.exists (asksKnown program) steps ->
-        try
-            match
-                Stepper.Stepper.Of(
-                    Lowering.observingAll program,
-                    found,
-                    steps |> List.exists _.Kind.IsCrash,
-                    mostEffort
-                )
-            with
-            | Ok stepper ->
-                if stepper.Follow { run with Steps = steps } then
-                    along stepper program steps
-                else
-                    Map.empty
-            | Error _ -> Map.empty
-        with
-        | Interrupted
-        | TooLarge _
-        | NoValue _ -> Map.empty
-    | _ -> Map.empty
+    if List.exists (asksKnown program) steps then
+        Repetition.tryRead program model run (fun stepper -> along stepper program steps)
+        |> Option.defaultValue Map.empty
+    else
+        Map.empty

@@ -11,6 +11,7 @@ open Mommie.Core.Semantics.Firing
 open Mommie.Core.Semantics.Step
 open Mommie.Checking
 open Mommie.Checking.Runs
+open Mommie.Checking.Scenarios.Likeness
 
 /// At most this many initial states, and outcomes of one transition at one node, are listed.
 let mostListed: int = 200
@@ -24,6 +25,17 @@ type Choice =
         Bound: (string * Value) list
         /// the state after it, or why there is none
         After: Result<State, string>
+        /// whether it uses a statement that its node has lost, which may still arrive but need not
+        UsesLost: bool
+    }
+
+/// The messages that wait in one queue of a link, the head first.
+type Queued =
+    {
+        Link: Link
+        From: string
+        To: string
+        Messages: TraceValue.Datum list
     }
 
 /// The enabled steps of one transition or fault at one node.
@@ -38,48 +50,13 @@ type Group =
 let isImplied (step: Trace.Step) : bool =
     step.Kind.IsDeliver || step.Kind.IsCall || step.Kind.IsLie
 
-let private variablesOf (changes: Trace.Change list) : Set<string * string> =
-    Set [ for change in changes -> change.Node, change.Name ]
-
-/// Whether a step of this machine is the one that a trace of any machine tells. `shared` has the variables that both
-/// record, by node and name: the two steps must change the same ones.
-let private isLike (shared: Set<string * string>) (told: Trace.Step) (own: Trace.Step) : bool =
-    let changed (step: Trace.Step) : Set<string * string> =
-        Set.intersect shared (variablesOf step.Changes)
-
-    let agrees (change: Trace.Change) : bool =
-        change.Name.Contains ' '
-        || own.Changes
-           |> List.forall (fun c ->
-               c.Node <> change.Node
-               || c.Name <> change.Name
-               || TraceValue.normal c.After = TraceValue.normal change.After)
-
-    (own.Kind, own.Node, own.Transition, own.Fails) = (told.Kind, told.Node, told.Transition, told.Fails)
-    && Set.isSubset (TraceDifference.bindings told) (TraceDifference.bindings own)
-    && changed own = changed told
-    && List.forall agrees told.Changes
-
-/// How far two steps differ in what they publish, emit and are answered. A reduction may omit some of that, so this only ranks.
-let private distance (world: World) (state: State) (told: Trace.Step) (own: Trace.Step) : int =
-    let effects (step: Trace.Step) : Trace.Step = { step with Changes = []; Used = [] }
-    (TraceDifference.differences world state (effects own) (effects told)).Length
+/// How many of these steps of a trace a stepper takes when it follows them.
+let countTaken (steps: Trace.Step list) : int =
+    steps |> List.sumBy (fun step -> if isImplied step || step.Fails then 0 else 1)
 
 let private distinct (choices: Choice list) : Choice list =
     choices
     |> List.distinctBy (fun c -> c.Step.Node, c.Step.Transition, c.Step.Bindings, Result.map fingerprint c.After)
-
-/// Whether an initial state has the faults and EXTERN results that a trace begins with.
-let private startsLike (world: World) (told: Trace.Start) (start: State) : bool =
-    let own = fst (TraceBuilder.start world start)
-
-    own.Byzantine = told.Byzantine
-    && (own.MayCrash.IsNone || told.MayCrash.IsNone || own.MayCrash = told.MayCrash)
-    && (told.Externs.IsNone || own.Externs = told.Externs)
-    && told.Answers |> List.forall (fun answer -> List.contains answer own.Answers)
-
-let private sharedVariables (world: World) (trace: Trace.Trace) (start: State) : Set<string * string> =
-    Set.intersect (variablesOf trace.Initial) (variablesOf (snd (TraceBuilder.start world start)))
 
 /// Its members raise `NoValue` and `TooLarge`.
 [<Sealed>]
@@ -111,6 +88,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
                             Move = id
                             Bound = machine.Details.Bindings
                             After = failure |> Option.fold (fun _ f -> Error f.Message) (Ok after)
+                            UsesLost = false
                         }
                 else
                     machine.Enough <- true
@@ -133,6 +111,75 @@ type Stepper private (started: Start.Started, starts: State[]) =
 
         enabled System.Int32.MaxValue isIt (state, number)
 
+    let stepsOf (run: (Choice * State) list) : Trace.Step list =
+        List.rev [ for choice, _ in run -> choice.Step ]
+
+    let losing (past: Trace.Step list, state: State) (index: int) (lost: Trace.Statement list) : Choice =
+        let step, after =
+            StatementLosses.lose world (past, state) (world.Instances[index].Principal.Text, lost)
+
+        {
+            Step = step
+            Move =
+                {
+                    Kind = Trace.StepKind.Loss
+                    Instance = index
+                    Transition = -1
+                }
+            Bound = []
+            After = Ok after
+            UsesLost = false
+        }
+
+    /// The steps after `sofar` that may be the one that a trace tells.
+    let candidates (told: Trace.Step) (state: State, sofar: (Choice * State) list) : Choice list =
+        if not (StatementLosses.isLoss world told) then
+            alike told (state, sofar.Length + 1)
+        elif
+            StatementLosses.isAllowed world (stepsOf sofar)
+            && StatementLosses.isPossible world state told
+        then
+            world.Instances
+            |> Array.tryFindIndex (fun node -> node.Principal.Text = told.Node)
+            |> Option.map (fun index -> losing (stepsOf sofar, state) index told.Used)
+            |> Option.toList
+        else
+            []
+
+    /// The first state, and the state after each step.
+    let states () : State list = first :: List.rev (List.map snd taken)
+
+    let deliveries () : StatementLosses.Outcomes =
+        List.zip (stepsOf taken) (List.take taken.Length (states ()))
+        |> StatementLosses.outcomesOf world (fun step state -> alike step (state, step.Number) |> List.map _.Step)
+
+    let marked (sofar: StatementLosses.Outcomes) (choice: Choice) : Choice =
+        { choice with
+            UsesLost = StatementLosses.usesLost sofar choice.Step
+        }
+
+    /// The losses of statements that can happen next, for each principal that has some.
+    let losses (sofar: StatementLosses.Outcomes) (state: State) : Choice list list =
+        let past = stepsOf taken
+
+        [
+            if StatementLosses.isAllowed world past then
+                for index, node in Array.indexed world.Instances |> Array.distinctBy (snd >> _.Principal.Text) do
+                    match StatementLosses.pendingAt world state sofar node.Principal with
+                    | [] -> ()
+                    | pending -> [ for s in pending -> losing (past, state) index [ s ] ]
+        ]
+
+    let invariants: Lazy<(Property * (View -> StateConditions.Truth)) list> =
+        lazy
+            [
+                for claim in world.Plan.Invariants ->
+                    claim,
+                    StateConditions.condition started (Start.context started) (Mommie.Core.Model.StepClaims.ofState claim)
+            ]
+
+    let stepClaims: Lazy<StepCheck.StepClaim list> = lazy StepCheck.claimsOf started
+
     let rec along
         (shared: Set<string * string>)
         (state: State)
@@ -147,7 +194,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
                 machine.Context.Offered <- offered
 
                 try
-                    alike told (state, sofar.Length + 1)
+                    candidates told (state, sofar)
                     |> List.filter (_.Step >> isLike shared told)
                 finally
                     machine.Context.Offered <- None
@@ -175,7 +222,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
         (steps: Trace.Step list)
         : (Choice * State) list =
         let closest (told: Trace.Step) : (Choice * State) option =
-            alike told (state, sofar.Length + 1)
+            candidates told (state, sofar)
             |> List.filter (fun c -> Set.isSubset (TraceDifference.bindings told) (TraceDifference.bindings c.Step))
             |> List.sortBy (fun c ->
                 not (isLike shared told c.Step), distance world state told c.Step, c.Step.Used <> told.Used)
@@ -235,7 +282,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
         {
             Start = chosen
             Initial = variables
-            Steps = List.rev [ for choice, _ in taken -> choice.Step ]
+            Steps = stepsOf taken
             Cycle = None
         }
 
@@ -243,28 +290,59 @@ type Stepper private (started: Start.Started, starts: State[]) =
     member this.Variables: Trace.Change list =
         snd (TraceBuilder.start world this.State) @ TraceBuilder.queues world this.State
 
+    /// The queues of the links at the start, and after each step.
+    member _.Queues: Queued list list =
+        [
+            for state in states () ->
+                [
+                    for queue in world.LinkQueues ->
+                        {
+                            Link = queue.Link
+                            From = queue.From.Text
+                            To = queue.To.Text
+                            Messages =
+                                [
+                                    for message in Queues.messages queue state[queue.Contents] ->
+                                        Data.ofValue world.Program message
+                                ]
+                        }
+                ]
+        ]
+
     /// The enabled steps.
     member this.Choices: Choice list =
-        enabled mostListed (fun _ -> true) (this.State, taken.Length + 1)
+        let sofar = deliveries ()
+
+        List.map (marked sofar) (enabled mostListed (fun _ -> true) (this.State, taken.Length + 1))
+        @ List.collect (List.truncate mostListed) (losses sofar this.State)
 
     /// The enabled steps by transition and node, from at most `most` outcomes of each. A larger limit only adds to the end of a group.
     member this.Groups(most: int) : Group list =
+        let sofar = deliveries ()
+
         [
             for move in machine.Moves do
                 match outcomes (most + 1) ((=) move) (this.State, taken.Length + 1) with
                 | [] -> ()
                 | found ->
                     {
-                        Members = distinct (List.truncate most found)
+                        Members = distinct (List.truncate most found) |> List.map (marked sofar)
                         IsCut = found.Length > most
                     }
+
+            for found in losses sofar this.State do
+                {
+                    Members = List.truncate most found
+                    IsCut = found.Length > most
+                }
         ]
 
-    /// Each step taken, with all the steps of its transition and node that were enabled before it.
+    /// Each step taken, with all the steps of its transition and node that were enabled before it. Losses are left out, as in a SCENARIO.
     member this.Alternatives: (Trace.Step * Trace.Step list) list =
         [
-            for choice, before, _ in this.Taken ->
-                choice.Step, alike choice.Step (before, choice.Step.Number) |> List.map _.Step
+            for choice, before, _ in this.Taken do
+                if not choice.Step.Kind.IsLoss then
+                    choice.Step, alike choice.Step (before, choice.Step.Number) |> List.map _.Step
         ]
 
     /// Each step taken, with the states before and after it.
@@ -303,40 +381,63 @@ type Stepper private (started: Start.Started, starts: State[]) =
     /// What is wrong with the state: the invariants that it violates, and whether it is outside BOUND.
     member this.Remarks: string list =
         [
-            for p in world.Plan.Invariants do
-                if
-                    not
-                        (StateConditions.condition
-                            started
-                            (Start.context started)
-                            (Mommie.Core.Model.StepClaims.ofState p)
-                            (Plain this.State))
-                            .IsTrue
-                then
+            for p, condition in invariants.Value do
+                if not (condition (Plain this.State)).IsTrue then
                     $"{p.Name} is violated"
             for choice, state in List.truncate 1 taken do
                 let before = List.tryItem 1 taken |> Option.fold (fun _ -> snd) first
 
-                for claim in StepCheck.claimsOf started do
+                for claim in stepClaims.Value do
                     if claim.Judge(choice.Move, Plain before, Plain state).IsSome then
                         $"{claim.Claim.Name} is violated by the last step"
             if not (bound (Plain this.State)).IsTrue then
                 "the state is outside BOUND"
         ]
 
-    /// The first invariant that is false in the state, with the values that make it so.
-    member this.Violation: Trace.Violated option =
-        let isFalse (claim: Property) : bool =
-            let formula = Mommie.Core.Model.StepClaims.ofState claim
-            (StateConditions.condition started (Start.context started) formula (Plain this.State)).IsFalse
+    /// The first violation of an invariant in the run, and the number of steps that lead to it.
+    member this.Violation: (int * Trace.Violated) option =
+        let whole = this.Trace
 
-        world.Plan.Invariants
-        |> List.tryFind isFalse
-        |> Option.map (fun claim -> Recording.violated (ClaimViolations.inState started claim (this.Trace, this.State)))
+        let prefix (steps: int) : Trace.Trace =
+            { whole with
+                Steps = List.take steps whole.Steps
+            }
 
-    /// The value of an expression in the state, as text.
-    member this.Evaluate(e: Expr) : string =
-        Show.value world.Program (Guiding.Evaluator(started).Value(e, Plain this.State, [])).Value
+        let inState (steps: int) (state: State) : (int * Result.Violation) option =
+            invariants.Value
+            |> List.tryPick (fun (claim, condition) ->
+                match condition (Plain state) with
+                | StateConditions.Truth.True -> None
+                | StateConditions.Truth.False -> Some(steps, ClaimViolations.inState started claim (prefix steps, state))
+                | StateConditions.Truth.NoValue failure ->
+                    Some(steps, ClaimViolations.undefined world.Program claim.Name (prefix steps) failure))
+
+        let byStep (choice: Choice, before: State, after: State) : (int * Result.Violation) option =
+            let steps = choice.Step.Number
+
+            stepClaims.Value
+            |> List.tryFind (fun claim -> claim.Judge(choice.Move, Plain before, Plain after).IsSome)
+            |> Option.map (fun claim ->
+                steps, ClaimViolations.byLastStep started claim (prefix steps) (choice.Move, before, after))
+            |> Option.orElseWith (fun () -> inState steps after)
+
+        inState 0 first
+        |> Option.orElseWith (fun () -> List.tryPick byStep this.Taken)
+        |> Option.map (fun (steps, violation) -> steps, Recording.violated violation)
+
+    /// The value of an expression after so many steps.
+    member _.Evaluate(e: Expr, steps: int) : TraceValue.Datum =
+        Data.ofValue world.Program (Guiding.Evaluator(started).Value(e, Plain(List.item steps (states ())), [])).Value
+
+    /// A stepper with the same run, which changes independently.
+    member _.Copy() : Stepper =
+        let copy = Stepper(started, starts)
+        copy.Restore(first, taken)
+        copy
+
+    member private _.Restore(start: State, run: (Choice * State) list) : unit =
+        first <- start
+        taken <- run
 
     /// Begins again at one of `Starts`.
     member _.Begin(index: int) : unit =

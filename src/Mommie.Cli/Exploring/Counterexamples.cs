@@ -35,7 +35,7 @@ internal static class Counterexamples
         var (opened, problems) = Exploration.Open(run.Source, run.Current.Model, "", trace, interrupted);
         if (opened is null)
             return Replies.Refused(problems);
-        run.Adopt(opened);
+        run.Replace(opened);
         return Replies.Done($"{violation.Story.Value.Headline}.");
     }
 }

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Mommie.Api;
 using Mommie.Cli.Rendering;
 
@@ -65,7 +66,7 @@ internal sealed class PageSession(Session session, WatchedRun run)
             case "why":
                 return session.Compute(() => run.Current.Why(argument));
             case "eval":
-                return session.Compute(() => Evaluate(argument));
+                return session.Compute(() => Evaluate(argument, request.Revision == run.Revision ? request.Step : -1));
             // After a reload or a click in another tab, the same id means another step.
             case var _ when request.Revision != run.Revision:
                 return Replies.Refused("the run changed before this click arrived", "Choose again.");
@@ -80,24 +81,52 @@ internal sealed class PageSession(Session session, WatchedRun run)
         }
     }
 
-    private ExplorationReply Evaluate(string expression)
+    private ExplorationReply Evaluate(string expression, int chosen)
     {
-        var reply = run.Current.Evaluate(expression);
-        return reply.Lines is [var value] ? Replies.Done($"{expression} = {value}") : reply;
+        var last = run.Current.Length;
+        var step = chosen < 0 || chosen > last ? last : chosen;
+        var reply = run.Current.EvaluateAfter(step, expression);
+        var when =
+            step == last ? ""
+            : step == 0 ? " at the start"
+            : $" after step {step}";
+        return reply.Lines is [var value] ? Replies.Done($"{expression} = {value}{when}") : reply;
     }
 
     private ExplorationReply Move(string action, string argument)
     {
-        var reply = action switch
+        switch (action)
         {
-            "take" when Menu.Find(argument) is { } step => run.Current.Take(step),
-            "undo" => run.Current.Undo(argument),
-            "start" when argument.Length > 0 => run.Current.Start(argument),
-            _ => Replies.Refused($"the page does not offer '{action} {argument}'", "Reload the page."),
-        };
+            case "take" when Menu.Find(argument) is { } step:
+                return Apply(run.Current, run.Adopt, current => current.Take(step));
+            case "back":
+                return Apply(run.Current, run.Adopt, current => GoBack(current, current.Length - 1));
+            case "return" when int.TryParse(argument, CultureInfo.InvariantCulture, out var step):
+                return Apply(run.Current.Copy(), run.Replace, copy => GoBack(copy, step));
+            case "start" when argument.Length > 0:
+                return Apply(run.Current.Copy(), run.Replace, copy => copy.Start(argument));
+            case "restore" when run.HasReplaced:
+                return run.Restore() is [_, ..] problems ? Replies.Refused(problems) : Replies.Done();
+            default:
+                return Replies.Refused($"the page does not offer '{action} {argument}'", "Reload the page.");
+        }
+    }
+
+    private static ExplorationReply GoBack(Exploration exploration, int step) =>
+        exploration.GoBackTo(step)
+            ? Replies.Done()
+            : Replies.Refused("the run has no such earlier step", "Choose one in the diagram.");
+
+    private static ExplorationReply Apply(
+        Exploration exploration,
+        Action<Exploration> accept,
+        Func<Exploration, ExplorationReply> change
+    )
+    {
+        var reply = change(exploration);
         if (reply.Diagnostics.Count > 0)
             return reply;
-        run.Adopt(run.Current);
+        accept(exploration);
         return Replies.Done();
     }
 

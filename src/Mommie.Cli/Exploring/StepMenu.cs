@@ -94,7 +94,7 @@ internal sealed partial class StepMenu
     private static string Joined(List<OfferLine> lines) =>
         string.Join(' ', lines.Select(line => line.IsLie ? $"LIE {line.Text}" : line.Text));
 
-    private static string Normalized(string text) => EqualsSign().Replace(text, "=");
+    private static string Normalized(string text) => Separator().Replace(text, "=");
 
     // A match must not end inside a number, so that r1 does not find r10.
     private static bool Contains(string text, string word)
@@ -110,6 +110,6 @@ internal sealed partial class StepMenu
         return false;
     }
 
-    [GeneratedRegex(" *= *")]
-    private static partial Regex EqualsSign();
+    [GeneratedRegex(" *[=:] *")]
+    private static partial Regex Separator();
 }

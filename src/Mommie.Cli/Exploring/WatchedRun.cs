@@ -6,8 +6,13 @@ namespace Mommie.Cli.Exploring;
 /// <summary>An exploration that follows the edits of its program and of the files that it imports.</summary>
 internal sealed class WatchedRun(SourceText source, Exploration opened)
 {
+    private const int MostReplaced = 20;
+
     // The run as the user last left it. Every reload replays this one, so the steps that an edit drops come back when it is undone.
     private Exploration intended = opened;
+
+    // Runs that one click has replaced, the latest last, each with the text that it is a run of.
+    private readonly List<(Exploration Run, SourceText Source)> replaced = [];
 
     // The texts that were last read, whether they had errors or not, or why they could not be read.
     private string seen = source.WholeText;
@@ -30,7 +35,32 @@ internal sealed class WatchedRun(SourceText source, Exploration opened)
     /// <summary>Rises whenever the run or the program changes.</summary>
     internal int Revision { get; private set; }
 
-    /// <summary>Records that the user has changed the run, or replaced it.</summary>
+    /// <summary>Whether there is a run to <see cref="Restore"/>.</summary>
+    internal bool HasReplaced => replaced.Count > 0;
+
+    /// <summary>Continues with another run, and keeps the present one if it has steps.</summary>
+    internal void Replace(Exploration run)
+    {
+        Keep(replaced.Count);
+        Adopt(run);
+    }
+
+    /// <summary>Returns to the latest replaced run. The present one becomes the oldest, so that repeating this visits them all.</summary>
+    internal IReadOnlyList<Diagnostic> Restore()
+    {
+        var (run, text) = replaced[^1];
+        var (restored, problems) = text == Source ? (run, []) : run.Reopen(Source);
+        if (restored is null)
+            return problems;
+        replaced.RemoveAt(replaced.Count - 1);
+        Keep(0);
+        Adopt(restored);
+        if (restored != run)
+            Notice = Describe(run.Taken, restored);
+        return [];
+    }
+
+    /// <summary>Records that the user has changed the run.</summary>
     internal void Adopt(Exploration run)
     {
         intended = Current = run;
@@ -54,6 +84,14 @@ internal sealed class WatchedRun(SourceText source, Exploration opened)
             if (IsNew($"\0{unreadable.Diagnostics[0].Message}"))
                 Problems = unreadable.Diagnostics;
         }
+    }
+
+    private void Keep(int place)
+    {
+        if (Current.Length > 0)
+            replaced.Insert(place, (Current, Source));
+        if (replaced.Count > MostReplaced)
+            replaced.RemoveAt(0);
     }
 
     private bool IsNew(string found)

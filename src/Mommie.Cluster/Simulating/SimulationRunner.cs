@@ -139,7 +139,7 @@ internal sealed class SimulationRunner(RunContext context)
             LeftOut = result.Failure is null ? [.. SimulationShortfalls.Of(system, result)] : [],
             Trace = trace is null
                 ? null
-                : Traces.Retell(Traces.Read(new SourceText(options.Trace ?? "", trace)), source, namesFields: false),
+                : Traces.Retell(Traces.Read(new SourceText(options.Trace ?? "", trace)), source),
             Diagnostics =
             [
                 .. system.NotChecked.Select(name => NotChecked(source, name, system.HasGivenUp(name))),

@@ -48,6 +48,13 @@ public sealed class ExplorePageTests
 
     private static async Task Click(Browser browser, string text)
     {
+        await Want(browser, text);
+        await browser.Point(".wanted", click: true);
+    }
+
+    // Gives the first visible button with the text the class `wanted`.
+    private static async Task Want(Browser browser, string text)
+    {
         await browser.Value(
             $$"""
             document.querySelector('.wanted')?.classList.remove('wanted');
@@ -57,7 +64,6 @@ public sealed class ExplorePageTests
             )}})).classList.add('wanted')
             """
         );
-        await browser.Point(".wanted", click: true);
     }
 
     // Clicks, waits for the run to change, and checks the layout.
@@ -103,7 +109,7 @@ public sealed class ExplorePageTests
     [Fact]
     public async Task Back_is_disabled_at_the_start()
     {
-        const string IsDisabled = "document.querySelector('aside [data-action=undo]').disabled.toString()";
+        const string IsDisabled = "document.querySelector('aside [data-action=back]').disabled.toString()";
         await using var browser = await Browser.Start(1280, 720);
         using var scratch = new Scratch();
         await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
@@ -112,6 +118,96 @@ public sealed class ExplorePageTests
         await Move(browser, "v2.Cast");
         await Move(browser, "Back");
         Assert.Equal("true", await browser.Text(IsDisabled));
+    }
+
+    [Fact]
+    public async Task A_double_click_takes_one_step_and_goes_back_twice()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await page.Take("v1.Cast", "v2.Cast");
+        await Open(browser, page);
+        await Want(browser, "v3.Cast");
+        await browser.DoubleClick(".wanted");
+        await Settled("step 3 of 3");
+        await browser.DoubleClick("#back");
+        await Settled("step 1 of 1");
+        await browser.Value("for (let i = 0; i < 3; i++) document.querySelector('#back').click()");
+        await Settled("the start");
+
+        // Requests are answered in order, so after this one no click is pending.
+        async Task Settled(string place)
+        {
+            await Shows(browser, "nav output", place);
+            await browser.Value(
+                "(f => { f.querySelector('input').value = '6 * 7'; f.requestSubmit(); })(document.querySelector('[data-action=eval]'))"
+            );
+            await Shows(browser, "#reply", "42");
+            Assert.Equal(place, await browser.Text("document.querySelector('nav output').textContent"));
+        }
+    }
+
+    [Fact]
+    public async Task A_link_shows_its_messages_after_the_chosen_step()
+    {
+        const string Rows =
+            "[...document.querySelectorAll('.links tr[data-variable]')].filter(r => r.checkVisibility()).map(r => r.innerText.replace(/\\s+/g, ' ').trim()).join('; ')";
+        await using var browser = await Browser.Start(1280, 720);
+        await using var page = await ServedPage.Start(Explored.Spec("LamportMutex/LamportMutex.mommie"), "--model", "two");
+        await Open(browser, page);
+        foreach (var step in new[] { "p1.Ask", "p2.Ask", "p1.Requested" })
+            await Move(browser, step);
+        await browser.Screenshot("queues");
+        Assert.Matches(@"^p1 → p2 Request\(\w+: 1\) Ack\(\); p2 → p1 nothing$", await browser.Text(Rows));
+        await browser.Press("Home");
+        await browser.Press("ArrowRight");
+        Assert.Matches(@"^p1 → p2 Request\(\w+: 1\)$", await browser.Text(Rows));
+    }
+
+    [Fact]
+    public async Task A_step_keeps_the_filter_of_variables_and_a_button_keeps_the_focus()
+    {
+        await using var browser = await Browser.Start(1280, 720);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await Open(browser, page);
+        await browser.Point(".variables [type=text]", click: true);
+        await browser.Type("lead");
+        await Move(browser, "v2.Cast");
+        Assert.Equal(
+            "leader",
+            await browser.Text("[...document.querySelectorAll('tr[data-variable]:not([hidden])')].map(r => r.dataset.variable).join()")
+        );
+        await browser.Value("document.querySelector('#offers button').focus()");
+        foreach (var key in new[] { "ArrowDown", "ArrowLeft" })
+        {
+            await browser.Press(key);
+            Assert.Equal("BUTTON", await browser.Text("document.activeElement.tagName"));
+        }
+
+        await browser.Point("[data-action=eval] input", click: true);
+        await browser.Type("v2.voted");
+        await Click(browser, "Evaluate");
+        await Shows(browser, "#reply", "v2.voted = FALSE at the start");
+    }
+
+    [Fact]
+    public async Task A_server_that_does_not_answer_is_reported_in_sight_until_it_does()
+    {
+        const string IsReported =
+            "(document.elementFromPoint(20, 10).id === 'stopped' && document.querySelector('aside').inert)";
+        await using var browser = await Browser.Start(800, 600);
+        using var scratch = new Scratch();
+        await using var page = await ServedPage.Start(scratch.Write("Election.mommie", Explored.Election));
+        await Open(browser, page);
+        await browser.Value("window.working = fetch; window.fetch = () => Promise.reject(new TypeError()); 0");
+        await browser.Until(IsReported);
+        await browser.Value("window.fetch = working; 0");
+        await browser.Until("document.querySelector('#stopped').hidden && !document.querySelector('aside').inert");
+        await page.Stop();
+        await browser.Until(IsReported);
+        await browser.Screenshot("stopped");
     }
 
     [Fact]
@@ -142,7 +238,7 @@ public sealed class ExplorePageTests
         await Open(browser, page);
         // One more line must fit, since another font or a scroll bar may wrap one.
         var spare = await browser.Number(
-            "Math.round(innerHeight - document.querySelector('article:not([hidden])').getBoundingClientRect().bottom)"
+            "Math.round(innerHeight - [...document.querySelectorAll('article:not([hidden]) .part')].at(-1).getBoundingClientRect().bottom)"
         );
         Assert.InRange(spare, 27, 720);
         Assert.Equal("", await browser.Text(Hidden));

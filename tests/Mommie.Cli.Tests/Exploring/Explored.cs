@@ -63,6 +63,69 @@ internal static class Explored
 
         """;
 
+    /// <summary>The manual's client, which retransmits its request but never gets a lost reply.</summary>
+    internal const string Lookup = """
+        PROGRAM Lookup
+        ROLE Client C;
+        ROLE Server S;
+        DURATION retry;
+        RECORD Request { Int attempt; }
+        RECORD Reply { }
+        NODE Client IN C {
+          VAR Int attempt <- 0;
+          VAR Bool answered <- FALSE;
+          TRANSITION Ask WHERE !answered EVERY retry @@{ PUBLISH [ME, S, NOONE] Request(attempt); @@}
+          TRANSITION Hear WHEN [_, ME, NOONE] Reply @@{ answered <- TRUE; @@}
+        }
+        NODE Server IN S {
+          TRANSITION Serve WHEN [c C == 1, ME, NOONE] Request r @@{ PUBLISH [ME, c, NOONE] Reply(); @@}
+        }
+        PROPERTY Answered FAIR retry : FORALL c IN C : EVENTUALLY c.answered
+        MODEL lossy { C = { c1 }; S = { s }; LOSSES AT MOST 1; }
+
+        """;
+
+    /// <summary>Two senders with equal messages on a lossy link to a receiver that may restart.</summary>
+    internal const string Pipe = """
+        PROGRAM Pipe
+        ROLE Sender A;
+        ROLE Receiver B;
+        FAULTS { B RESTART; }
+        RECORD Item { Int n; }
+        LINK Item;
+        NODE Sender IN A {
+          INPUT go();
+          TRANSITION Send ON go() @@{
+            PUBLISH [ME, B, NOONE] Item(1); PUBLISH [ME, B, NOONE] Item(2); PUBLISH [ME, B, NOONE] Item(3);
+          @@}
+        }
+        NODE Receiver IN B {
+          VAR Int last <- 0;
+          TRANSITION Take WHEN [p A == 1, ME, NOONE] Item i @@{ last <- i.n; @@}
+        }
+        INVARIANT Small : FORALL r IN B : r.last < 4
+        MODEL m { A = { a1, a2 }; B = { b }; LOSSES AT MOST 1; RESTARTS AT MOST 1; }
+
+        """;
+
+    /// <summary>Seven nodes with long names, each of which takes a step of the counterexample.</summary>
+    internal const string Chain = """
+        PROGRAM Chain
+        ROLE ChainParticipant P;
+        RECORD Baton { Int position; SET<ChainParticipant> holders; }
+        NODE ChainParticipant IN P {
+          VAR Int position <- 0;
+          TRANSITION Begin WHERE ME == ORDER(P)[0] @@{ position <- 1; PUBLISH [ME, ORDER(P)[1], NOONE] Baton(1, { ME }); @@}
+          TRANSITION Pass WHEN [_, ME, NOONE] Baton b @@{
+            position <- b.position + 1;
+            IF (position < 7) { PUBLISH [ME, ORDER(P)[position], NOONE] Baton(position, b.holders UNION { ME }); }
+          @@}
+        }
+        INVARIANT TheBatonNeverReachesTheLastParticipantOfTheChain : FORALL p IN P : p.position < 7
+        MODEL m { P = { participant1, participant2, participant3, participant4, participant5, participant6, participant7 }; }
+
+        """;
+
     /// <summary>Markup that would show as an element, and run a script, if it were not escaped.</summary>
     internal const string Markup = "</pre></script><img src=x onerror='document.title=1'>";
 
@@ -95,4 +158,7 @@ internal static class Explored
         MODEL m { P = { p1, p2 }; INT 0 .. 15; }
 
         """;
+
+    /// <summary>The path of a program of specs/, given as <c>Protocol/File.mommie</c>.</summary>
+    internal static string Spec(string program) => Repository.PathOf(["specs", .. program.Split('/')]);
 }

@@ -68,7 +68,7 @@ public sealed class PageAccessTests
         var tooLong = $$"""{"revision":0,"action":"eval","argument":"{{new string('1', 70_000)}}"}""";
         foreach (var body in new[] { "", "null", "{}", """{"revision":0,"action":"eval","argument":null}""", tooLong })
             Assert.Equal(HttpStatusCode.BadRequest, await Status(page, page.Address.PathAndQuery, body));
-        foreach (var action in new[] { "take", "undo", "start", "why", "dance" })
+        foreach (var action in new[] { "take", "back", "return", "restore", "start", "why", "dance" })
             Assert.StartsWith("error MOM4031", await page.Send(action, "99.9"));
     }
 

@@ -18,12 +18,12 @@ public sealed class PageSessionTests : IDisposable
         Assert.Contains("c1.Win", page.Text("disabled"));
         Assert.StartsWith("c1.Win: ", await page.Send("why", "c1.Win"));
         await page.Equivocate(1);
-        Assert.Contains(page.Offers(), offer => offer.Text.Contains("LIEVote(c1) from v1", StringComparison.Ordinal));
+        Assert.Contains(page.Offers(), offer => offer.Text.Contains("LIEVote(choice: c1) from v1", StringComparison.Ordinal));
         await page.Take(Explored.Equivocation[1..]);
         Assert.Contains("OneLeader is violated in MODEL small after 4 steps", page.Text("run"));
         Assert.Equal("c2.leader = TRUE", await page.Send("eval", "c2.leader"));
 
-        Assert.Equal("", await page.Send("undo", "3"));
+        Assert.Equal("", await page.Send("return", "1"));
         Assert.Equal(1, page.Steps);
         Assert.DoesNotContain("violated", page.Text("run") + page.Text("remarks"));
         await page.Send("start", "3");

@@ -44,9 +44,9 @@ internal sealed partial class ServedPage : IAsyncDisposable
     internal string Html(string part) => parts[part];
 
     /// <summary>Sends a request, and returns the text of the reply that the page shows afterwards.</summary>
-    internal async Task<string> Send(string action, string argument = "", string filter = "")
+    internal async Task<string> Send(string action, string argument = "", string filter = "", int step = -1)
     {
-        var request = new PageRequest(Revision, action, argument, filter);
+        var request = new PageRequest(Revision, action, argument, filter, step);
         using var response = await Client.PostAsJsonAsync(Address, request, PageJson.Default.PageRequest);
         Assert.True(response.IsSuccessStatusCode, errors.ToString());
         var update = await response.Content.ReadFromJsonAsync(PageJson.Default.PageUpdate);

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using System.Net.WebSockets;
 using System.Text;
 using System.Text.Json;
@@ -9,19 +8,17 @@ using Xunit;
 namespace Mommie.Cli.Tests.Rendering;
 
 /// <summary>
-/// A Chromium without a window, driven by the DevTools protocol: one page, what it asks of the network and what goes wrong in it.
+/// A browser without a window: one page, what it asks of the network and what goes wrong in it. It is Chromium, or Firefox if
+/// MOMMIE_BROWSER is <c>firefox</c>. Both take numbered JSON requests over a WebSocket, and send events between the answers.
 /// </summary>
-internal sealed class Browser : IAsyncDisposable
+internal abstract class Browser : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    private readonly Process process;
-    private readonly DirectoryInfo profile;
     private readonly ClientWebSocket socket = new();
-    private readonly CancellationTokenSource end = new(TimeSpan.FromMinutes(3));
-    private string session = "";
+    private readonly CancellationTokenSource end = new(TimeSpan.FromMinutes(5));
+    private Process? process;
     private int asked;
-    private bool loaded;
 
     /// <summary>The addresses that the page asked for, its own among them.</summary>
     internal List<string> Requests { get; } = [];
@@ -29,70 +26,22 @@ internal sealed class Browser : IAsyncDisposable
     /// <summary>Exceptions in scripts, what violates the page's policy, and everything else that the browser reports as an error.</summary>
     internal List<string> Errors { get; } = [];
 
-    private Browser(Process process, DirectoryInfo profile) => (this.process, this.profile) = (process, profile);
+    /// <summary>The directory of its profile.</summary>
+    protected string Profile { get; } = Path.Combine(Path.GetTempPath(), $"mommie-browser-{Guid.NewGuid():N}");
 
-    /// <summary>The browser of this machine; null where there is none.</summary>
-    internal static string? Find() =>
-        (Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .SelectMany(directory =>
-                new[] { "chromium", "chromium-browser", "google-chrome" }.Select(n => Path.Combine(directory, n))
-            )
-            .FirstOrDefault(File.Exists);
+    /// <summary>The names that its program may have.</summary>
+    protected abstract string[] Programs { get; }
 
     /// <summary>Starts it with an empty profile, and room for a page of that size. Where there is none, the test is skipped.</summary>
     internal static async Task<Browser> Start(int width, int height)
     {
-        var path = Find();
-        if (path is null)
-            Assert.Skip("needs chromium, chromium-browser or google-chrome on the path");
-        var profile = Directory.CreateTempSubdirectory("mommie-browser-");
-        var start = new ProcessStartInfo(path)
-        {
-            RedirectStandardError = true,
-            RedirectStandardOutput = true,
-            UseShellExecute = false,
-        };
-        foreach (
-            var flag in new[]
-            {
-                "--headless",
-                "--no-sandbox",
-                "--disable-gpu",
-                "--disable-quic",
-                "--no-first-run",
-                "--disable-background-networking",
-                "--disable-component-update",
-                "--disable-sync",
-                "--disable-dev-shm-usage",
-                $"--user-data-dir={profile.FullName}",
-                string.Create(CultureInfo.InvariantCulture, $"--window-size={width},{height}"),
-                "--remote-debugging-port=0",
-                "about:blank",
-            }
-        )
-            start.ArgumentList.Add(flag);
-        var process = Process.Start(start) ?? throw new InvalidOperationException($"{path} does not start");
-        // Nobody reads what it writes; unread, it would wait.
-        process.OutputDataReceived += (_, _) => { };
-        process.ErrorDataReceived += (_, _) => { };
-        process.BeginOutputReadLine();
-        process.BeginErrorReadLine();
-        var browser = new Browser(process, profile);
+        Browser browser =
+            Environment.GetEnvironmentVariable("MOMMIE_BROWSER") == "firefox" ? new Firefox() : new Chromium();
         try
         {
+            browser.Launch();
             await browser.Connect();
-            // The window has a frame, and is never as narrow as a phone.
-            await browser.Ask(
-                "Emulation.setDeviceMetricsOverride",
-                new JsonObject
-                {
-                    ["width"] = width,
-                    ["height"] = height,
-                    ["deviceScaleFactor"] = 1,
-                    ["mobile"] = false,
-                }
-            );
+            await browser.Resize(width, height);
             return browser;
         }
         catch
@@ -102,28 +51,14 @@ internal sealed class Browser : IAsyncDisposable
         }
     }
 
+    /// <summary>Gives the page this much room.</summary>
+    internal abstract Task Resize(int width, int height);
+
     /// <summary>Opens the file, at the fragment of it, and waits until it is loaded.</summary>
-    internal async Task Open(string file, string fragment = "")
-    {
-        loaded = false;
-        await Ask("Page.navigate", new JsonObject { ["url"] = new Uri(file).AbsoluteUri + fragment });
-        while (!loaded)
-        {
-            var told = await Receive();
-            Note(told.GetProperty("method").GetString() ?? "", told.GetProperty("params"));
-        }
-    }
+    internal Task Open(string file, string fragment = "") => Navigate(new Uri(file).AbsoluteUri, fragment);
 
     /// <summary>The value of an expression in the page, as JSON has it.</summary>
-    internal async Task<JsonElement> Value(string expression)
-    {
-        var answer = await Ask(
-            "Runtime.evaluate",
-            new JsonObject { ["expression"] = expression, ["returnByValue"] = true }
-        );
-        Assert.False(answer.TryGetProperty("exceptionDetails", out var wrong), $"{expression}: {wrong}");
-        return answer.GetProperty("result").TryGetProperty("value", out var value) ? value : default;
-    }
+    internal abstract Task<JsonElement> Value(string expression);
 
     /// <summary>The same, of a string.</summary>
     internal async Task<string> Text(string expression) => (await Value(expression)).GetString() ?? "";
@@ -143,71 +78,52 @@ internal sealed class Browser : IAsyncDisposable
     }
 
     /// <summary>Presses a key, as a person does.</summary>
-    internal async Task Press(string key)
-    {
-        foreach (var type in new[] { "keyDown", "keyUp" })
-            await Ask(
-                "Input.dispatchKeyEvent",
-                new JsonObject
-                {
-                    ["type"] = type,
-                    ["key"] = key,
-                    ["code"] = key,
-                }
-            );
-    }
+    internal abstract Task Press(string key);
 
     /// <summary>Types into the field that has the focus.</summary>
-    internal Task Type(string text) => Ask("Input.insertText", new JsonObject { ["text"] = text });
+    internal abstract Task Type(string text);
 
     /// <summary>Moves the pointer to the middle of the element, and clicks where that is asked for.</summary>
     internal async Task Point(string selector, bool click = false)
     {
-        var box = await Value(
-            $"(() => {{ const e = document.querySelector({JsonSerializer.Serialize(selector)}); e.scrollIntoView({{block: 'center', inline: 'center'}}); const b = e.getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2]; }})()"
-        );
-        await Mouse("mouseMoved", box[0].GetDouble(), box[1].GetDouble());
-        if (click)
-        {
-            await Mouse("mousePressed", box[0].GetDouble(), box[1].GetDouble());
-            await Mouse("mouseReleased", box[0].GetDouble(), box[1].GetDouble());
-        }
+        var (x, y) = await Locate(selector);
+        // A pointer that only appears over an element has not moved within it.
+        await Mouse(x - 1, y, clicks: 0);
+        await Mouse(x, y, clicks: click ? 1 : 0);
     }
 
-    /// <summary>Moves the pointer, or presses its button.</summary>
-    internal Task Mouse(string type, double x, double y) =>
-        Ask(
-            "Input.dispatchMouseEvent",
-            new JsonObject
-            {
-                ["type"] = type,
-                ["x"] = x,
-                ["y"] = y,
-                ["button"] = type == "mouseMoved" ? "none" : "left",
-                ["clickCount"] = type == "mouseMoved" ? 0 : 1,
-            }
-        );
+    /// <summary>Clicks twice at the middle of the element, whatever stands there the second time.</summary>
+    internal async Task DoubleClick(string selector)
+    {
+        var (x, y) = await Locate(selector);
+        await Mouse(x, y, clicks: 2);
+    }
 
-    /// <summary>What is seen, as a PNG.</summary>
-    internal async Task<byte[]> Picture() =>
-        (await Ask("Page.captureScreenshot", new JsonObject { ["format"] = "png" }))
-            .GetProperty("data")
-            .GetBytesFromBase64();
+    /// <summary>Saves what is seen as a PNG, if MOMMIE_SCREENSHOTS names a directory.</summary>
+    internal async Task Screenshot(string name)
+    {
+        if (Environment.GetEnvironmentVariable("MOMMIE_SCREENSHOTS") is { Length: > 0 } directory)
+            await File.WriteAllBytesAsync(Path.Combine(directory, $"{name}.png"), await Picture(), end.Token);
+    }
 
     public async ValueTask DisposeAsync()
     {
         socket.Dispose();
         end.Dispose();
-        if (!process.HasExited)
-            process.Kill(entireProcessTree: true);
-        await process.WaitForExitAsync();
-        process.Dispose();
+        if (process is not null)
+        {
+            if (!process.HasExited)
+                process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync();
+            process.Dispose();
+        }
+
         // What its processes hold open goes a moment later.
-        for (var i = 0; i < 50 && Directory.Exists(profile.FullName); i++)
+        for (var i = 0; i < 50 && Directory.Exists(Profile); i++)
         {
             try
             {
-                Directory.Delete(profile.FullName, recursive: true);
+                Directory.Delete(Profile, recursive: true);
             }
             catch (IOException)
             {
@@ -216,33 +132,40 @@ internal sealed class Browser : IAsyncDisposable
         }
     }
 
-    private async Task Connect()
+    /// <summary>Prepares the profile, and returns the arguments of the program.</summary>
+    protected abstract string[] Prepare();
+
+    /// <summary>Connects to the running program, and attaches to a page.</summary>
+    protected abstract Task Connect();
+
+    protected abstract Task Navigate(string address, string fragment);
+
+    /// <summary>Moves the pointer, and clicks so many times in quick succession.</summary>
+    protected abstract Task Mouse(int x, int y, int clicks);
+
+    protected abstract Task<byte[]> Picture();
+
+    /// <summary>Records an event.</summary>
+    protected abstract void Note(string method, JsonElement told);
+
+    /// <summary>Waits for the file in which the browser says where it listens, and connects. <paramref name="address"/> gives null while it is incomplete.</summary>
+    protected async Task Dial(string file, Func<string, string?> address)
     {
-        // It says there where it listens.
-        var file = Path.Combine(profile.FullName, "DevToolsActivePort");
+        var path = Path.Combine(Profile, file);
         var clock = Stopwatch.StartNew();
-        string[] lines;
-        while (!File.Exists(file) || (lines = await File.ReadAllLinesAsync(file, end.Token)).Length < 2)
+        string? found;
+        while (!File.Exists(path) || (found = address(await File.ReadAllTextAsync(path, end.Token))) is null)
         {
-            Assert.False(process.HasExited, $"the browser ended with {(process.HasExited ? process.ExitCode : 0)}");
+            Assert.False(process is { HasExited: true }, "the browser has ended");
             Assert.True(clock.Elapsed < Patience, "the browser does not listen");
             await Task.Delay(20, end.Token);
         }
 
-        await socket.ConnectAsync(new Uri($"ws://127.0.0.1:{lines[0]}{lines[1]}"), end.Token);
-        var target = (await Ask("Target.createTarget", new JsonObject { ["url"] = "about:blank" }))
-            .GetProperty("targetId")
-            .GetString();
-        session = (await Ask("Target.attachToTarget", new JsonObject { ["targetId"] = target, ["flatten"] = true }))
-            .GetProperty("sessionId")
-            .GetString()
-            ?? "";
-        foreach (var domain in new[] { "Page", "Runtime", "Log", "Network" })
-            await Ask($"{domain}.enable", []);
+        await socket.ConnectAsync(new Uri(found), end.Token);
     }
 
-    // Asks, and notes what happens until the answer comes.
-    private async Task<JsonElement> Ask(string method, JsonObject parameters)
+    /// <summary>Asks, and notes what happens until the answer comes.</summary>
+    protected async Task<JsonElement> Ask(string method, JsonObject parameters, string session = "")
     {
         var id = ++asked;
         var message = new JsonObject
@@ -262,41 +185,15 @@ internal sealed class Browser : IAsyncDisposable
         while (true)
         {
             var told = await Receive();
-            if (told.TryGetProperty("id", out var answered))
-            {
-                if (answered.GetInt32() != id)
-                    continue;
-                Assert.False(told.TryGetProperty("error", out var error), $"{method}: {error}");
-                return told.GetProperty("result");
-            }
-
-            Note(told.GetProperty("method").GetString() ?? "", told.GetProperty("params"));
+            if (!told.TryGetProperty("id", out var answered) || answered.GetInt32() != id)
+                continue;
+            Assert.False(told.TryGetProperty("error", out _), $"{method}: {told}");
+            return told.GetProperty("result");
         }
     }
 
-    private void Note(string method, JsonElement told)
-    {
-        switch (method)
-        {
-            case "Page.loadEventFired":
-                loaded = true;
-                break;
-            case "Network.requestWillBeSent":
-                Requests.Add(told.GetProperty("request").GetProperty("url").GetString() ?? "");
-                break;
-            case "Runtime.exceptionThrown":
-                Errors.Add(told.GetProperty("exceptionDetails").ToString());
-                break;
-            case "Log.entryAdded" when told.GetProperty("entry").GetProperty("level").GetString() == "error":
-                Errors.Add(told.GetProperty("entry").ToString());
-                break;
-            case "Runtime.consoleAPICalled":
-                Errors.Add(told.ToString());
-                break;
-        }
-    }
-
-    private async Task<JsonElement> Receive()
+    /// <summary>The next message, which has been noted if it is an event.</summary>
+    protected async Task<JsonElement> Receive()
     {
         using var whole = new MemoryStream();
         var buffer = new byte[1 << 16];
@@ -306,6 +203,35 @@ internal sealed class Browser : IAsyncDisposable
             part = await socket.ReceiveAsync(buffer, end.Token);
             whole.Write(buffer, 0, part.Count);
         } while (!part.EndOfMessage);
-        return JsonSerializer.Deserialize<JsonElement>(whole.ToArray());
+        var told = JsonSerializer.Deserialize<JsonElement>(whole.ToArray());
+        if (told.TryGetProperty("method", out var method))
+            Note(method.GetString() ?? "", told.GetProperty("params"));
+        return told;
+    }
+
+    private void Launch()
+    {
+        var path = (Environment.GetEnvironmentVariable("PATH") ?? "")
+            .Split(Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+            .SelectMany(directory => Programs.Select(name => Path.Combine(directory, name)))
+            .FirstOrDefault(File.Exists);
+        if (path is null)
+            Assert.Skip($"needs {string.Join(" or ", Programs)} on the path");
+        Directory.CreateDirectory(Profile);
+        var start = new ProcessStartInfo(path, Prepare()) { RedirectStandardError = true, RedirectStandardOutput = true };
+        process = Process.Start(start) ?? throw new InvalidOperationException($"{path} does not start");
+        // Nobody reads what it writes; unread, it would wait.
+        process.OutputDataReceived += (_, _) => { };
+        process.ErrorDataReceived += (_, _) => { };
+        process.BeginOutputReadLine();
+        process.BeginErrorReadLine();
+    }
+
+    private async Task<(int X, int Y)> Locate(string selector)
+    {
+        var box = await Value(
+            $"(() => {{ const e = document.querySelector({JsonSerializer.Serialize(selector)}); e.scrollIntoView({{block: 'center', inline: 'center'}}); const b = e.getBoundingClientRect(); return [b.x + b.width / 2, b.y + b.height / 2]; }})()"
+        );
+        return ((int)box[0].GetDouble(), (int)box[1].GetDouble());
     }
 }

@@ -230,6 +230,8 @@ public sealed class TracePageTests
         Tool.Run("verify", program, "--deployment", deployment, "--no-models", "--html", scratch.Root);
         var page = File.ReadAllText(Assert.Single(Directory.GetFiles(scratch.Root, "*.html")));
         Assert.Contains("the network<small>attacker</small>", page);
+        // Its legend offers only what it has.
+        Assert.DoesNotMatch("searches|in the state", page);
     }
 
     [Fact]
@@ -276,10 +278,10 @@ public sealed class TracePageTests
 
     [Theory]
     [InlineData(1440)]
+    [InlineData(1140)]
     [InlineData(800)]
-    [InlineData(700)]
     [InlineData(390)]
-    public async Task The_details_stand_beside_the_diagram_and_below_it_on_a_phone(int width)
+    public async Task The_details_stand_beside_the_diagram_if_there_is_room_and_else_below_it(int width)
     {
         await using var browser = await Browser.Start(width, 900);
         using var scratch = new Scratch();
@@ -287,7 +289,7 @@ public sealed class TracePageTests
         Assert.InRange(await browser.Number(Box("header", "height")), 40, 280);
         var beside = await browser.Number(Box(".run", "right")) <= await browser.Number(Box(".panel", "left"));
         var below = await browser.Number(Box(".run", "bottom")) <= await browser.Number(Box(".panel", "top"));
-        Assert.Equal((width >= 700, width < 700), (beside, below));
+        Assert.Equal((width >= 1140, width < 1140), (beside, below));
 
         // The names stay while the lanes move below them.
         await browser.Value("document.querySelector('.run').scrollTo(1000, 1000)");

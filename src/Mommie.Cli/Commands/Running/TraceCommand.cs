@@ -27,7 +27,7 @@ internal static class TraceCommand
                 if (parse.GetValue(html) is { } page)
                     TraceOutput.Write(session, renderer, page, TraceOutput.PageOf(session, trace, source));
                 else
-                    renderer.Trace(session.Compute(() => Traces.Retell(trace, source, namesFields: false)));
+                    renderer.Trace(session.Compute(() => Traces.Retell(trace, source)));
                 foreach (var line in LeftOut.Lines(paths.LeftOut))
                     renderer.Line(Words.Printable(line));
                 return ExitCode.Ok;

@@ -84,7 +84,7 @@ internal static class TraceOutput
 
     /// <summary>The page of a run. <paramref name="source"/> is its program, or null if that is not at hand.</summary>
     internal static string PageOf(Session session, TraceReport trace, SourceText? source) =>
-        session.Compute(() => TracePage.Of(Traces.Retell(trace, source, namesFields: true), source));
+        session.Compute(() => TracePage.Of(Traces.View(trace, source), source));
 
     /// <summary>Writes one file, and says so to people.</summary>
     internal static void Write(Session session, IRenderer renderer, string path, string text)

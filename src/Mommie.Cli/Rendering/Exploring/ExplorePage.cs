@@ -6,9 +6,6 @@ namespace Mommie.Cli.Rendering;
 /// <summary>The frame of the page of <c>explore --serve</c>. Its script fills the empty elements with parts from the server.</summary>
 internal static class ExplorePage
 {
-    /// <summary>The pixels for the diagram: its column in explore.css, less a scroll bar.</summary>
-    internal const int DiagramRoom = 860;
-
     private static readonly string Script = Page.Resource("trace.js") + Page.Resource("explore.js");
 
     /// <summary>The policy for the response header. Only the page's own script runs, even if some value were not escaped.</summary>
@@ -21,11 +18,13 @@ internal static class ExplorePage
         $"""
             {Page.Head("mommie explore", "trace.css", hasScript: true, servedStyle: "explore.css")}
             <body>
+            <p id="stopped" role="alert" hidden>mommie explore does not answer. If it has stopped, start it again, and open the address that it prints.</p>
             <div class="shown"><div id="problems" role="alert"></div><div id="run"></div></div>
             <aside aria-label="What to do next">
             <div class="row">
-            <button id="back" data-action="undo" data-argument="1" disabled>&#x2190; Back</button>
+            <button id="back" data-action="back" disabled>&#x2190; Back</button>
             <button data-action="counterexample">Find a counterexample</button>
+            <span id="replaced"></span>
             <output id="busy"></output>
             </div>
             <div id="remarks" role="status"></div>

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Runtime.CompilerServices;
 using System.Text.RegularExpressions;
 using Mommie.Api;
 using Mommie.Cli.Exploring;
@@ -9,25 +8,23 @@ namespace Mommie.Cli.Rendering;
 /// <summary>The parts of <see cref="ExplorePage"/> that describe the run, as HTML.</summary>
 internal static partial class ExploreParts
 {
-    // Finding the callees type-checks the program, which a click must not wait for.
-    private static readonly ConditionalWeakTable<
-        SourceText,
-        IReadOnlyDictionary<SourceSpan, IReadOnlyList<SourceSpan>>
-    > Callees = [];
+    private const string OutdatedVerdict =
+        "The trace's verdict is about another version of the program, so it is not shown. Find a counterexample to check this one.";
 
     /// <summary>The parts, by the id of their element.</summary>
     internal static Dictionary<string, string> Of(WatchedRun run)
     {
         var exploration = run.Current;
-        var trace = exploration.Report(Path.GetFileName(run.Source.Path));
-        var callees = Callees.GetValue(run.Source, Traces.Callees);
+        var view = exploration.View(Path.GetFileName(run.Source.Path));
+        string[] notices = exploration.HasOutdatedVerdict ? [.. run.Notice, OutdatedVerdict] : [.. run.Notice];
         return new(StringComparer.Ordinal)
         {
-            ["run"] = TracePage.Body(trace, run.Source, callees, ExplorePage.DiagramRoom),
+            ["run"] = TracePage.Body(view, run.Source),
             ["problems"] = Problems(run),
-            ["remarks"] = Lines("notice", run.Notice) + Reply(exploration.Remarks(), "refused"),
+            ["replaced"] = run.HasReplaced ? Button("restore", "", "Restore run") : "",
+            ["remarks"] = Lines("notice", notices) + Reply(exploration.Remarks(), "refused"),
             ["disabled"] = string.Concat(exploration.Disabled().Lines.Select(label => Button("why", label, label))),
-            ["starts"] = Starts(exploration.Start("").Lines, trace),
+            ["starts"] = Starts(exploration.Start("").Lines, view),
         };
     }
 
@@ -53,10 +50,10 @@ internal static partial class ExploreParts
     }
 
     // The first initial state usually has no faulty node, and so no lies. The others are therefore in sight until a step is taken.
-    private static string Starts(IReadOnlyList<string> listed, TraceReport trace)
+    private static string Starts(IReadOnlyList<string> listed, RunView view)
     {
-        var run = trace.Violation;
-        var present = string.Join(", ", run.Trace[0].Bindings.Select(chosen => $"{chosen.Name} = {chosen.Value}"));
+        var trace = view.Trace;
+        var present = string.Join(", ", trace.Violation.Trace[0].Bindings.Select(chosen => $"{chosen.Name} = {chosen.Value}"));
         var buttons = listed
             .Select(line => line.Trim().Split(' ', 2, StringSplitOptions.TrimEntries))
             .Select(words =>
@@ -65,7 +62,7 @@ internal static partial class ExploreParts
                     : Button("start", words[0], "the initial state")
             );
         var summary =
-            run.TraceLength == 0 && listed.Count > 1
+            view.Steps.Count == 1 && listed.Count > 1
                 ? "<details open><summary>Choose the initial state</summary>"
                 : "<details><summary>Start again</summary>";
         var hint =

@@ -9,28 +9,21 @@ internal static class DiagramPage
     private const string Keys =
         "<nav aria-label=\"Steps\"><button data-key=\"Home\" aria-label=\"first step\">&#x21e4;</button><button data-key=\"ArrowLeft\" aria-label=\"previous step\">&#x2190;</button><button data-key=\"ArrowRight\" aria-label=\"next step\">&#x2192;</button><button data-key=\"End\" aria-label=\"last step\">&#x21e5;</button><output aria-live=\"polite\"></output></nav>";
 
-    private const string Legend = """
-        <details class="legend"><summary>legend and keys</summary><ul>
-        <li><b class="s">&#x25cf;&#x2192;</b> a statement, from where it is published to where it is used; dashed for a KNOWN</li>
-        <li><b class="l">&#x25cf;&#x2192; LIE</b> a statement from a Byzantine node or an attacker</li>
-        <li>[issuer, verifiers, auditors] Record: an auditor can be convinced of the statement by others</li>
-        <li><mark>marked</mark> in the state: breaks the claim</li>
-        <li><b>&#x25b8;</b> in the state: changed by this step</li>
-        <li>&#x2190; &#x2192; Home End choose a step; / searches, Esc ends that</li>
-        </ul></details>
-
-        """;
+    /// <summary>What the marks and keys of a page mean, as HTML.</summary>
+    /// <param name="items">The explanations, as HTML.</param>
+    internal static string Legend(params string[] items) =>
+        $"<details class=\"legend\"><summary>legend and keys</summary><ul>\n{string.Concat(items.Select(item => $"<li>{item}</li>\n"))}</ul></details>\n";
 
     /// <summary>The page.</summary>
     /// <param name="title">What the window is called.</param>
     /// <param name="body">The result of <see cref="Body"/>.</param>
     internal static string Of(string title, string body) =>
-        $"{Page.Head(title, "trace.css", hasScript: true)}\n<body>\n{body}<script>\n{Page.Resource("trace.js")}</script>\n</body>\n</html>\n".ReplaceLineEndings(
+        $"{Page.Head(title, "trace.css", hasScript: true)}\n<body>\n<div class=\"shown\">\n{body}</div>\n<script>\n{Page.Resource("trace.js")}</script>\n</body>\n</html>\n".ReplaceLineEndings(
             "\n"
         );
 
     /// <summary>The header, the diagram and the panel beside it.</summary>
-    /// <param name="head">What stands on top, as HTML.</param>
+    /// <param name="head">What stands on top, as HTML. It ends with the <see cref="Legend"/>.</param>
     /// <param name="width">The width of the diagram in pixels.</param>
     /// <param name="lanes">The names above the diagram's lanes, as HTML.</param>
     /// <param name="diagram">The diagram, as SVG.</param>
@@ -50,7 +43,7 @@ internal static class DiagramPage
             CultureInfo.InvariantCulture,
             $"""
             <header class="top">
-            {head}{Legend}</header>
+            {head}</header>
             <main style="--diagram:{width}px">
             <div class="run">
             <div class="heads" style="width:{width}px">

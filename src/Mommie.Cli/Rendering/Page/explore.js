@@ -2,13 +2,15 @@
 // The controls of explore --serve. The server keeps the run and renders all HTML; this sends it clicks and swaps in what it returns.
 (() => {
   const pollMilliseconds = 500;
-  const retryMilliseconds = 5000;
+  const retryMilliseconds = 2000;
   const typingMilliseconds = 120;
   /** @param {string} selector */
   const element = (selector) => /** @type {HTMLElement} */ (document.querySelector(selector));
   const filter = /** @type {HTMLInputElement} */ (element("#filter"));
   let revision = -1;
   let hasFailed = false;
+  let isMoving = false;
+  let wasAction = false;
   let queue = Promise.resolve();
 
   const addReturnButtons = () => {
@@ -16,38 +18,49 @@
     headings.slice(0, -1).forEach((heading, step) => {
       const button = document.createElement("button");
       button.textContent = "Go back to here";
-      button.dataset.action = "undo";
-      button.dataset.argument = String(headings.length - 1 - step);
+      button.dataset.action = "return";
+      button.dataset.argument = String(step);
       heading.append(button);
     });
   };
 
-  // Space is added below the diagram, so that the first visible step is not cut by the names of the lanes.
-  const scrollToEnd = () => {
-    const pane = element(".run");
-    pane.scrollTop = pane.scrollHeight;
-    if (pane.scrollTop === 0) return;
-    const edge = element(".heads").getBoundingClientRect().bottom;
-    const tops = [...pane.querySelectorAll(".step")].map((step) => step.getBoundingClientRect().top - edge);
-    element(".run svg").style.paddingBottom = `${tops.find((top) => top >= 0) ?? 0}px`;
-    pane.scrollTop = pane.scrollHeight;
+  /** Swaps in the run, and keeps what the user has set in its state pane. @param {string} html */
+  const replaceRun = (html) => {
+    const fields = () => [...document.querySelectorAll(".variables input")].filter((e) => e instanceof HTMLInputElement);
+    const before = fields();
+    const scrolled = document.querySelector(".state")?.scrollTop ?? 0;
+    element("#run").innerHTML = html;
+    addReturnButtons();
+    document.dispatchEvent(new Event("runchanged"));
+    for (const field of fields()) {
+      const old = before.find((e) => e.type === field.type);
+      if (!old) continue;
+      field.value = old.value;
+      field.checked = old.checked;
+      field.dispatchEvent(new Event("input", { bubbles: true }));
+    }
+    document.querySelector(".state")?.scrollTo({ top: scrolled });
   };
 
   /** @param {{ revision: number, parts: Record<string, string> }} update */
   const show = (update) => {
     revision = update.revision;
     hasFailed = false;
-    for (const [id, html] of Object.entries(update.parts)) element(`#${id}`).innerHTML = html;
-    if (!("run" in update.parts)) return;
-    addReturnButtons();
+    // The run comes last, since the other parts decide how much room it has.
+    const { run, ...others } = update.parts;
+    for (const [id, html] of Object.entries(others)) element(`#${id}`).innerHTML = html;
+    if (run === undefined) return;
+    replaceRun(run);
     element("#back").toggleAttribute("disabled", document.querySelectorAll("#run .step").length < 2);
-    // The panel is too low for a step's source, which opens on a click.
-    for (const source of document.querySelectorAll(".source")) source.removeAttribute("open");
-    document.dispatchEvent(new Event("runchanged"));
-    scrollToEnd();
     // The focused button is gone, so Tab continues from the top of the new ones.
     if (document.activeElement === document.body) element(".menu").focus({ preventScroll: true });
     document.body.dataset.revision = String(revision);
+  };
+
+  /** @param {boolean} isStopped */
+  const showStopped = (isStopped) => {
+    element("#stopped").hidden = !isStopped;
+    element("aside").inert = isStopped;
   };
 
   /** @param {string} text */
@@ -63,12 +76,15 @@
   const exchange = async (action, argument, seen) => {
     const slow = setTimeout(() => { element("#busy").textContent = "working\u2026"; }, 300);
     try {
-      const body = JSON.stringify({ revision: seen, action, argument, filter: filter.value });
+      const step = Number(document.querySelector(".step[aria-pressed=true]")?.getAttribute("data-step") ?? -1);
+      const body = JSON.stringify({ revision: seen, action, argument, filter: filter.value, step });
       const response = await fetch(`/${location.search}`, { method: "POST", body });
+      showStopped(false);
       if (response.ok) show(await response.json());
       else showFailure(await response.text());
     } catch {
-      showFailure("mommie explore has stopped. Start it again, and open the address that it prints.");
+      hasFailed = true;
+      showStopped(true);
     } finally {
       clearTimeout(slow);
       element("#busy").textContent = "";
@@ -82,23 +98,37 @@
     queue = queue.then(() => exchange(action, argument, seen));
   };
 
+  // Back means the same in every revision, so it can be repeated without waiting.
+  const goBack = () => {
+    queue = queue.then(() => (element("#back").matches(":disabled") ? undefined : exchange("back", "", revision)));
+  };
+
   /** @param {"poll" | "filter"} action */
   const refresh = (action) => (queue = queue.then(() => exchange(action, "", revision)));
 
   document.addEventListener("click", (event) => {
     const button = event.target instanceof Element ? event.target.closest("button[data-action]") : null;
-    if (button instanceof HTMLElement) send(button.dataset.action ?? "", button.dataset.argument ?? "");
-  });
+    const { action = "", argument = "" } = button instanceof HTMLElement ? button.dataset : {};
+    if (action === "back") return goBack();
+    // After an action, the second half of a double click hits whatever has moved under the pointer.
+    if (event.detail > 1 && wasAction) {
+      event.preventDefault();
+      event.stopPropagation();
+      return;
+    }
+    wasAction = action !== "";
+    if (!wasAction || isMoving) return;
+    // Until the answer comes, the buttons belong to a run that may be gone.
+    isMoving = action !== "why";
+    send(action, argument);
+    queue = queue.then(() => { isMoving = false; });
+  }, { capture: true });
   for (const form of document.querySelectorAll("form")) {
     form.addEventListener("submit", (event) => {
       event.preventDefault();
       send(form.dataset.action ?? "", form.querySelector("input")?.value ?? "");
     });
   }
-
-  // trace.js would take Enter and Escape to the diagram.
-  for (const field of document.querySelectorAll("aside input"))
-    field.addEventListener("keydown", (event) => event.stopPropagation());
 
   /** @type {ReturnType<typeof setTimeout> | undefined} */
   let typing;

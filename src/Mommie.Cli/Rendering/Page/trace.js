@@ -1,6 +1,6 @@
 "use strict";
-// `isLive`: the run is being explored, so it opens at its end, and the focus stays where the user has it.
-const showRun = (isLive) => {
+// `isRedrawn`: the run has changed in the explorer, so it opens at its end, and neither the window nor the focus moves.
+const showRun = (isRedrawn) => {
   document.documentElement.classList.add("js");
   const all = (selector) => [...document.querySelectorAll(selector)];
   const steps = all(".step");
@@ -9,12 +9,15 @@ const showRun = (isLive) => {
   const said = all(".said");
   const cells = all(".state td").map((cell) => [...cell.children]);
   const place = document.querySelector("nav output");
+  const pane = document.querySelector(".run");
+  const verdict = document.querySelector(".end");
+  const deciding = Number(verdict?.dataset.after);
   let chosen = -1;
 
   // The value of each variable after a step is the last one that a step up to it brought.
   const showState = (at) => {
     const number = Number(steps[at].dataset.step);
-    document.querySelector(".state")?.classList.toggle("early", at < steps.length - 1);
+    document.querySelector(".state")?.classList.toggle("deciding", at === deciding);
     for (const values of cells) {
       const current = values.findLast((v) => Number(v.dataset.from) <= number);
       for (const v of values) {
@@ -34,23 +37,43 @@ const showRun = (isLive) => {
     showState(at);
   };
 
-  const choose = (at, move) => {
+  // Scrolls the diagram as little as shows the step below the names of the lanes, with what follows it if there is room. Sideways,
+  // only its box counts, so that its text does not push lanes out of sight.
+  const reveal = (at) => {
+    const frame = pane.getBoundingClientRect();
+    const row = steps[at].getBoundingClientRect();
+    const last = at === steps.length - 1 ? pane.querySelector("svg") : at === deciding ? verdict : steps[at];
+    const down = last.getBoundingClientRect().bottom + 4 - (frame.top + pane.clientHeight);
+    const up = row.top - 4 - (frame.top + pane.querySelector(".heads").getBoundingClientRect().height);
+    pane.scrollTop += Math.min(Math.floor(up), Math.max(0, Math.ceil(down)));
+    const box = (steps[at].querySelector(".box") ?? steps[at]).getBoundingClientRect();
+    const left = box.left - 4 - frame.left;
+    const right = box.right + 4 - (frame.left + pane.clientWidth);
+    pane.scrollLeft += Math.min(Math.floor(left), Math.max(0, Math.ceil(right)));
+  };
+
+  const select = (at) => {
     chosen = Math.max(0, Math.min(steps.length - 1, at));
     steps.forEach((s, i) => {
       s.setAttribute("aria-pressed", String(i === chosen));
       s.tabIndex = i === chosen ? 0 : -1;
     });
     show(chosen);
-    if (move) {
-      steps[chosen].focus({ preventScroll: true });
-      steps[chosen].scrollIntoView({ block: "nearest", inline: "nearest" });
-    }
+    reveal(chosen);
+  };
+
+  // The focus follows the selection only from within the diagram, so a control keeps it.
+  const choose = (at, takesFocus = pane.contains(document.activeElement)) => {
+    select(at);
+    pane.scrollIntoView({ block: "nearest" });
+    if (takesFocus) steps[chosen].focus({ preventScroll: true });
   };
 
   steps.forEach((s, i) => {
     s.addEventListener("click", () => choose(i, true));
-    s.addEventListener("focus", () => { if (i !== chosen) choose(i, false); });
-    s.addEventListener("mouseenter", () => show(i));
+    s.addEventListener("focus", () => { if (i !== chosen && s.matches(":focus-visible")) select(i); });
+    // A step that scrolls under a resting pointer gets `mouseenter` too, and must not replace the chosen one.
+    s.addEventListener("mousemove", (e) => { if (!s.classList.contains("chosen") && (e.movementX || e.movementY)) show(i); });
     s.addEventListener("mouseleave", () => show(chosen));
   });
 
@@ -67,7 +90,7 @@ const showRun = (isLive) => {
     steps.forEach((s, i) => s.classList.toggle("off", !found.includes(i)));
     const all = text === "" && wanted.length === 0;
     document.querySelector(".found").textContent = all ? "" : `${found.length} of ${steps.length}`;
-    if (!all && found.length > 0 && !found.includes(chosen)) choose(found[0], false);
+    if (!all && found.length > 0 && !found.includes(chosen)) select(found[0]);
   };
   if (search) {
     search.addEventListener("input", filter);
@@ -82,6 +105,8 @@ const showRun = (isLive) => {
   };
   document.onkeydown = (e) => {
     if (e.altKey || e.ctrlKey || e.metaKey) return;
+    // Among the explorer's controls, a field keeps all keys, and Up and Down scroll the list of steps.
+    if (e.target.closest?.("aside") && (e.target.matches("input") || ["ArrowUp", "ArrowDown"].includes(e.key))) return;
     if (e.key === "Escape" && search) {
       [search, ...lists].forEach((field) => { field.value = ""; });
       filter();
@@ -98,9 +123,9 @@ const showRun = (isLive) => {
     const move = moves[e.key];
     if (!move) return;
     e.preventDefault();
-    choose(move(), true);
+    choose(move());
   };
-  all("nav button").forEach((b) => b.addEventListener("click", () => choose(moves[b.dataset.key](), true)));
+  all("nav button").forEach((b) => b.addEventListener("click", () => choose(moves[b.dataset.key]())));
 
   // Rows of the state are filtered by parts of their names, separated by spaces or commas.
   const variables = document.querySelector(".variables");
@@ -113,11 +138,12 @@ const showRun = (isLive) => {
     }
   });
 
+  const asked = () => /^#step-(\d+)$/.exec(location.hash)?.[1];
+  window.onhashchange = () => { if (asked()) choose(Number(asked())); };
+  window.onresize = () => reveal(chosen);
+
   // A run opens with its last state, which is what breaks the claim.
-  const asked = /^#step-(\d+)$/.exec(location.hash);
-  const first = document.querySelector(".end") && variables ? steps.length - 1 : 0;
-  if (isLive) choose(steps.length - 1, false);
-  else choose(asked ? Number(asked[1]) : first, Boolean(asked) || first > 0);
+  select(isRedrawn ? steps.length - 1 : Number(asked() ?? (verdict ? deciding : 0)));
 };
 showRun(false);
 document.addEventListener("runchanged", () => showRun(true));

@@ -13,7 +13,10 @@ internal static class StateTables
     // The characters of one row. A variable whose values do not fit side by side gets a row for each principal.
     private const int RowLength = 44;
 
-    private sealed record Value(int Step, string Text);
+    private sealed record Value(int Step, string Text)
+    {
+        internal List<string> Marks { get; } = [];
+    }
 
     private sealed class Principal(string name)
     {
@@ -23,11 +26,14 @@ internal static class StateTables
     }
 
     /// <summary>The tables, as HTML; empty where the trace tells no state.</summary>
-    internal static string Of(TraceReport trace)
+    internal static string Of(RunView run)
     {
+        var trace = run.Trace;
+        var principals = Replay([.. run.Steps.Select(told => told.Step)]);
         var story = trace.Violation.Story.Value;
-        var principals = Replay([.. story.Steps.Select(told => told.Step)]);
-        var html = new StringBuilder(principals.Count == 0 ? "" : Filter(story));
+        var links = LinkTables.Of(run);
+        var html = new StringBuilder(principals.Count == 0 && links.Length == 0 ? "" : Filter(story) + links);
+        Mark(principals, trace.Violation);
         // What belongs to nobody, such as who has crashed, comes first.
         if (principals.Remove("", out var nobody))
             Table(html, story, "", [nobody]);
@@ -36,12 +42,32 @@ internal static class StateTables
         return html.ToString();
     }
 
+    // A cause such as `a == b` names nodes and no variable. It is then about what the claim reads at those nodes.
+    private static void Mark(Dictionary<string, Principal> principals, Violation violation)
+    {
+        var story = violation.Story.Value;
+        foreach (var principal in principals.Values)
+        foreach (var (variable, values) in principal.Variables)
+        {
+            var deciding = values.FindLast(value => value.Step <= story.Steps[^1].Step.Number);
+            deciding?.Marks.AddRange(
+                story.Marks.Where(m => m.Node == principal.Name && m.Variable == variable).Select(m => m.Text)
+            );
+            if (
+                story.Marks.Count == 0
+                && story.Reads.Contains(variable)
+                && violation.Values.Any(named => named.Value == principal.Name)
+            )
+                deciding?.Marks.Add(deciding.Text);
+        }
+    }
+
     // The trace tells the variables at the start and what each step changes: together, the state after every step.
     private static Dictionary<string, Principal> Replay(IReadOnlyList<TraceStep> steps)
     {
         var principals = new Dictionary<string, Principal>(StringComparer.Ordinal);
         foreach (var step in steps)
-        foreach (var change in step.Changes)
+        foreach (var change in step.Changes.Where(c => !IsQueue(c)))
         {
             if (!principals.TryGetValue(change.Node, out var principal))
                 principals[change.Node] = principal = new Principal(change.Node);
@@ -57,6 +83,9 @@ internal static class StateTables
 
         return principals;
     }
+
+    // A trace has a queue only at a restart that cuts it, so its later values would be missing here.
+    private static bool IsQueue(Change change) => change.Variable.Contains("queue from ", StringComparison.Ordinal);
 
     private static string Filter(Story story) =>
         "<div class=\"find variables\"><h3>state after this step</h3><input type=\"text\" placeholder=\"filter variables\" aria-label=\"filter variables\">"
@@ -97,7 +126,7 @@ internal static class StateTables
             {
                 var span = isWide ? $" class=\"wide\" colspan=\"{principals.Count}\"" : "";
                 html.Append(CultureInfo.InvariantCulture, $"<td data-node=\"{Page.Escape(principal.Name)}\"{span}>");
-                Values(html, story, principal, variable);
+                Values(html, principal, variable);
                 html.Append("</td>");
             }
 
@@ -105,17 +134,12 @@ internal static class StateTables
         }
     }
 
-    private static void Values(StringBuilder html, Story story, Principal principal, string variable)
+    private static void Values(StringBuilder html, Principal principal, string variable)
     {
-        var values = principal.Variables.GetValueOrDefault(variable, []);
-        var marks = story
-            .Marks.Where(m => m.Node == principal.Name && m.Variable == variable)
-            .Select(m => m.Text)
-            .ToList();
-        foreach (var (i, value) in values.Index())
+        foreach (var value in principal.Variables.GetValueOrDefault(variable, []))
             html.Append(
                 CultureInfo.InvariantCulture,
-                $"<div data-from=\"{value.Step}\">{Marked(value.Text, i == values.Count - 1 ? marks : [])}</div>"
+                $"<div data-from=\"{value.Step}\">{Marked(value.Text, value.Marks)}</div>"
             );
     }
 

@@ -1,47 +1,58 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Text;
 using Mommie.Api;
 
 namespace Mommie.Cli.Rendering;
 
 /// <summary>
-/// A run as one page that needs nothing else: what is violated on top, the diagram, and beside it the chosen step with the state after
-/// it. Without scripts the page shows all steps one below the other, and of each variable all its values.
+/// The one rendering of a run, for a page that needs nothing else and for the explorer: what is violated on top, the diagram, and
+/// the chosen step with the state after it. Without scripts it shows all steps one below the other, and all values of each variable.
 /// </summary>
 internal static class TracePage
 {
+    // Finding the callees type-checks the program, which a click in the explorer must not wait for.
+    private static readonly ConditionalWeakTable<
+        SourceText,
+        IReadOnlyDictionary<SourceSpan, IReadOnlyList<SourceSpan>>
+    > Callees = [];
+
+    private static readonly string Legend = DiagramPage.Legend(
+        "<b class=\"s\">&#x25cf;&#x2192;</b> a statement, from where it is published to where it is used; dashed for a KNOWN",
+        "<b class=\"l\">&#x25cf;&#x2192; LIE</b> a statement from a Byzantine node",
+        "<b class=\"x\">&#x25cf;&#xb7;&#xb7;&#xd7;</b> a statement that is lost",
+        "[issuer, verifiers, auditors] Record: an auditor can be convinced of the statement by others",
+        "<mark>framed</mark> in the state: what the cause is about",
+        "<b>&#x25b8;</b> in the state: changed by this step",
+        "&#x2190; &#x2192; Home End choose a step; / searches, Esc ends that"
+    );
+
     /// <summary>The page.</summary>
-    /// <param name="trace">A trace without errors, retold with the names of fields.</param>
+    /// <param name="run">The view of a trace without errors.</param>
     /// <param name="source">The program's text, for the lines of the steps; null where it is not at hand.</param>
-    internal static string Of(TraceReport trace, SourceText? source)
+    internal static string Of(RunView run, SourceText? source)
     {
-        var v = trace.Violation;
-        var callees = source is null ? null : Traces.Callees(source);
+        var (trace, v) = (run.Trace, run.Trace.Violation);
         var model = Words.Model(trace.Model, trace.ModelChanges);
         var title =
             v.Property.Length == 0
                 ? $"{trace.ProgramName}: a run of {model}"
                 : $"{trace.ProgramName}: {v.Property} is {Words.Shown(v)} in {model}";
-        return DiagramPage.Of(title, Body(trace, source, callees, int.MaxValue));
+        return DiagramPage.Of(title, Body(run, source));
     }
 
-    /// <summary>The page without its frame. The diagram wraps its texts to fit into <paramref name="room"/> pixels, if it can.</summary>
-    internal static string Body(
-        TraceReport trace,
-        SourceText? source,
-        IReadOnlyDictionary<SourceSpan, IReadOnlyList<SourceSpan>>? callees,
-        int room
-    )
+    /// <summary>The page without its frame.</summary>
+    internal static string Body(RunView run, SourceText? source)
     {
-        var story = trace.Violation.Story.Value;
-        var diagram = new TraceDiagram(trace, room);
-        var filter = new StepFilter([.. story.Steps.Select(told => told.Step)]);
+        var callees = source is null ? null : Callees.GetValue(source, Traces.Callees);
+        var diagram = new TraceDiagram(run);
+        var filter = new StepFilter([.. run.Steps.Select(told => told.Step)]);
         return DiagramPage.Body(
-            Head(trace) + filter.Controls(),
+            Head(run.Trace) + filter.Controls() + Legend,
             diagram.Width,
             diagram.Heads(),
             diagram.Svg(),
-            story.Steps.Select(told =>
+            run.Steps.Select(told =>
                 StepDetails.Of(
                     told,
                     source,
@@ -49,7 +60,7 @@ internal static class TracePage
                     filter.Attributes(told.Step)
                 )
             ),
-            StateTables.Of(trace) + Digests(story)
+            StateTables.Of(run) + Digests(run)
         );
     }
 
@@ -103,13 +114,13 @@ internal static class TracePage
         return head.Append("</div>\n").ToString();
     }
 
-    private static string Digests(Story story)
+    private static string Digests(RunView run)
     {
         var html = new StringBuilder();
         StepDetails.Part(
             html,
             "digests",
-            story.Steps.SelectMany(s => s.Digests).Select(d => Page.Escape($"{d.Name} = {d.Value}"))
+            run.Steps.SelectMany(s => s.Digests).Select(d => Page.Escape($"{d.Name} = {d.Value}"))
         );
         return html.ToString();
     }

@@ -180,7 +180,7 @@ public sealed class TraceTests
         var verify = Tool.Run("verify", program, "--model", "one", "--deployment", plain, "--html", scratch.Root);
         Assert.Equal(ExitCode.Refuted, verify.Code);
         var page = File.ReadAllText(scratch.PathOf("PrimaryBackupByzantine-one.html"));
-        Assert.Matches("<span style=\"left:[0-9]+px\" class=\"liar\">r1<small>Byzantine</small></span>", page);
+        Assert.Matches("<span style=\"left:[0-9]+px;[^>]*\" class=\"liar\">r1<small>Byzantine</small></span>", page);
         Assert.Contains("<span class=\"liar\">r1 is Byzantine</span>", page);
         Assert.Single(Regex.Matches(page, "<line class=\"lane lies\""));
         var lies = Regex.Matches(page, "<g class=\"said lie\".*?</g>");

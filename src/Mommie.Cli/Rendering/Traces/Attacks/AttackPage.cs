@@ -7,6 +7,13 @@ namespace Mommie.Cli.Rendering;
 /// <summary>What refutes a deployment, as a page of the same kind as that of a run.</summary>
 internal static class AttackPage
 {
+    private static readonly string Legend = DiagramPage.Legend(
+        "<b class=\"s\">&#x25cf;&#x2192;</b> a message",
+        "<b class=\"l\">&#x25cf;&#x2192; LIE</b> a message that an attacker has made up",
+        "[issuer, verifiers, auditors] Record: an auditor can be convinced of the statement by others",
+        "&#x2190; &#x2192; Home End choose a step"
+    );
+
     /// <summary>The page; null where no obligation is refuted.</summary>
     /// <param name="program">The name after PROGRAM.</param>
     /// <param name="deployment">The deployment.</param>
@@ -22,7 +29,7 @@ internal static class AttackPage
         var attacks = holes.ConvertAll(h => h.Told);
         var diagram = new AttackDiagram(attacks);
         var body = DiagramPage.Body(
-            Head(program, deployment, holes),
+            Head(program, deployment, holes) + Legend,
             diagram.Width,
             diagram.Heads(),
             diagram.Svg(),

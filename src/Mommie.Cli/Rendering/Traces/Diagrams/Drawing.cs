@@ -42,15 +42,16 @@ internal sealed class Drawing
             Add($"<path class=\"audit\" d=\"M{x - 5} {y}l5 -5l5 5l-5 5z\"><title>auditor</title></path>");
     }
 
-    /// <summary>An arrow through two or more points.</summary>
-    internal void Slanted(IReadOnlyList<(int X, int Y)> points)
+    /// <summary>An arrow through two or more points. That of a lost statement ends in a cross.</summary>
+    internal void Slanted(IReadOnlyList<(int X, int Y)> points, bool isLost)
     {
         var (from, last, to) = (points[0], points[^2], points[^1]);
         var degrees = (int)Math.Round(double.RadiansToDegrees(Math.Atan2(to.Y - last.Y, to.X - last.X)));
         foreach (var (a, b) in points.Zip(points.Skip(1)))
             Add($"<line x1=\"{a.X}\" y1=\"{a.Y}\" x2=\"{b.X}\" y2=\"{b.Y}\"/>");
         Add($"<circle class=\"head\" cx=\"{from.X}\" cy=\"{from.Y}\" r=\"2.5\"/>");
-        Add($"<path class=\"head\" d=\"M0 0l-9 -4v8z\" transform=\"translate({to.X} {to.Y}) rotate({degrees})\"/>");
+        var (style, shape) = isLost ? ("cross", "M-12 -5l10 10m0 -10l-10 10") : ("head", "M0 0l-9 -4v8z");
+        Add($"<path class=\"{style}\" d=\"{shape}\" transform=\"translate({to.X} {to.Y}) rotate({degrees})\"/>");
     }
 
     /// <summary>A text in lines that fit, broken at spaces if possible. Further lines are indented.</summary>

@@ -9,6 +9,7 @@ internal sealed class Lanes
 {
     private readonly Dictionary<string, int> centres = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Lane> known;
+    private readonly int apart;
 
     /// <param name="known">The principals with their roles.</param>
     /// <param name="named">Others that a step or statement names; they have a lane, too.</param>
@@ -23,6 +24,7 @@ internal sealed class Lanes
         var margin = Math.Max((apart / 2) + 5, (room - (others * apart)) / 2);
         foreach (var name in names)
             centres[name] = margin + (centres.Count * apart);
+        this.apart = apart;
         Width = (2 * margin) + (others * apart);
     }
 
@@ -49,10 +51,15 @@ internal sealed class Lanes
     {
         var heads = new StringBuilder();
         foreach (var (name, x) in centres)
+        {
+            var role = Lies(name) ? lying : RoleOf(name);
+            var title = Page.Escape(role.Length == 0 ? name : $"{name}, {role}");
             heads.Append(
                 CultureInfo.InvariantCulture,
-                $"<span style=\"left:{x}px\"{(Lies(name) ? " class=\"liar\"" : "")}>{Page.Escape(name)}<small>{Page.Escape(Lies(name) ? lying : RoleOf(name))}</small></span>\n"
+                $"<span style=\"left:{x}px;--lane:{apart}px\" title=\"{title}\"{(Lies(name) ? " class=\"liar\"" : "")}>{Page.Escape(name)}<small>{Page.Escape(role)}</small></span>\n"
             );
+        }
+
         return heads.ToString();
     }
 

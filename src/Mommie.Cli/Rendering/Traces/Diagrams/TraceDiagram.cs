@@ -12,14 +12,19 @@ namespace Mommie.Cli.Rendering;
 /// </summary>
 internal sealed class TraceDiagram
 {
-    private const int BoxWidth = 34;
+    private const int BoxWidth = 26;
     private const int BoxHeight = 18;
     private const int LineHeight = 14;
     private const int RowGap = 8;
     private const int Clearance = 3;
     private const int LeastTextWidth = 240;
-    private const int MostTextWidth = 520;
+    private const int LeastLaneWidth = 48;
+    private const string LostStyle = " lost";
 
+    // With a scroll bar, this fits beside the panel or the explorer's controls in a window of 1280 pixels, and into one of 800.
+    private const int WantedWidth = 760;
+
+    private readonly RunView run;
     private readonly Story story;
     private readonly Lanes lanes;
     private readonly int textWidth;
@@ -39,22 +44,15 @@ internal sealed class TraceDiagram
     private readonly Dictionary<int, List<string>> arrowsOf = [];
     private int arrowCount;
 
-    internal TraceDiagram(TraceReport trace, int room)
+    internal TraceDiagram(RunView run)
     {
-        story = trace.Violation.Story.Value;
-        var steps = story.Steps.Select(told => told.Step).ToList();
-        var issuers = story
-            .Steps.SelectMany(s => s.Step.Used.Concat(s.Step.Published).Concat(s.Known))
-            .Select(s => s.Issuer);
-        var named = steps.Select(s => s.Node).Where(n => n.Length > 0).Concat(issuers).ToList();
-        var longest = trace
-            .Lanes.SelectMany(lane => new[] { lane.Name, lane.Role })
-            .Concat(named)
-            .Append("Byzantine")
-            .Max(n => n.Length);
-        lanes = new Lanes(trace.Lanes, named, (7 * longest) + 4, room: 0);
-        textWidth = Math.Clamp(room - lanes.Width, LeastTextWidth, MostTextWidth);
-        Height = Draw(trace.Violation.Property.Length > 0);
+        this.run = run;
+        story = run.Trace.Violation.Story.Value;
+        var issuers = run.Steps.SelectMany(s => s.Step.Used.Concat(s.Step.Published).Concat(s.Known)).Select(s => s.Issuer);
+        var named = run.Steps.Select(s => s.Step.Node).Where(n => n.Length > 0).Concat(issuers).ToList();
+        lanes = new Lanes(run.Trace.Lanes, named, LaneWidth(run.Trace.Lanes, named), room: 0);
+        textWidth = Math.Max(WantedWidth - lanes.Width, LeastTextWidth);
+        Height = Draw();
     }
 
     /// <summary>The width in pixels.</summary>
@@ -62,6 +60,8 @@ internal sealed class TraceDiagram
 
     /// <summary>The height in pixels.</summary>
     internal int Height { get; }
+
+    private bool HasVerdict => run.Trace.Violation.Property.Length > 0;
 
     /// <summary>The names of the lanes, as HTML.</summary>
     internal string Heads() => lanes.Heads(lying: "Byzantine");
@@ -72,6 +72,17 @@ internal sealed class TraceDiagram
             CultureInfo.InvariantCulture,
             $"<svg width=\"{Width}\" height=\"{Height}\" viewBox=\"0 0 {Width} {Height}\" role=\"group\" aria-label=\"The run, step by step\">\n{lanes.Lines(Height)}{arrows}{lies}{rows}</svg>\n"
         );
+
+    // Names may take all the room that the texts can spare, and roles less. What is then cut has a tooltip.
+    private static int LaneWidth(IReadOnlyList<Lane> known, List<string> named)
+    {
+        var names = known.Select(lane => lane.Name).Union(named, StringComparer.Ordinal).ToList();
+        var roles = known.Select(lane => lane.Role).Append("Byzantine");
+        var share = (WantedWidth - LeastTextWidth - 10) / Math.Max(1, names.Count);
+        var forNames = Math.Min(share, (9 * names.Append("").Max(name => name.Length)) + 4);
+        var forRoles = Math.Min(share * 5 / 6, (7 * roles.Max(role => role.Length)) + 4);
+        return Math.Max(LeastLaneWidth, Math.Max(forNames, forRoles));
+    }
 
     private static string Describe(IEnumerable<StepStatement> statements, string verb) =>
         $"{verb} {statements.First().Value} from {string.Join(", ", statements.Select(s => s.Issuer))}{(statements.Any(s => s.Audited) ? ", as an auditor" : "")}";
@@ -99,11 +110,11 @@ internal sealed class TraceDiagram
             yield return ("note", $"where {digest.Name} = {digest.Value}");
     }
 
-    private int Draw(bool hasVerdict)
+    private int Draw()
     {
         var (y, cycle) = (6, -1);
         var placed = new List<(StoryStep Told, int Y)>();
-        foreach (var told in story.Steps)
+        foreach (var told in run.Steps)
         {
             if (story.Cycle >= 0 && told.Step.Number == story.Cycle + 1)
                 (cycle, y) = (y, y + 20);
@@ -111,23 +122,45 @@ internal sealed class TraceDiagram
             DrawArrows(told, y);
             boxes.Add((lanes[told.Step.Node], y));
             y += RowHeight(told);
+            if (placed.Count == story.Steps.Count)
+                y = DrawVerdict(DrawCycle(cycle, y));
         }
 
         // Only now is it known which arrows leave a step.
         placed.ForEach(row => DrawRow(row.Told, row.Y));
-        if (cycle >= 0)
-            rows.Add(
-                $"<g class=\"cycle\"><rect x=\"3\" y=\"{cycle}\" width=\"{Width - 6}\" height=\"{y - cycle}\" rx=\"6\"/><text x=\"12\" y=\"{cycle + 13}\">&#x21bb; repeated for ever</text></g>\n"
-            );
-        else if (story.Cycle >= 0)
-            rows.Add($"<g class=\"cycle\"><text x=\"{lanes.Width}\" y=\"{y + 11}\">nothing more happens</text></g>\n");
-        y += story.Cycle < 0 ? 0 : 20;
-        if (!hasVerdict)
+        return y;
+    }
+
+    // Its label stands among the texts of the steps, where no arrow runs.
+    private int DrawCycle(int top, int y)
+    {
+        if (story.Cycle < 0)
             return y;
-        rows.Add($"<g class=\"end\"><rect x=\"8\" y=\"{y}\" width=\"{Width - 16}\" height=\"22\" rx=\"5\"/>");
-        rows.Text("verdict", "middle", Width / 2, y + 15, story.Headline, Width - 32);
+        if (top < 0)
+        {
+            rows.Add($"<g class=\"cycle\"><text x=\"{lanes.Width}\" y=\"{y + 11}\">nothing more happens</text></g>\n");
+            return y + 20;
+        }
+
+        rows.Add(
+            $"<g class=\"cycle\"><rect x=\"3\" y=\"{top}\" width=\"{Width - 6}\" height=\"{y - top}\" rx=\"6\"/><text x=\"{lanes.Width}\" y=\"{top + 13}\">&#x21bb; repeated for ever</text></g>\n"
+        );
+        return y + 8;
+    }
+
+    private int DrawVerdict(int y)
+    {
+        if (!HasVerdict)
+            return y;
+        var lines = Drawing.Wrapped("verdict", story.Headline, textWidth - 12).ToList();
+        var height = (lines.Count * LineHeight) + 8;
+        rows.Add(
+            $"<g class=\"end\" data-after=\"{story.Steps.Count - 1}\"><rect x=\"{lanes.Width - 6}\" y=\"{y}\" width=\"{textWidth}\" height=\"{height}\" rx=\"5\"/>"
+        );
+        foreach (var (i, line) in lines.Index())
+            rows.Text("verdict", "start", lanes.Width, y + 15 + (i * LineHeight), line, textWidth);
         rows.Add($"</g>\n");
-        return y + 28;
+        return y + height + RowGap;
     }
 
     private List<(string Style, string Text)> LinesOf(StoryStep told) =>
@@ -155,10 +188,12 @@ internal sealed class TraceDiagram
         var middle = step.Number == 0 ? lanes.Width / 2 : lanes[step.Node];
         var width =
             step.Number == 0
-                ? Math.Max(BoxWidth + 12, lanes.Width - 16)
+                ? Math.Max(BoxWidth + 20, lanes.Width - 16)
                 : Math.Max(BoxWidth, Drawing.WidthOf("name", $"{step.Number}") + 8);
+        // No single step of a run without end is to blame.
+        var violates = HasVerdict && story.Cycle < 0 && step.Number == story.Steps[^1].Step.Number;
         rows.Add(
-            $"<g class=\"step\" role=\"button\" tabindex=\"0\" data-step=\"{step.Number}\" data-statements=\"{string.Join(' ', arrowsOf.GetValueOrDefault(step.Number, []))}\" aria-label=\"step {step.Number}: {title}\"><title>{title}</title>"
+            $"<g class=\"step\" role=\"button\" tabindex=\"0\" data-step=\"{step.Number}\"{(violates ? " data-violates" : "")} data-statements=\"{string.Join(' ', arrowsOf.GetValueOrDefault(step.Number, []))}\" aria-label=\"step {step.Number}: {title}\"><title>{title}</title>"
         );
         rows.Add(
             $"<rect class=\"row\" x=\"{lanes.Width - 6}\" y=\"{y - 2}\" width=\"{textWidth}\" height=\"{RowHeight(told) - 2}\" rx=\"4\"/>"
@@ -175,7 +210,9 @@ internal sealed class TraceDiagram
     private void DrawArrows(StoryStep told, int y)
     {
         var step = told.Step;
-        foreach (var (statement, style) in step.Used.Select(s => (s, "")).Concat(told.Known.Select(s => (s, " known"))))
+        var lost = run.Losses.Where(loss => loss.Step == step.Number).Select(loss => (loss.Statement, LostStyle));
+        var used = step.Used.Select(s => (s, "")).Concat(told.Known.Select(s => (s, " known")));
+        foreach (var (statement, style) in used.Concat(lost))
         {
             var sources = published.GetValueOrDefault((statement.Issuer, statement.Value), []);
             var index = SourceOf(statement, step.Node, sources.ConvertAll(source => source.Statement));
@@ -216,7 +253,7 @@ internal sealed class TraceDiagram
             $"<g class=\"said{(isLie ? " lie" : "")}{style}\" id=\"{id}\" data-from=\"{from.Step}\" data-to=\"{to.Step.Number}\"><title>{Page.Escape((isLie ? "LIE " : "") + statement.Text)}</title>"
         );
         var side = x < target ? -1 : 1;
-        layer.Slanted(Route((x, from.Y), (target + (side * BoxWidth / 2), to.Y + (BoxHeight / 2)), side));
+        layer.Slanted(Route((x, from.Y), (target + (side * BoxWidth / 2), to.Y + (BoxHeight / 2)), side), style == LostStyle);
         layer.Add($"</g>\n");
     }
 
@@ -225,8 +262,8 @@ internal sealed class TraceDiagram
     {
         var bend = to;
         while (FirstCrossed(from, bend) is { } top)
-            bend = (to.X + (side * 26), top - Clearance);
-        return bend == to ? [from, to] : [from, bend, (to.X + (side * 12), to.Y - 12), to];
+            bend = (to.X + (side * 18), top - Clearance);
+        return bend == to ? [from, to] : [from, bend, (to.X + (side * 10), to.Y - 12), to];
     }
 
     // The top of the highest box that a line down the page touches.
