@@ -38,10 +38,16 @@ type EnabledStep internal (choice: Stepper.Choice) =
         let isNews (binding: Trace.NamedValue) : bool =
             step.Used |> List.forall (fun used -> used.Value <> binding.Value)
 
-        summary (FieldNames.inStep { step with Bindings = List.filter isNews step.Bindings })
+        summary (
+            FieldNames.inStep
+                { step with
+                    Bindings = List.filter isNews step.Bindings
+                }
+        )
 
     /// What it would use, change and publish. Records have the names of their fields.
-    member _.Describe() : TraceStep = Convert.step (FieldNames.inStep choice.Step)
+    member _.Describe() : TraceStep =
+        Convert.step (FieldNames.inStep choice.Step)
 
 /// The enabled steps of one transition or fault at one node.
 type StepGroup =

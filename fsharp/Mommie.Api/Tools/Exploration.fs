@@ -106,8 +106,7 @@ type Exploration
             | failed -> Error(Option.toList failed.Problem)
 
         match trace with
-        | Some run ->
-            named run.Model |> Result.map (fun m -> m, Some(RunViews.shownPart run))
+        | Some run -> named run.Model |> Result.map (fun m -> m, Some(RunViews.shownPart run))
         | None when scenario <> "" ->
             choose "SCENARIO" _.Title program.Scenarios scenario
             |> Result.bind (fun s ->
@@ -226,7 +225,18 @@ type Exploration
             Stepper.Stepper.Of(Semantics.Lowering.observingAll program, chosen, crashes)
             |> Result.bind (fun stepper ->
                 if Option.forall stepper.Follow run then
-                    Ok(Exploration(written, program, chosen, changes, crashes, stepper, TraceFile.hash source.WholeText, own))
+                    Ok(
+                        Exploration(
+                            written,
+                            program,
+                            chosen,
+                            changes,
+                            crashes,
+                            stepper,
+                            TraceFile.hash source.WholeText,
+                            own
+                        )
+                    )
                 else
                     Error
                         [
@@ -325,8 +335,7 @@ type Exploration
             },
             later
 
-        let run =
-            shownRecording () |> Option.map (fun r -> r, []) |> Option.defaultWith own
+        let run = shownRecording () |> Option.map (fun r -> r, []) |> Option.defaultWith own
 
         RunViews.make (Some program) file run stepper.Queues
 

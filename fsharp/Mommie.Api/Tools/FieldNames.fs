@@ -10,7 +10,12 @@ let rec added (d: Datum) : Datum =
 
     match d with
     | Datum.Record(name, fields) ->
-        Datum.Record(name, [ for label, value in fields -> label, Datum.Text $"{label}: {show (added value)}" ])
+        Datum.Record(
+            name,
+            [
+                for label, value in fields -> label, Datum.Text $"{label}: {show (added value)}"
+            ]
+        )
     | Datum.Part(name, fields) -> Datum.Part(name, [ for label, value in fields -> label, added value ])
     | Datum.Tuple items -> Datum.Tuple(all items)
     | Datum.Seq items -> Datum.Seq(all items)
@@ -37,7 +42,27 @@ let inStep (step: Trace.Step) : Trace.Step =
         Bindings = [ for b in step.Bindings -> { b with Value = added b.Value } ]
         Used = statements step.Used
         Published = statements step.Published
-        Changes = [ for c in step.Changes -> { c with Before = added c.Before; After = added c.After } ]
-        Emitted = [ for e in step.Emitted -> { e with Arguments = List.map added e.Arguments } ]
-        Answers = [ for a in step.Answers -> { a with Arguments = List.map added a.Arguments; Value = added a.Value } ]
+        Changes =
+            [
+                for c in step.Changes ->
+                    { c with
+                        Before = added c.Before
+                        After = added c.After
+                    }
+            ]
+        Emitted =
+            [
+                for e in step.Emitted ->
+                    { e with
+                        Arguments = List.map added e.Arguments
+                    }
+            ]
+        Answers =
+            [
+                for a in step.Answers ->
+                    { a with
+                        Arguments = List.map added a.Arguments
+                        Value = added a.Value
+                    }
+            ]
     }

@@ -61,7 +61,11 @@ module internal RunViews =
                 byStepsTaken[Stepper.countTaken (List.take step steps)].Messages
 
             {
-                Link = if program.Links.Length > 1 then Mommie.Core.Model.Links.name queue.Link else ""
+                Link =
+                    if program.Links.Length > 1 then
+                        Mommie.Core.Model.Links.name queue.Link
+                    else
+                        ""
                 From = queue.From
                 To = queue.To
                 IsOrdered = queue.Link.IsOrdered
@@ -88,7 +92,11 @@ module internal RunViews =
                         {
                             Step = number + 1
                             Verifier = step.Node
-                            Statement = Convert.statement { lost with Value = FieldNames.added lost.Value }
+                            Statement =
+                                Convert.statement
+                                    { lost with
+                                        Value = FieldNames.added lost.Value
+                                    }
                         }
         ]
 
@@ -112,7 +120,11 @@ module internal RunViews =
         {
             Trace = report
             Steps = story.Steps
-            Queues = [| for p in Option.toList program do yield! histories p steps queues |]
+            Queues =
+                [|
+                    for p in Option.toList program do
+                        yield! histories p steps queues
+                |]
             Losses = List.toArray (losses steps)
         }
 

@@ -57,11 +57,11 @@ let private line (names: Set<string>) (step: Trace.Step, alternatives: Trace.Ste
                     $"{path} == {show value}"
         ]
 
-    label step
-    + (if conditions.IsEmpty then
-           ";"
-       else
-           $""" WHERE {String.concat " && " conditions};""")
+    match conditions with
+    // A SCENARIO cannot name a loss, but a gap may be one.
+    | _ when step.Kind.IsLoss -> "...;"
+    | [] -> $"{label step};"
+    | _ -> $"""{label step} WHERE {String.concat " && " conditions};"""
 
 /// The lines of the declaration. A WHERE says what distinguishes a step from its alternatives, as far as that can be written.
 let print (program: Program) (model: Model) (title: string) (run: (Trace.Step * Trace.Step list) list) : string list =

@@ -42,11 +42,17 @@ let private deliveriesOf (step: Trace.Step) : Set<Delivery> =
 /// Whether the step is such a loss.
 let isLoss (world: World) (step: Trace.Step) : bool =
     step.Kind.IsLoss
-    && not (step.Used |> List.exists (_.Record >> Mommie.Core.Model.Links.isLinked world.Program))
+    && not (
+        step.Used
+        |> List.exists (_.Record >> Mommie.Core.Model.Links.isLinked world.Program)
+    )
 
 /// Whether the step uses a statement that its node has lost.
 let usesLost (outcomes: Outcomes) (step: Trace.Step) : bool =
-    not (outcomes.Lost.IsEmpty || (Set.intersect outcomes.Lost (deliveriesOf step)).IsEmpty)
+    not (
+        outcomes.Lost.IsEmpty
+        || (Set.intersect outcomes.Lost (deliveriesOf step)).IsEmpty
+    )
 
 /// The state in which the statement has never been published.
 let private without (world: World) (state: State) (lost: Delivery) : State =
@@ -101,7 +107,10 @@ let private addressedTo (world: World) (state: State) (verifier: Value) : Trace.
     [
         for r in world.Program.Records do
             match world.PublishedAt.TryGetValue r.Name with
-            | true, place when isRunning verifier && not (Mommie.Core.Model.Links.isLinked world.Program r.Name) ->
+            | true, place when
+                isRunning verifier
+                && not (Mommie.Core.Model.Links.isLinked world.Program r.Name)
+                ->
                 for s in state[place].Items do
                     let issuer = Pool.issuer s
 

@@ -175,7 +175,10 @@ type Stepper private (started: Start.Started, starts: State[]) =
             [
                 for claim in world.Plan.Invariants ->
                     claim,
-                    StateConditions.condition started (Start.context started) (Mommie.Core.Model.StepClaims.ofState claim)
+                    StateConditions.condition
+                        started
+                        (Start.context started)
+                        (Mommie.Core.Model.StepClaims.ofState claim)
             ]
 
     let stepClaims: Lazy<StepCheck.StepClaim list> = lazy StepCheck.claimsOf started
@@ -194,8 +197,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
                 machine.Context.Offered <- offered
 
                 try
-                    candidates told (state, sofar)
-                    |> List.filter (_.Step >> isLike shared told)
+                    candidates told (state, sofar) |> List.filter (_.Step >> isLike shared told)
                 finally
                     machine.Context.Offered <- None
 
@@ -337,11 +339,12 @@ type Stepper private (started: Start.Started, starts: State[]) =
                 }
         ]
 
-    /// Each step taken, with all the steps of its transition and node that were enabled before it. Losses are left out, as in a SCENARIO.
+    /// Each step taken, with all the steps of its transition and node that were enabled before it. The loss of a statement
+    /// is left out, since no step depends on it.
     member this.Alternatives: (Trace.Step * Trace.Step list) list =
         [
             for choice, before, _ in this.Taken do
-                if not choice.Step.Kind.IsLoss then
+                if not (StatementLosses.isLoss world choice.Step) then
                     choice.Step, alike choice.Step (before, choice.Step.Number) |> List.map _.Step
         ]
 
@@ -408,7 +411,8 @@ type Stepper private (started: Start.Started, starts: State[]) =
             |> List.tryPick (fun (claim, condition) ->
                 match condition (Plain state) with
                 | StateConditions.Truth.True -> None
-                | StateConditions.Truth.False -> Some(steps, ClaimViolations.inState started claim (prefix steps, state))
+                | StateConditions.Truth.False ->
+                    Some(steps, ClaimViolations.inState started claim (prefix steps, state))
                 | StateConditions.Truth.NoValue failure ->
                     Some(steps, ClaimViolations.undefined world.Program claim.Name (prefix steps) failure))
 

@@ -8,7 +8,13 @@ namespace Mommie.Cli.Exploring;
 /// <param name="Argument">The step, number, name or expression that the action takes.</param>
 /// <param name="Filter">The words that the listed steps must contain.</param>
 /// <param name="Step">The step that is chosen in the diagram; -1 for the last.</param>
-internal sealed record PageRequest(int Revision, string Action, string Argument = "", string Filter = "", int Step = -1);
+internal sealed record PageRequest(
+    int Revision,
+    string Action,
+    string Argument = "",
+    string Filter = "",
+    int Step = -1
+);
 
 /// <summary>The answer to a <see cref="PageRequest"/>.</summary>
 /// <param name="Revision">The present version of the run.</param>

@@ -154,7 +154,11 @@ public sealed class ExplorePageTests
         const string Rows =
             "[...document.querySelectorAll('.links tr[data-variable]')].filter(r => r.checkVisibility()).map(r => r.innerText.replace(/\\s+/g, ' ').trim()).join('; ')";
         await using var browser = await Browser.Start(1280, 720);
-        await using var page = await ServedPage.Start(Explored.Spec("LamportMutex/LamportMutex.mommie"), "--model", "two");
+        await using var page = await ServedPage.Start(
+            Explored.Spec("LamportMutex/LamportMutex.mommie"),
+            "--model",
+            "two"
+        );
         await Open(browser, page);
         foreach (var step in new[] { "p1.Ask", "p2.Ask", "p1.Requested" })
             await Move(browser, step);
@@ -177,7 +181,9 @@ public sealed class ExplorePageTests
         await Move(browser, "v2.Cast");
         Assert.Equal(
             "leader",
-            await browser.Text("[...document.querySelectorAll('tr[data-variable]:not([hidden])')].map(r => r.dataset.variable).join()")
+            await browser.Text(
+                "[...document.querySelectorAll('tr[data-variable]:not([hidden])')].map(r => r.dataset.variable).join()"
+            )
         );
         await browser.Value("document.querySelector('#offers button').focus()");
         foreach (var key in new[] { "ArrowDown", "ArrowLeft" })

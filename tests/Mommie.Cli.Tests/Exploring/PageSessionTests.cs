@@ -18,7 +18,9 @@ public sealed class PageSessionTests : IDisposable
         Assert.Contains("c1.Win", page.Text("disabled"));
         Assert.StartsWith("c1.Win: ", await page.Send("why", "c1.Win"));
         await page.Equivocate(1);
-        Assert.Contains(page.Offers(), offer => offer.Text.Contains("LIEVote(choice: c1) from v1", StringComparison.Ordinal));
+        Assert.Contains(page.Offers(), offer =>
+            offer.Text.Contains("LIEVote(choice: c1) from v1", StringComparison.Ordinal)
+        );
         await page.Take(Explored.Equivocation[1..]);
         Assert.Contains("OneLeader is violated in MODEL small after 4 steps", page.Text("run"));
         Assert.Equal("c2.leader = TRUE", await page.Send("eval", "c2.leader"));

@@ -10,12 +10,16 @@ public sealed class SameRenderingTests
     public static TheoryData<string, string, int> Violated()
     {
         var all = new TheoryData<string, string, int>();
-        foreach (var manifest in Directory.GetFiles(Repository.PathOf("specs"), "manifest.json", SearchOption.AllDirectories))
+        foreach (
+            var manifest in Directory.GetFiles(Repository.PathOf("specs"), "manifest.json", SearchOption.AllDirectories)
+        )
         {
             var protocol = Path.GetRelativePath(Repository.PathOf("specs"), Path.GetDirectoryName(manifest)!);
             using var json = JsonDocument.Parse(File.ReadAllText(manifest));
             foreach (var program in json.RootElement.GetProperty("programs").EnumerateArray())
-            foreach (var model in program.TryGetProperty("models", out var models) ? models.EnumerateArray().ToList() : [])
+            foreach (
+                var model in program.TryGetProperty("models", out var models) ? models.EnumerateArray().ToList() : []
+            )
                 if (model.GetProperty("verdict").ValueEquals("violated"))
                     all.Add(
                         $"{protocol}/{program.GetProperty("file").GetString()}",
@@ -48,7 +52,9 @@ public sealed class SameRenderingTests
     {
         using var scratch = new Scratch();
         var run = await Compare(scratch.Write("Lookup.mommie", Explored.Lookup), "lossy", []);
-        Assert.All(["repeated for ever", "class=\"said lost\"", "Reply() at step 3"], part => Assert.Contains(part, run));
+        Assert.All(["repeated for ever", "class=\"said lost\"", "Reply() at step 3"], part =>
+            Assert.Contains(part, run)
+        );
     }
 
     private static async Task<string> Compare(string program, string model, string[] options)
@@ -56,7 +62,18 @@ public sealed class SameRenderingTests
         using var scratch = new Scratch();
         var trace = scratch.PathOf("run.jsonl");
         var verified = Tool.Run([
-            "verify", program, "--model", model, "--no-advice", "--workers", "1", "--trace", trace, "--html", scratch.Root, .. options,
+            "verify",
+            program,
+            "--model",
+            model,
+            "--no-advice",
+            "--workers",
+            "1",
+            "--trace",
+            trace,
+            "--html",
+            scratch.Root,
+            .. options,
         ]);
         Assert.True(File.Exists(trace), verified.Output + verified.Error);
         var own = File.ReadAllText(Assert.Single(Directory.GetFiles(scratch.Root, $"*-{model}.html")));
@@ -64,7 +81,10 @@ public sealed class SameRenderingTests
         await using var page = await ServedPage.Start(program, "--trace", trace);
         var run = page.Html("run");
         Assert.Matches("<h1><b>.* in MODEL .*\n<div class=\"why\">(.|\n)*class=\"conjunct\"", run);
-        Assert.Equal(own[own.IndexOf("<header", StringComparison.Ordinal)..own.LastIndexOf("</div>", StringComparison.Ordinal)], run);
+        Assert.Equal(
+            own[own.IndexOf("<header", StringComparison.Ordinal)..own.LastIndexOf("</div>", StringComparison.Ordinal)],
+            run
+        );
         // The run is not just a picture: it can be changed.
         Assert.Equal("", await page.Send("back"));
         Assert.DoesNotContain("<g class=\"cycle\"", page.Html("run"));

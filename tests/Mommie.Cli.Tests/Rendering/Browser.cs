@@ -218,7 +218,11 @@ internal abstract class Browser : IAsyncDisposable
         if (path is null)
             Assert.Skip($"needs {string.Join(" or ", Programs)} on the path");
         Directory.CreateDirectory(Profile);
-        var start = new ProcessStartInfo(path, Prepare()) { RedirectStandardError = true, RedirectStandardOutput = true };
+        var start = new ProcessStartInfo(path, Prepare())
+        {
+            RedirectStandardError = true,
+            RedirectStandardOutput = true,
+        };
         process = Process.Start(start) ?? throw new InvalidOperationException($"{path} does not start");
         // Nobody reads what it writes; unread, it would wait.
         process.OutputDataReceived += (_, _) => { };

@@ -34,7 +34,15 @@ internal sealed class Chromium : Browser
     internal override async Task Press(string key)
     {
         foreach (var type in new[] { "keyDown", "keyUp" })
-            await Tell("Input.dispatchKeyEvent", new() { ["type"] = type, ["key"] = key, ["code"] = key });
+            await Tell(
+                "Input.dispatchKeyEvent",
+                new()
+                {
+                    ["type"] = type,
+                    ["key"] = key,
+                    ["code"] = key,
+                }
+            );
     }
 
     internal override Task Type(string text) => Tell("Input.insertText", new() { ["text"] = text });
@@ -58,9 +66,8 @@ internal sealed class Chromium : Browser
 
     protected override async Task Connect()
     {
-        await Dial(
-            "DevToolsActivePort",
-            text => text.Split('\n') is [var port, [_, ..] path, ..] ? $"ws://127.0.0.1:{port}{path}" : null
+        await Dial("DevToolsActivePort", text =>
+            text.Split('\n') is [var port, [_, ..] path, ..] ? $"ws://127.0.0.1:{port}{path}" : null
         );
         var target = await Ask("Target.createTarget", new() { ["url"] = "about:blank" });
         var attached = await Ask(

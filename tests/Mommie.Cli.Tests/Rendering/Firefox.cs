@@ -26,7 +26,13 @@ internal sealed partial class Firefox : Browser
     protected override string[] Programs => ["firefox-esr", "firefox"];
 
     internal override Task Resize(int width, int height) =>
-        Tell("browsingContext.setViewport", new() { ["viewport"] = new JsonObject { ["width"] = width, ["height"] = height } });
+        Tell(
+            "browsingContext.setViewport",
+            new()
+            {
+                ["viewport"] = new JsonObject { ["width"] = width, ["height"] = height },
+            }
+        );
 
     internal override async Task<JsonElement> Value(string expression)
     {
@@ -74,9 +80,8 @@ internal sealed partial class Firefox : Browser
 
     protected override async Task Connect()
     {
-        await Dial(
-            "WebDriverBiDiServer.json",
-            text => Port().Match(text) is { Success: true } port ? $"ws://127.0.0.1:{port.Groups[1]}/session" : null
+        await Dial("WebDriverBiDiServer.json", text =>
+            Port().Match(text) is { Success: true } port ? $"ws://127.0.0.1:{port.Groups[1]}/session" : null
         );
         await Ask("session.new", new() { ["capabilities"] = new JsonObject() });
         var tab = await Ask("browsingContext.create", new() { ["type"] = "tab" });
@@ -101,7 +106,15 @@ internal sealed partial class Firefox : Browser
 
     protected override Task Mouse(int x, int y, int clicks)
     {
-        List<JsonObject> actions = [new() { ["type"] = "pointerMove", ["x"] = x, ["y"] = y }];
+        List<JsonObject> actions =
+        [
+            new()
+            {
+                ["type"] = "pointerMove",
+                ["x"] = x,
+                ["y"] = y,
+            },
+        ];
         for (var click = 1; click <= clicks; click++)
         {
             // Firefox counts clicks by their times. A person's second one comes after the page has reacted to the first.
@@ -138,7 +151,12 @@ internal sealed partial class Firefox : Browser
 
     private Task<JsonElement> Perform(string device, IEnumerable<JsonObject> actions)
     {
-        var source = new JsonObject { ["type"] = device, ["id"] = device, ["actions"] = new JsonArray([.. actions]) };
+        var source = new JsonObject
+        {
+            ["type"] = device,
+            ["id"] = device,
+            ["actions"] = new JsonArray([.. actions]),
+        };
         return Tell("input.performActions", new() { ["actions"] = new JsonArray(source) });
     }
 

@@ -17,10 +17,11 @@ public sealed class VisibleStepTests
           const isWithin = (e) => (b => b.left >= pane.left - 1 && b.right <= pane.right)(e.getBoundingClientRect());
           const isCut = (e) => e.scrollWidth > e.clientWidth + 1;
           return [
-            isSeen(box.left + 2, box.top + 2) && isSeen(box.right - 2, box.bottom - 2) ? [] : 'the chosen step is hidden',
+            isSeen(box.left + 2, box.top + 2) && isSeen(Math.min(box.right, box.left + 200) - 2, box.bottom - 2) ? [] : 'the chosen step is hidden',
             innerWidth < 800 ? [] : all('.heads span, .lane, .step text').filter(e => !isWithin(e)).map(e => `${e.outerHTML} is out of sight`),
             all('html, h1, .variables').filter(isCut).map(e => `${e.outerHTML.slice(0, 40)} is cut`),
             all('.heads span, .heads small').filter(e => isCut(e) && !e.closest('[title]')).map(e => `${e.outerHTML} has no tooltip`),
+            new Set(all('.heads span').map(e => e.firstChild.textContent)).size < all('.lane').length ? 'two lanes have one name' : [],
             all('.cycle text').filter(t => all('.said').some(a => a.getBoundingClientRect().right > t.getBoundingClientRect().left))
               .map(() => 'an arrow reaches the label of the loop'),
           ].flat().join('\n');

@@ -53,7 +53,10 @@ internal static partial class ExploreParts
     private static string Starts(IReadOnlyList<string> listed, RunView view)
     {
         var trace = view.Trace;
-        var present = string.Join(", ", trace.Violation.Trace[0].Bindings.Select(chosen => $"{chosen.Name} = {chosen.Value}"));
+        var present = string.Join(
+            ", ",
+            trace.Violation.Trace[0].Bindings.Select(chosen => $"{chosen.Name} = {chosen.Value}")
+        );
         var buttons = listed
             .Select(line => line.Trim().Split(' ', 2, StringSplitOptions.TrimEntries))
             .Select(words =>

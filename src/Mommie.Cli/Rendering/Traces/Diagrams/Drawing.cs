@@ -50,8 +50,10 @@ internal sealed class Drawing
         foreach (var (a, b) in points.Zip(points.Skip(1)))
             Add($"<line x1=\"{a.X}\" y1=\"{a.Y}\" x2=\"{b.X}\" y2=\"{b.Y}\"/>");
         Add($"<circle class=\"head\" cx=\"{from.X}\" cy=\"{from.Y}\" r=\"2.5\"/>");
-        var (style, shape) = isLost ? ("cross", "M-12 -5l10 10m0 -10l-10 10") : ("head", "M0 0l-9 -4v8z");
-        Add($"<path class=\"{style}\" d=\"{shape}\" transform=\"translate({to.X} {to.Y}) rotate({degrees})\"/>");
+        if (isLost)
+            Add($"<path class=\"cross\" d=\"M{to.X + (last.X < to.X ? -12 : 2)} {to.Y - 7}l10 10m0 -10l-10 10\"/>");
+        else
+            Add($"<path class=\"head\" d=\"M0 0l-9 -4v8z\" transform=\"translate({to.X} {to.Y}) rotate({degrees})\"/>");
     }
 
     /// <summary>A text in lines that fit, broken at spaces if possible. Further lines are indented.</summary>

@@ -7,6 +7,9 @@ namespace Mommie.Cli.Rendering;
 /// <summary>The lanes of a diagram: one for each principal, from left to right.</summary>
 internal sealed class Lanes
 {
+    /// <summary>The pixels for each character of a name.</summary>
+    internal const int NameCharacter = 9;
+
     private readonly Dictionary<string, int> centres = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Lane> known;
     private readonly int apart;
@@ -56,11 +59,19 @@ internal sealed class Lanes
             var title = Page.Escape(role.Length == 0 ? name : $"{name}, {role}");
             heads.Append(
                 CultureInfo.InvariantCulture,
-                $"<span style=\"left:{x}px;--lane:{apart}px\" title=\"{title}\"{(Lies(name) ? " class=\"liar\"" : "")}>{Page.Escape(name)}<small>{Page.Escape(role)}</small></span>\n"
+                $"<span style=\"left:{x}px;--lane:{apart}px\" title=\"{title}\"{(Lies(name) ? " class=\"liar\"" : "")}>{Page.Escape(Shortened(name))}<small>{Page.Escape(role)}</small></span>\n"
             );
         }
 
         return heads.ToString();
+    }
+
+    // Principals mostly differ at the ends of their names, so a long one loses its middle.
+    private string Shortened(string name)
+    {
+        const int Kept = 2;
+        var most = apart / NameCharacter;
+        return name.Length <= most ? name : $"{name[..(most - Kept - 2)]}\u2026{name[^Kept..]}";
     }
 
     /// <summary>The lines of the lanes, as SVG.</summary>

@@ -48,7 +48,9 @@ internal sealed class TraceDiagram
     {
         this.run = run;
         story = run.Trace.Violation.Story.Value;
-        var issuers = run.Steps.SelectMany(s => s.Step.Used.Concat(s.Step.Published).Concat(s.Known)).Select(s => s.Issuer);
+        var issuers = run
+            .Steps.SelectMany(s => s.Step.Used.Concat(s.Step.Published).Concat(s.Known))
+            .Select(s => s.Issuer);
         var named = run.Steps.Select(s => s.Step.Node).Where(n => n.Length > 0).Concat(issuers).ToList();
         lanes = new Lanes(run.Trace.Lanes, named, LaneWidth(run.Trace.Lanes, named), room: 0);
         textWidth = Math.Max(WantedWidth - lanes.Width, LeastTextWidth);
@@ -79,7 +81,7 @@ internal sealed class TraceDiagram
         var names = known.Select(lane => lane.Name).Union(named, StringComparer.Ordinal).ToList();
         var roles = known.Select(lane => lane.Role).Append("Byzantine");
         var share = (WantedWidth - LeastTextWidth - 10) / Math.Max(1, names.Count);
-        var forNames = Math.Min(share, (9 * names.Append("").Max(name => name.Length)) + 4);
+        var forNames = Math.Min(share, (Lanes.NameCharacter * names.Append("").Max(name => name.Length)) + 4);
         var forRoles = Math.Min(share * 5 / 6, (7 * roles.Max(role => role.Length)) + 4);
         return Math.Max(LeastLaneWidth, Math.Max(forNames, forRoles));
     }
@@ -253,7 +255,10 @@ internal sealed class TraceDiagram
             $"<g class=\"said{(isLie ? " lie" : "")}{style}\" id=\"{id}\" data-from=\"{from.Step}\" data-to=\"{to.Step.Number}\"><title>{Page.Escape((isLie ? "LIE " : "") + statement.Text)}</title>"
         );
         var side = x < target ? -1 : 1;
-        layer.Slanted(Route((x, from.Y), (target + (side * BoxWidth / 2), to.Y + (BoxHeight / 2)), side), style == LostStyle);
+        layer.Slanted(
+            Route((x, from.Y), (target + (side * BoxWidth / 2), to.Y + (BoxHeight / 2)), side),
+            style == LostStyle
+        );
         layer.Add($"</g>\n");
     }
 
