@@ -1,4 +1,6 @@
 using System.Text.Json;
+using Mommie.Api;
+using Mommie.Tooling.Input;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Exploring;
@@ -35,7 +37,7 @@ public sealed class SameRenderingTests
     [Long]
     [MemberData(nameof(Violated))]
     public Task Every_counterexample_of_the_specs_opens(string program, string model, int walks) =>
-        Compare(Explored.Spec(program), model, walks == 0 ? [] : ["--simulate", $"{walks}"]);
+        Compare(Explored.Spec(program), model, walks);
 
     [Theory]
     [Integration]
@@ -45,38 +47,49 @@ public sealed class SameRenderingTests
     [InlineData("Raft/RaftRestarts.mommie", "forgets", "CommitRises is violated")]
     [InlineData("AlternatingBit/AlternatingBitIgnored.mommie", "lossy", "class=\"links queued\"")]
     public async Task Each_kind_of_counterexample_opens(string program, string model, string shown) =>
-        Assert.Contains(shown, await Compare(Explored.Spec(program), model, []));
+        Assert.Contains(shown, await Compare(Explored.Spec(program), model));
 
     [Fact]
     public async Task A_loop_with_a_lost_statement_opens()
     {
         using var scratch = new Scratch();
-        var run = await Compare(scratch.Write("Lookup.mommie", Explored.Lookup), "lossy", []);
+        var run = await Compare(scratch.Write("Lookup.mommie", Explored.Lookup), "lossy");
         Assert.All(["repeated for ever", "class=\"said lost\"", "Reply() at step 3"], part =>
             Assert.Contains(part, run)
         );
     }
 
-    private static async Task<string> Compare(string program, string model, string[] options)
+    private static string? Refute(string program, string model, int walks, bool isUniform)
     {
+        var options = new VerifyOptions
+        {
+            Models = [model],
+            Simulate = walks,
+            UniformWalks = isUniform,
+            Workers = 1,
+            Advice = false,
+        };
+        var source = new Files(Stream.Null).ReadProgram(program);
+        var report = Verifier.Verify(
+            source,
+            [],
+            options,
+            new Progress<Api.Progress>(),
+            TestContext.Current.CancellationToken
+        );
+        return Assert.Single(report.Models).Violated?.Recorded;
+    }
+
+    private static async Task<string> Compare(string program, string model, int walks = 0)
+    {
+        // As in the gate, walks may have been recorded with either scheduler.
+        var recorded = Refute(program, model, walks, isUniform: false)
+            ?? Refute(program, model, walks, isUniform: true);
+        Assert.NotNull(recorded);
         using var scratch = new Scratch();
-        var trace = scratch.PathOf("run.jsonl");
-        var verified = Tool.Run([
-            "verify",
-            program,
-            "--model",
-            model,
-            "--no-advice",
-            "--workers",
-            "1",
-            "--trace",
-            trace,
-            "--html",
-            scratch.Root,
-            .. options,
-        ]);
-        Assert.True(File.Exists(trace), verified.Output + verified.Error);
-        var own = File.ReadAllText(Assert.Single(Directory.GetFiles(scratch.Root, $"*-{model}.html")));
+        var trace = scratch.Write("run.jsonl", recorded);
+        Assert.Equal(ExitCode.Ok, Tool.Run("trace", trace, "--html", scratch.PathOf("run.html")).Code);
+        var own = File.ReadAllText(scratch.PathOf("run.html"));
 
         await using var page = await ServedPage.Start(program, "--trace", trace);
         var run = page.Html("run");

@@ -133,8 +133,12 @@ internal sealed partial class Firefox : Browser
     {
         if (method == "log.entryAdded")
             Errors.Add(told.ToString());
-        else if (method == "network.beforeRequestSent")
-            Requests.Add(told.GetProperty("request").GetProperty("url").GetString() ?? "");
+        if (method != "network.beforeRequestSent")
+            return;
+        // Firefox draws its own controls with a font from such an address.
+        var address = told.GetProperty("request").GetProperty("url").GetString() ?? "";
+        if (!address.StartsWith("data:font/", StringComparison.Ordinal))
+            Requests.Add(address);
     }
 
     private static JsonNode? Untagged(JsonElement tagged) =>

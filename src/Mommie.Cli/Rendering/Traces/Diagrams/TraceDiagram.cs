@@ -15,6 +15,7 @@ internal sealed class TraceDiagram
     private const int BoxWidth = 26;
     private const int BoxHeight = 18;
     private const int LineHeight = 14;
+    private const int VerdictLineHeight = 17;
     private const int RowGap = 8;
     private const int Clearance = 3;
     private const int LeastTextWidth = 240;
@@ -155,12 +156,12 @@ internal sealed class TraceDiagram
         if (!HasVerdict)
             return y;
         var lines = Drawing.Wrapped("verdict", story.Headline, textWidth - 12).ToList();
-        var height = (lines.Count * LineHeight) + 8;
+        var height = (lines.Count * VerdictLineHeight) + 5;
         rows.Add(
             $"<g class=\"end\" data-after=\"{story.Steps.Count - 1}\"><rect x=\"{lanes.Width - 6}\" y=\"{y}\" width=\"{textWidth}\" height=\"{height}\" rx=\"5\"/>"
         );
         foreach (var (i, line) in lines.Index())
-            rows.Text("verdict", "start", lanes.Width, y + 15 + (i * LineHeight), line, textWidth);
+            rows.Text("verdict", "start", lanes.Width, y + 15 + (i * VerdictLineHeight), line, textWidth);
         rows.Add($"</g>\n");
         return y + height + RowGap;
     }
