@@ -10,13 +10,13 @@ public sealed class ExplorePageTests
 {
     private const string Revision = "document.body.dataset.revision";
 
-    // Boxes that are cut at the side, and pairs of controls or of diagram texts that overlap.
+    // Boxes that are cut at the side, and pairs of controls or of diagram texts that overlap. Firefox pads the client box of a text.
     private const string Flaws = """
         (() => {
           const all = (s) => [...document.querySelectorAll(s)].filter(e => e.checkVisibility());
           const cut = all('html, h1, .find, .run, .steps, .state, .menu, aside, button, pre').filter(e => e.scrollWidth > e.clientWidth + 1);
           const overlapping = ['svg text', '.heads span', '.menu button', 'aside > *', '.shown header, .run, .steps, .state, aside'].flatMap(s => {
-            const boxes = all(s).map(e => [e, e.getBoundingClientRect()]);
+            const boxes = all(s).map(e => [e, e.getBBox ? DOMRect.fromRect(e.getBBox()) : e.getBoundingClientRect()]);
             return boxes.filter(([, a], i) => boxes.slice(i + 1).some(([, b]) =>
               a.left < b.right - 2 && b.left < a.right - 2 && a.top < b.bottom - 2 && b.top < a.bottom - 2)).map(([e]) => e);
           });

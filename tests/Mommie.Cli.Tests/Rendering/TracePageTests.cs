@@ -110,7 +110,7 @@ public sealed class TracePageTests
         Assert.Equal(
             0,
             await browser.Number(
-                "(() => { const b = [...document.querySelectorAll('.step text, .end rect')].map(t => t.getBoundingClientRect()).sort((a, b) => a.top - b.top); return b.filter((x, i) => i > 0 && b[i - 1].bottom > x.top + 1 && b[i - 1].left < x.right && x.left < b[i - 1].right).length; })()"
+                "(() => { const b = [...document.querySelectorAll('.step text, .end rect')].map(t => DOMRect.fromRect(t.getBBox())).sort((a, b) => a.top - b.top); return b.filter((x, i) => i > 0 && b[i - 1].bottom > x.top + 1 && b[i - 1].left < x.right && x.left < b[i - 1].right).length; })()"
             )
         );
     }
