@@ -61,7 +61,12 @@ let flattened (source: SourceText) : Syntax.Tree.Program option * Diagnostic lis
         | None, imports -> None, syntax @ imports
         | Some combined, imports ->
             let whole, variants = Syntax.Variants.expand combined
-            (if variants.IsEmpty then Some(withChanges source whole) else None), syntax @ imports @ variants
+
+            (if variants.IsEmpty then
+                 Some(withChanges source whole)
+             else
+                 None),
+            syntax @ imports @ variants
     | failed -> failed
 
 /// One of the program's files with what it imports itself.

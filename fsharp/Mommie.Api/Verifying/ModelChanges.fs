@@ -29,7 +29,8 @@ let private change
         ChangedModel.Items = items
         ChangedModel.Options = options |> List.map _.Path
         ChangedModel.Changes = shown |> List.map Variants.lineOf |> String.concat " "
-        ChangedModel.Text = String.concat "\n" [ $"MODEL {name} {{"; yield! List.map (Variants.lineOf >> (+) "  ") items; "}" ]
+        ChangedModel.Text =
+            String.concat "\n" [ $"MODEL {name} {{"; yield! List.map (Variants.lineOf >> (+) "  ") items; "}" ]
     },
     changed.Problems
 

@@ -201,7 +201,9 @@ let private observersOf
         | If(e, whenTrue, whenFalse) ->
             (namesIn e.Span).Contains name
             || List.exists (needs name) (whenTrue @ defaultArg whenFalse [])
-        | MatchStatement(e, arms) -> (namesIn e.Span).Contains name || List.exists (needs name) (List.collect snd arms)
+        | MatchStatement(e, arms) ->
+            (namesIn e.Span).Contains name
+            || List.exists (needs name) (List.collect snd arms)
         | ForEach(_, e, body) -> (namesIn e.Span).Contains name || List.exists (needs name) body
         | _ -> (namesIn s.Span).Contains name
 

@@ -97,7 +97,8 @@ let rec evaluate (node: Node) (state: State) (e: Expr) : Abstract =
     | MapLiteral _
     | BuiltinCall((Builtin.Some | Builtin.Append | Builtin.MakeCase _), _) -> Abstract.Other
     | BuiltinCall(Builtin.IsCase _, [ subject ]) when (value subject).IsSymbol -> no
-    | Mommie.Core.Model.Cases.Written _ & IfThenElse(test, a, b) when (value test).IsFlag -> value (if value test = yes then a else b)
+    | Mommie.Core.Model.Cases.Written _ & IfThenElse(test, a, b) when (value test).IsFlag ->
+        value (if value test = yes then a else b)
     | Variable v -> state.TryFind v |> Option.defaultValue Abstract.Unknown
     | CallNodeFunction(_, name, _) -> value (node.FindFunction name).Body
     | BuiltinCall(Builtin.Domain, [ map ]) -> value map

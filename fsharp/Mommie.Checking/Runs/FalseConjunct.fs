@@ -144,7 +144,13 @@ let decide (started: Started) (earlier: (State * bool) option) (state: State) (f
         | Let(b, bound, body), _ ->
             let v = value bound
             ctx.Frame[scope.Slot b.Name] <- v
-            let name = if Cases.isSubject b then Show.expr world.Program bound else b.Name
+
+            let name =
+                if Cases.isSubject b then
+                    Show.expr world.Program bound
+                else
+                    b.Name
+
             go wanted body (values @ [ { Name = name; Value = text v } ])
         | IfThenElse(c, a, b), _ -> if holds c then go wanted a values else go wanted b values
         | Quantified(Quantifier.Forall, gs, body), false

@@ -68,7 +68,11 @@ type Outside internal (started: Start.Started, model: Model) =
         | TSum(_, cases) ->
             match cases[below cases.Length] with
             | case when case.Payload.IsEmpty -> JsonValue.Create case.Label
-            | case -> objectOf [ case.Label, objectOf [ for field, held in case.Payload -> field, inner held ] ]
+            | case ->
+                objectOf
+                    [
+                        case.Label, objectOf [ for field, held in case.Payload -> field, inner held ]
+                    ]
         | TOpaque opaque -> name (model.Carriers |> List.filter (fst >> (=) opaque) |> List.collect snd)
         | TRecord record
         | TPart(record, _) -> objectOf [ for f in (program.FindRecord record).Fields -> f.Name, inner f.Type ]

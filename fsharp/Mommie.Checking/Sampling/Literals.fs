@@ -91,7 +91,11 @@ let rec private generate (atoms: Atoms) (dice: Dice) (nesting: int) (t: Type) : 
         | TDigest named -> inner named |> Option.map (fun value -> BuiltinCall(Builtin.Digest, [ value ]))
         | TSum(_, cases) ->
             let case = pick dice cases
-            case.Types |> List.map inner |> allOrNone |> Option.map (Mommie.Core.Model.Cases.make t case.Label)
+
+            case.Types
+            |> List.map inner
+            |> allOrNone
+            |> Option.map (Mommie.Core.Model.Cases.make t case.Label)
         | TTuple parts -> parts |> List.map inner |> allOrNone |> Option.map Tuple
         | TRecord name ->
             atoms.Program.FieldsOf name

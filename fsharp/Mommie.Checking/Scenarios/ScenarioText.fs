@@ -31,7 +31,9 @@ let rec private fieldsOf (program: Program) (path: string, d: Datum) : (string *
     // The fields of a case have no path.
     | Datum.Record(label, _) when (program.TryFindCase label).IsSome -> [ path, d ]
     | Datum.Record(_, fields)
-    | Datum.Part(_, fields) -> fields |> List.collect (fun (name, value) -> fieldsOf program ($"{path}.{name}", value))
+    | Datum.Part(_, fields) ->
+        fields
+        |> List.collect (fun (name, value) -> fieldsOf program ($"{path}.{name}", value))
     | _ -> [ path, d ]
 
 let private bound (program: Program) (step: Trace.Step) : (string * Datum) list =
@@ -73,5 +75,6 @@ let print (program: Program) (model: Model) (title: string) (run: (Trace.Step * 
             @ List.collect _.Members program.Enums
         )
 
-    $"SCENARIO {title} IN {model.Name} {{" :: List.map (line program names >> (+) "  ") run
+    $"SCENARIO {title} IN {model.Name} {{"
+    :: List.map (line program names >> (+) "  ") run
     @ [ "}" ]

@@ -140,8 +140,13 @@ let rec private missingType (world: World) (enclosing: string list) (t: Type) : 
     | TOpaque name when Mommie.Core.Semantics.Universe.fixedValues world name = Some [||] -> Some t
     | TTuple items -> List.tryPick (missingType world enclosing) items
     | TSum(_, cases) ->
-        let missing = cases |> List.choose (_.Types >> List.tryPick (missingType world enclosing))
-        if missing.Length = cases.Length then Some missing.Head else None
+        let missing =
+            cases |> List.choose (_.Types >> List.tryPick (missingType world enclosing))
+
+        if missing.Length = cases.Length then
+            Some missing.Head
+        else
+            None
     | TRecord name when not enclosing.IsEmpty && List.contains name world.Plan.Published -> None
     | TRecord name when List.contains name enclosing -> Some t
     | TRecord name ->
@@ -163,7 +168,10 @@ let private uninhabited (world: World) (record: string) : Unmet option =
 /// The cases inside these records that no lie can have, although the records have other lies.
 let private uninhabitedCases (world: World) (records: string list) : Unmet list =
     [
-        for t in records |> List.collect (TRecord >> Mommie.Core.Semantics.Restrictions.typesIn world.Program) |> List.distinct do
+        for t in
+            records
+            |> List.collect (TRecord >> Mommie.Core.Semantics.Restrictions.typesIn world.Program)
+            |> List.distinct do
             for case in Cases.all t do
                 for missing in Option.toList (List.tryPick (missingType world [ show t ]) case.Types) do
                     let declared = (world.Program.FindEnum(show t)).Span
@@ -204,4 +212,6 @@ let find (allowance: Budgets.Allowance) (started: Started) (placements: (Value *
         canInventOthers
         && conjuncts lies |> List.exists (fun c -> c.Node = BoolLiteral false)
 
-    (empty |> List.filter (isIntended >> not) |> List.map finding) @ impossible @ uninhabitedCases world (invented |> List.except [ for u in impossible -> u.Text ])
+    (empty |> List.filter (isIntended >> not) |> List.map finding)
+    @ impossible
+    @ uninhabitedCases world (invented |> List.except [ for u in impossible -> u.Text ])

@@ -855,7 +855,8 @@ type Program =
         this.Enums |> List.tryFind (fun e -> e.Name = name)
 
     member this.TryFindCase(label: string) : Case option =
-        this.Enums |> List.tryPick (_.Cases >> List.tryFind (fun case -> case.Label = label))
+        this.Enums
+        |> List.tryPick (_.Cases >> List.tryFind (fun case -> case.Label = label))
 
     member this.FindRole(name: string) : Role =
         this.Roles |> List.find (fun r -> r.Name = name)

@@ -184,10 +184,7 @@ type private Members(code: string, program: Program, written: ModelItem list, it
             Bind(name, { e with Node = literal }),
             [
                 if int64 names.Length < min count counts[name.Text] then
-                    Diagnostic.error
-                        code
-                        e.Span
-                        $"{name.Text} can have at most {names.Length} members, not {count}"
+                    Diagnostic.error code e.Span $"{name.Text} can have at most {names.Length} members, not {count}"
                     |> Diagnostic.withMend fix
             ]
         | _ -> item, []
@@ -225,7 +222,9 @@ let private modelName (d: Declaration) : string option =
 /// The program with a MODEL in place of each variant. A variant without an original is left out, with an error.
 let expand (program: Program) : Program * Diagnostic list =
     let problems = ResizeArray<Diagnostic>()
-    let expanded = Dictionary<Declaration, ModelItem list option>(HashIdentity.Reference)
+
+    let expanded =
+        Dictionary<Declaration, ModelItem list option>(HashIdentity.Reference)
 
     let refuse (original: Name) (reason: string) (fix: string) : ModelItem list option =
         problems.Add(Diagnostic.error "MOM2616" original.Span reason |> Diagnostic.withMend fix)

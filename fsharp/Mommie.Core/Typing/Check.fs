@@ -184,7 +184,8 @@ let private blaming (ctx: Context) (p: S.Program) (name: S.Name, own: Span) (typ
 
     for i in before .. ctx.Diagnostics.Count - 1 do
         if isInherited ctx.Diagnostics[i] then
-            ctx.Diagnostics[i] <- Diagnostic.withRelated name.Span $"MODEL {name.Text} inherits this item" ctx.Diagnostics[i]
+            ctx.Diagnostics[i] <-
+                Diagnostic.withRelated name.Span $"MODEL {name.Text} inherits this item" ctx.Diagnostics[i]
 
     typed
 
@@ -329,7 +330,8 @@ let private program (ctx: Context) (p: S.Program) (nodes: (S.NodeDeclaration * N
     let models, atoms =
         each (fun d ->
             match d with
-            | S.Model(name, items, doc, span) -> Some(blaming ctx p (name, span) (fun () -> Models.model ctx declared name items doc span))
+            | S.Model(name, items, doc, span) ->
+                Some(blaming ctx p (name, span) (fun () -> Models.model ctx declared name items doc span))
             | _ -> None)
         |> List.unzip
 

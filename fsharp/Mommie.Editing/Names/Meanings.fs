@@ -25,7 +25,14 @@ let private ofProgram (name: string) (g: Global) =
             else
                 $"""{c.Label}({String.concat ", " [ for field, held in c.Payload -> $"{show held} {field}" ]})"""
 
-        let members = String.concat ", " (if t.IsTSum then List.map case (Mommie.Core.Model.Cases.all t) else labels)
+        let members =
+            String.concat
+                ", "
+                (if t.IsTSum then
+                     List.map case (Mommie.Core.Model.Cases.all t)
+                 else
+                     labels)
+
         NameKind.Enum, $"ENUM {name} {{ {members} }}", ""
     | EnumMemberName enum -> NameKind.EnumMember, $"{enum} {name}", $"A member of ENUM {enum}."
     | ExternName(kind, result, s) ->

@@ -141,7 +141,8 @@ let rec private declaration (d: Declaration) : Symbol list =
     | Enum(name, members, _, span) ->
         [
             members
-            |> List.map (fun (m, ps) -> symbol NameKind.EnumMember (if ps.IsEmpty then "" else parameters ps) m.Span m [])
+            |> List.map (fun (m, ps) ->
+                symbol NameKind.EnumMember (if ps.IsEmpty then "" else parameters ps) m.Span m [])
             |> symbol NameKind.Enum "" span name
         ]
     | Extern(_, result, name, ps, _, span) ->

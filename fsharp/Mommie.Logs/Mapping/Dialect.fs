@@ -78,7 +78,10 @@ type Dialect(language: Language, sections: Section list) as this =
                 finally
                     applying <- outer
             | _ when part.IsTRole || part.IsTPrincipal -> Some(principalAs world part (principalNamed (word e)))
-            | _ when isKind JsonValueKind.String e && (isComposite part || part.IsTSum && (text e).StartsWith '{') ->
+            | _ when
+                isKind JsonValueKind.String e
+                && (isComposite part || part.IsTSum && (text e).StartsWith '{')
+                ->
                 Some(Envelopes.unquoted e)
                 |> Option.filter (isKind JsonValueKind.String >> not)
                 |> Option.map (decode (if isWhole then excluded else []) part)

@@ -137,7 +137,8 @@ let rec substitute (isField: string -> bool) (replace: Field -> Expr) (e: Expr) 
     | _, ExprNode.Closure(g, start, step) ->
         node (ExprNode.Closure((generators [ g ]).Head, go start, under [ g.Variable ] step))
     | _, ExprNode.Sort(g, keys) -> node (ExprNode.Sort((generators [ g ]).Head, List.map (under [ g.Variable ]) keys))
-    | _, ChooseBy(extreme, g, keys) -> node (ChooseBy(extreme, (generators [ g ]).Head, List.map (under [ g.Variable ]) keys))
+    | _, ChooseBy(extreme, g, keys) ->
+        node (ChooseBy(extreme, (generators [ g ]).Head, List.map (under [ g.Variable ]) keys))
     | _, Match(subject, arms) ->
         let names (arm: Arm) : Name list =
             match arm with

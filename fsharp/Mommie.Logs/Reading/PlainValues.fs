@@ -146,7 +146,11 @@ let private caseOf (t: Type) (label: string) : int * Binder list =
     let cases = Mommie.Core.Model.Cases.all t
 
     match cases |> List.tryFindIndex (fun case -> case.Label = label) with
-    | Some place -> place, [ for name, held in cases[place].Payload -> Mommie.Core.Model.Build.named name held ]
+    | Some place ->
+        place,
+        [
+            for name, held in cases[place].Payload -> Mommie.Core.Model.Build.named name held
+        ]
     | None -> unknown $"ENUM {show t}" "case" (cases |> List.map _.Label) label
 
 /// A value that is written as a string, as every key of an object is. None if the type has no such values.
@@ -222,7 +226,8 @@ and private standard (custom: Custom option) (world: World) (t: Type) (e: JsonEl
         | _ -> integer (e.GetRawText()) |> Option.defaultWith mismatch
     | _, JsonValueKind.String -> ofText world t (text e) |> Option.defaultWith mismatch
     | TOpaque name, _ -> TraceText.opaque world name (canonical e)
-    | TRecord name, JsonValueKind.Object -> record name (named custom world name "field" world.Records[name].Fields (e.EnumerateObject()))
+    | TRecord name, JsonValueKind.Object ->
+        record name (named custom world name "field" world.Records[name].Fields (e.EnumerateObject()))
     | TSum _, JsonValueKind.Object ->
         let case (label: string) (given: JsonProperty seq) : Value =
             let place, fields = caseOf t label
@@ -241,7 +246,11 @@ and private standard (custom: Custom option) (world: World) (t: Type) (e: JsonEl
 
         TraceText.partOf
             world.Records[name]
-            (Map(Seq.zip (List.map (fun (f: Binder) -> f.Name) fields) (named custom world name "field" fields (e.EnumerateObject()))))
+            (Map(
+                Seq.zip
+                    (List.map (fun (f: Binder) -> f.Name) fields)
+                    (named custom world name "field" fields (e.EnumerateObject()))
+            ))
     | TSet item, JsonValueKind.Array -> set (elements (fun _ -> value item) e)
     | TSeq item, JsonValueKind.Array -> ofSeq (elements (fun _ -> value item) e)
     | TTuple items, JsonValueKind.Array when e.GetArrayLength() = items.Length ->

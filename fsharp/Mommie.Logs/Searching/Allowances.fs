@@ -201,7 +201,8 @@ let private unchecked (program: Program) (a: Allowance) : string =
                         && (Walk.assignedIn t.Body).Contains name
                         && not (
                             node.Variables
-                            |> List.exists (fun v -> v.Name = name && (v.Type.IsTBool || v.Type.IsTEnum || v.Type.IsTSum))
+                            |> List.exists (fun v ->
+                                v.Name = name && (v.Type.IsTBool || v.Type.IsTEnum || v.Type.IsTSum))
                         )
                     then
                         $", even one that needs the quorum of {t.Name}"

@@ -12,7 +12,8 @@ let rec private whole (program: Program) (v: Value) : string =
     match v.Kind with
     | Kind.Record when not (program.FindRecord v.Text).Origin.IsDeclared -> Show.value program v
     | Kind.Enum
-    | Kind.Record when v.Items.Length > 0 -> $"""{v.Text}({all (Seq.map2 (fun f x -> f + " = " + x) (Data.fields program v.Text) items)})"""
+    | Kind.Record when v.Items.Length > 0 ->
+        $"""{v.Text}({all (Seq.map2 (fun f x -> f + " = " + x) (Data.fields program v.Text) items)})"""
     | Kind.Tuple -> $"({all items})"
     | Kind.Seq -> "SEQ{" + all items + "}"
     | Kind.Set -> "{" + all items + "}"

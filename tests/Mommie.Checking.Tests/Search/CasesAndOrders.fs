@@ -112,7 +112,10 @@ MODEL m { P = { a, b, c }; }"""
         $"TRANSITION T FOR Peer q IN P @@{{ IF (q == {extreme} x IN P BY 0, x) {{ state <- Waiting(0, q); }} @@}}"
 
     [
-        verdict "an arm keeps its fields when it assigns the subject" "holds" (node cycle "p.state != Done(4) || p.seen == 3")
+        verdict
+            "an arm keeps its fields when it assigns the subject"
+            "holds"
+            (node cycle "p.state != Done(4) || p.seen == 3")
         verdict "and is reached" "violated" (node cycle "p.state != Done(4)")
         verdict "differing from one value of a case does not exclude the case" "holds" (node twice "p.seen <= 2")
         verdict "so both instances fire" "violated" (node twice "p.seen <= 1")

@@ -85,7 +85,11 @@ let private neverParsed: Set<string> =
     set
         [
             for case in FSharpType.GetUnionCases typeof<Tree.Builtin> do
-                if Spelling.reservedBuiltins |> List.forall (fun builtin -> FSharpValue.PreComputeUnionTagReader typeof<Tree.Builtin> builtin <> case.Tag) then
+                if
+                    Spelling.reservedBuiltins
+                    |> List.forall (fun builtin ->
+                        FSharpValue.PreComputeUnionTagReader typeof<Tree.Builtin> builtin <> case.Tag)
+                then
                     nameOf case
         ]
 

@@ -138,7 +138,8 @@ type Features(store: Store) =
         | _, (Kind.Bool | Kind.Enum) when v.Items.Length = 0 -> v.Hash
         | Detail.Order, Kind.Int -> uint64 (integers.IndexOf v.Number)
         | _ ->
-            let mutable hash = uint64 v.Kind + (if v.Kind = Kind.Enum then uint64 v.Number <<< 8 else 0UL)
+            let mutable hash =
+                uint64 v.Kind + (if v.Kind = Kind.Enum then uint64 v.Number <<< 8 else 0UL)
 
             for item in v.Items do
                 hash <- scramble (hash + hashOf detail item)

@@ -64,7 +64,10 @@ let private hasSoleExtreme (e: Expr) : Expr =
         let members = make (TSet item) (BuiltinCall(Builtin.Domain, [ map ]))
         // The number exceeds those in the operand, so no name hides another.
         let number = Walk.boundNames (fun visitor -> Walk.expr visitor map) |> List.length
-        let best, other = named $"extreme member{number}" item, named $"other member{number}" item
+
+        let best, other =
+            named $"extreme member{number}" item, named $"other member{number}" item
+
         let keyOf (b: Binder) : Expr = make key (MapAt(map, local b))
 
         let op =
@@ -74,13 +77,17 @@ let private hasSoleExtreme (e: Expr) : Expr =
                 BinaryOp.LessEqual
 
         let beats = make TBool (Keys.comparison op orders (keyOf best) (keyOf other))
-        let beatsAll = Quantified(Quantifier.Forall, [ { Binder = other; Source = members } ], beats)
+
+        let beatsAll =
+            Quantified(Quantifier.Forall, [ { Binder = other; Source = members } ], beats)
+
         hasOneCandidate (make item (Choose({ Binder = best; Source = members }, make TBool beatsAll)))
     | _ -> no
 
 let private isOfItsCase (e: Expr) : Expr =
     match e.Node with
-    | BuiltinCall(Builtin.CaseField(label, _), [ subject ]) -> make TBool (BuiltinCall(Builtin.IsCase label, [ subject ]))
+    | BuiltinCall(Builtin.CaseField(label, _), [ subject ]) ->
+        make TBool (BuiltinCall(Builtin.IsCase label, [ subject ]))
     | _ -> no
 
 /// That arithmetic stays within TLC's 32 bits, and so within 64.

@@ -90,8 +90,11 @@ type WrittenArm = string option * Map<int, Binder> * Expr
 
 let rec private armOf (subject: Expr) ((label, names, body): WrittenArm) : WrittenArm =
     match body.Node with
-    | Let(name, { Node = BuiltinCall(Builtin.CaseField(case, i), [ read ]) }, rest) when read = subject ->
-        armOf subject (Some case, names.Add(i, name), rest)
+    | Let(name,
+          {
+              Node = BuiltinCall(Builtin.CaseField(case, i), [ read ])
+          },
+          rest) when read = subject -> armOf subject (Some case, names.Add(i, name), rest)
     | _ -> label, names, body
 
 let rec private armsOf (subject: Expr) (e: Expr) : WrittenArm list =
@@ -106,12 +109,17 @@ let (|Written|_|) (node: ExprNode) : (Expr * WrittenArm list) option =
 
     match node with
     | Let(name, subject, body) when isSubject name -> Some(subject, armsOf (Build.local name) body)
-    | Let(_, { Node = BuiltinCall(Builtin.CaseField _, [ subject ]) }, _) -> Some(subject, armsOf subject e)
+    | Let(_,
+          {
+              Node = BuiltinCall(Builtin.CaseField _, [ subject ])
+          },
+          _) -> Some(subject, armsOf subject e)
     | IfThenElse(Test(subject, _), _, _) ->
         let arms = armsOf subject e
 
-        let hasFields (label: string) : bool = 
-            all subject.Type |> List.exists (fun case -> case.Label = label && not case.Payload.IsEmpty)
+        let hasFields (label: string) : bool =
+            all subject.Type
+            |> List.exists (fun case -> case.Label = label && not case.Payload.IsEmpty)
 
         if arms |> List.exists (fun (label, _, _) -> Option.exists hasFields label) then
             Some(subject, arms)

@@ -168,7 +168,9 @@ and private at (program: Program) (level: int) (e: Expr) : string =
         "(" + extremeName extreme + " " + generators [ g ] + " BY " + all keys + ")"
     | BuiltinCall(Builtin.Compare op, a :: b :: _) -> at program level { e with Node = Binary(op, a, b) }
     | BuiltinCall(Builtin.CaseField(case, i), [ subject ]) ->
-        tight subject + "." + fst (Mommie.Core.Model.Cases.find subject.Type case).Payload[i]
+        tight subject
+        + "."
+        + fst (Mommie.Core.Model.Cases.find subject.Type case).Payload[i]
     | BuiltinCall(Builtin.Position, [ _; principal ]) -> at program level principal
     | Mommie.Core.Model.MapMinus.Written(map, keys) ->
         at

@@ -238,7 +238,8 @@ let junkDigest: Value = unknownDigest "junk"
 let ofEnum place name = simple Kind.Enum place name
 
 /// A case of an enum, with its fields in order.
-let ofCase (place: int) (label: string) (fields: Value[]) : Value = Value(Kind.Enum, int64 place, label, fields)
+let ofCase (place: int) (label: string) (fields: Value[]) : Value =
+    Value(Kind.Enum, int64 place, label, fields)
 
 /// A principal, with its place in the MODEL.
 let principal place name = simple Kind.Principal place name

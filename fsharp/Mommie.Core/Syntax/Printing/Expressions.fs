@@ -216,7 +216,17 @@ and private openEnded (e: Expr) : Doc =
                         nest (Concat [ Line; Text $"{unansweredName kind} {names}" ])
                 ]
         )
-    | Let(n, value, e) -> Group(Concat [ Text("LET " + n.Text + " = "); nest (if value.Node.IsChooseBy then closed value else expr value); Text " :"; Line; expr e ])
+    | Let(n, value, e) ->
+        Group(
+            Concat
+                [
+                    Text("LET " + n.Text + " = ")
+                    nest (if value.Node.IsChooseBy then closed value else expr value)
+                    Text " :"
+                    Line
+                    expr e
+                ]
+        )
     | IfThenElse(c, a, b) ->
         Group(
             Concat

@@ -52,7 +52,8 @@ let internal meansBuiltin (ctx: Context) (scope: Scope) (name: S.Name) : bool =
     match scope.Node |> Option.bind (fun n -> n.Names.TryFind name.Text), ctx.Symbols.Globals.TryFind name.Text with
     | Some(NodeFunctionName _ as f, at), _ -> Some(describeInNode f, at)
     | _, Some((FunctionName _ | DefinitionName _ | ExternName _ | RecordName _) as g, at) -> Some(describe g, at)
-    | _, Some(EnumMemberName enum as g, at) when (caseWithFields ctx.Symbols enum name.Text).IsSome -> Some(describe g, at)
+    | _, Some(EnumMemberName enum as g, at) when (caseWithFields ctx.Symbols enum name.Text).IsSome ->
+        Some(describe g, at)
     | _ -> None
     |> isOpen ctx name "calls the built-in function"
 
@@ -177,8 +178,7 @@ let call (ctx: Context) (infer: Infer) (scope: Scope) span (name: S.Name) (args:
 
             match caseWithFields ctx.Symbols enum name.Text with
             | _ when isError t -> loose ()
-            | Some case ->
-                made t (Mommie.Core.Model.Cases.make t case.Label (arguments case.Payload))
+            | Some case -> made t (Mommie.Core.Model.Cases.make t case.Label (arguments case.Payload))
             | _ ->
                 error
                     ctx

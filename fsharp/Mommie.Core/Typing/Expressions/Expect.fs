@@ -55,8 +55,7 @@ let private mend parents (want: Type) (found: Type) =
     | TSeq _, TSet t when isPrincipal t -> "ORDER(S) turns a role's set into a sequence."
     | TInt, TMap _ -> "To remove keys from a map, write m MINUS { k }. To read a value, write m[k]."
     | TInt, TRole _ -> "A principal is not a number, but those of one role are ordered: write p < q."
-    | TSet TInt, TSet(TRole _) ->
-        "The principals of one role are ordered. The least is LEAST p IN S BY p."
+    | TSet TInt, TSet(TRole _) -> "The principals of one role are ordered. The least is LEAST p IN S BY p."
     | TSet TInt, TSet(TTuple _) -> "Tuples are ordered. The greatest is GREATEST t IN S BY t."
     | TSet TInt, TInt -> "Write a .. b for the integers from a to b."
     | _, TPart(r, _) ->

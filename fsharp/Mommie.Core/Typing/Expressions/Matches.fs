@@ -40,10 +40,19 @@ let private checkCoverage (ctx: Context) (subject: M.Expr) (cases: Case list) (a
 
         match arm with
         | S.Arm.Case(label, _) when cases |> List.forall (fun case -> case.Label <> label.Text) ->
-            mendName ctx.Reporter (cases |> List.map _.Label) label.Text $"""Its cases are: {cases |> List.map caseShape |> String.concat ", "}."""
+            mendName
+                ctx.Reporter
+                (cases |> List.map _.Label)
+                label.Text
+                $"""Its cases are: {cases |> List.map caseShape |> String.concat ", "}."""
             |> misnamed ctx "MOM2114" label.Span $"ENUM {show subject.Type} has no case '{label.Text}'"
         | _ when taken.IsEmpty ->
-            error ctx "MOM2115" (spanOf arm) "this arm is never taken, because earlier ones cover it" "Remove it, or put ELSE last."
+            error
+                ctx
+                "MOM2115"
+                (spanOf arm)
+                "this arm is never taken, because earlier ones cover it"
+                "Remove it, or put ELSE last."
         | _ -> ()
 
         rest
@@ -99,7 +108,10 @@ let private head (ctx: Context) (scope: Scope) (subject: M.Expr) (cases: Case li
         {
             Applies =
                 match found with
-                | Some case -> { Cases.test subject case with Span = label.Span }
+                | Some case ->
+                    { Cases.test subject case with
+                        Span = label.Span
+                    }
                 | None -> wrong label.Span
             Named = named
             Inner = inner
@@ -123,7 +135,12 @@ let rec private isCheap (e: M.Expr) : bool =
     | _ -> false
 
 /// The name that holds the subject, if it needs one, and the arms. A single arm tests nothing, but an undefined subject is still an error.
-let private heads (ctx: Context) (scope: Scope) (typed: M.Expr) (arms: S.Arm list) : (M.Binder * M.Expr) list * Head list =
+let private heads
+    (ctx: Context)
+    (scope: Scope)
+    (typed: M.Expr)
+    (arms: S.Arm list)
+    : (M.Binder * M.Expr) list * Head list =
     let cases =
         match typed.Type with
         | TEnum name
@@ -149,8 +166,15 @@ let private heads (ctx: Context) (scope: Scope) (typed: M.Expr) (arms: S.Arm lis
         [], List.map (head ctx scope typed cases) arms
     else
         ctx.Subjects <- ctx.Subjects + 1
-        let holder = Build.namedAt typed.Span $"{Cases.subjectPrefix}{ctx.Subjects}" typed.Type
-        let subject = { typed with Node = M.Local holder.Name }
+
+        let holder =
+            Build.namedAt typed.Span $"{Cases.subjectPrefix}{ctx.Subjects}" typed.Type
+
+        let subject =
+            { typed with
+                Node = M.Local holder.Name
+            }
+
         [ holder, typed ], List.map (head ctx scope subject cases) arms
 
 /// The arms as one chain. The last needs no test, since they cover every case.
@@ -170,7 +194,8 @@ let expression
     let held, starts = heads ctx scope (infer scope None subject) (List.map fst arms)
 
     let value (known: Type) (i: int, (start: Head, written: S.Expr)) : (int * M.Expr) * Type =
-        let typed = infer start.Inner (if hint.IsSome || known.IsTBottom then hint else Some known) written
+        let typed =
+            infer start.Inner (if hint.IsSome || known.IsTBottom then hint else Some known) written
 
         match join ctx.Symbols.Parents known typed.Type with
         | Some both -> (i, typed), both
@@ -208,10 +233,21 @@ let statements
     let held, starts = heads ctx scope subject (List.map fst arms)
 
     let locals (named: (M.Binder * M.Expr) list) : M.Statement list =
-        [ for b, value in named -> { Node = M.LocalValue(b, value); Span = b.Span } ]
+        [
+            for b, value in named ->
+                {
+                    Node = M.LocalValue(b, value)
+                    Span = b.Span
+                }
+        ]
 
     let branch (test: M.Expr) (yes: M.Statement list) (no: M.Statement list) : M.Statement list =
-        [ { Node = M.If(test, yes, no); Span = span } ]
+        [
+            {
+                Node = M.If(test, yes, no)
+                Span = span
+            }
+        ]
 
     match List.map2 (fun (start: Head) (_, body) -> start, locals start.Named @ block start.Inner body) starts arms with
     // The names of an arm end with it.

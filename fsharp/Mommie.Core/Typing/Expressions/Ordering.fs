@@ -31,14 +31,27 @@ let private orderOf (span: Span) (role: string) : M.Expr =
 let private ordered: string = "an Int, a principal of one role, or a tuple of those"
 
 /// Types a comparison. Principals become their positions, so later stages compare integers or tuples.
-let comparison (ctx: Context) (infer: Infer) (scope: Scope) (span: Span) (op: S.BinaryOp) (a: S.Expr, b: S.Expr) : M.ExprNode =
+let comparison
+    (ctx: Context)
+    (infer: Infer)
+    (scope: Scope)
+    (span: Span)
+    (op: S.BinaryOp)
+    (a: S.Expr, b: S.Expr)
+    : M.ExprNode =
     let left, right = infer scope (Some TInt) a, infer scope (Some TInt) b
 
     let integer (written: S.Expr) (typed: M.Expr) : M.Expr =
         expectAs ctx (fun _ _ _ -> typed) scope TInt " to compare by order" written
 
     let refuse (expected: string) (fix: string) : M.ExprNode =
-        error ctx "MOM2101" span $"expected {expected} to compare by order, found {show left.Type} and {show right.Type}" fix
+        error
+            ctx
+            "MOM2101"
+            span
+            $"expected {expected} to compare by order, found {show left.Type} and {show right.Type}"
+            fix
+
         M.Binary(op, left, right)
 
     match ranking ctx.Symbols.Parents left.Type right.Type with
@@ -51,7 +64,9 @@ let comparison (ctx: Context) (infer: Infer) (scope: Scope) (span: Span) (op: S.
     | None when left.Type.IsTTuple || right.Type.IsTTuple ->
         refuse "tuples of the same ordered types" $"Give both sides the same shape. Each member may be {ordered}."
     | None when left.Type.IsTRecord && right.Type.IsTRecord ->
-        refuse "integers, principals or tuples" "Compare tuples of their fields, the most significant first: (a.x, a.y) < (b.x, b.y)."
+        refuse
+            "integers, principals or tuples"
+            "Compare tuples of their fields, the most significant first: (a.x, a.y) < (b.x, b.y)."
     | None -> M.Binary(op, integer a left, integer b right)
 
 /// `GREATEST x IN S BY k, l` is `Choice(MAP{ x: (k, l) | x IN S })`.
@@ -87,4 +102,7 @@ let choice
         | [ only ] -> only
         | _ -> made span (TTuple(typed |> List.map _.Type)) (M.Tuple typed)
 
-    made span item (M.BuiltinCall(S.Builtin.Choice extreme, Traversals.table span x source key :: List.collect ordersOf typed))
+    made
+        span
+        item
+        (M.BuiltinCall(S.Builtin.Choice extreme, Traversals.table span x source key :: List.collect ordersOf typed))

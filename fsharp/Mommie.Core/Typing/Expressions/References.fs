@@ -125,12 +125,12 @@ let identifier (ctx: Context) (scope: Scope) (hint: Type option) (span: Span) (n
                     made t (M.Variable name)
                 | Some(EnumMemberName enum, _) ->
                     for case in Option.toList (caseWithFields ctx.Symbols enum name) do
-                            error
-                                ctx
-                                "MOM2114"
-                                span
-                                $"the case {name} has fields, so its name alone is not a value"
-                                $"Write {caseShape case} for a value, or `MATCH e {{ {name}: TRUE, ELSE: FALSE }}` to test for the case."
+                        error
+                            ctx
+                            "MOM2114"
+                            span
+                            $"the case {name} has fields, so its name alone is not a value"
+                            $"Write {caseShape case} for a value, or `MATCH e {{ {name}: TRUE, ELSE: FALSE }}` to test for the case."
 
                     made (fst (casesOf ctx.Symbols enum)) (M.EnumMember(enum, name))
                 | Some(g, _) ->

@@ -88,7 +88,11 @@ let rec private namesIn (t: S.TypeExpr) : string list =
     | S.TTuple(items, _) -> List.collect namesIn items
 
 /// The globals with the types of the ENUMs that have fields. Such a type carries its cases, so it is made after those in its fields.
-let private withSums (report: Reporter) (p: S.Program) (names: Map<string, Global * Span>) : Map<string, Global * Span> =
+let private withSums
+    (report: Reporter)
+    (p: S.Program)
+    (names: Map<string, Global * Span>)
+    : Map<string, Global * Span> =
     let sums =
         Map
             [
@@ -102,7 +106,8 @@ let private withSums (report: Reporter) (p: S.Program) (names: Map<string, Globa
                     | _ -> ()
             ]
 
-    let typeNames (fields: S.Parameter list) : string list = fields |> List.collect (_.Type >> namesIn)
+    let typeNames (fields: S.Parameter list) : string list =
+        fields |> List.collect (_.Type >> namesIn)
 
     let recursive =
         Cycles.members
@@ -133,7 +138,8 @@ let private withSums (report: Reporter) (p: S.Program) (names: Map<string, Globa
 
             if recursive.Contains name then
                 Diagnostic.error "MOM2014" at $"ENUM {name} contains itself"
-                |> Diagnostic.withMend "Use a RECORD for what is recursive: it may contain itself inside OPTION, SET or SEQ."
+                |> Diagnostic.withMend
+                    "Use a RECORD for what is recursive: it may contain itself inside OPTION, SET or SEQ."
                 |> report.Found.Add
 
             let members = [ for label, _ in cases -> label.Text ]

@@ -213,7 +213,9 @@ type private Flow
             meet e.Span (operand scope map) (operand scope key)
             values scope (Walk.children e)
         // These depend on which members or keys are equal.
-        | BuiltinCall((Builtin.Count | Builtin.Weight | Builtin.Sum | Builtin.Closure | Builtin.Sort | Builtin.Choice _), operands), _ ->
+        | BuiltinCall((Builtin.Count | Builtin.Weight | Builtin.Sum | Builtin.Closure | Builtin.Sort | Builtin.Choice _),
+                      operands),
+          _ ->
             let members = values scope operands
             meet e.Span members members
             members

@@ -211,7 +211,8 @@ let private phase (program: Program) (node: Node) (t: Transition) (condition: Ex
         let domain =
             match v.Type with
             | TBool -> Some(Set.ofList [ string true; string false ])
-            | TEnum name | TSum(name, _) -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
+            | TEnum name
+            | TSum(name, _) -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
             | _ -> None
 
         match domain with
@@ -242,7 +243,8 @@ let private inPhase (program: Program) (node: Node) (t: Transition) (condition: 
     let domain (v: Variable) =
         match v.Type with
         | TBool -> Some(Set.ofList [ string true; string false ])
-        | TEnum name | TSum(name, _) -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
+        | TEnum name
+        | TSum(name, _) -> program.TryFindEnum name |> Option.map (fun e -> Set.ofList e.Members)
         | _ -> None
 
     // The number, the condition on the phase, and whether the body brings the number to k.

@@ -14,7 +14,10 @@ let totalPattern (p: Pattern) : bool = Failures.isTotalPattern p
 let rec harmless (s: Statement) =
     match s.Node with
     // An arm of a MATCH begins so, and is reached only if the subject is of its case.
-    | LocalValue(_, { Node = BuiltinCall(Mommie.Core.Syntax.Tree.Builtin.CaseField _, [ e ]) })
+    | LocalValue(_,
+                 {
+                     Node = BuiltinCall(Mommie.Core.Syntax.Tree.Builtin.CaseField _, [ e ])
+                 })
     | LocalValue(_, e)
     | Assign(_, e) -> total e
     | AssignAt(_, k, e) -> total k && total e

@@ -104,9 +104,17 @@ let private chosen (span: Span) (extreme: Extreme) (orders: Value[]) (keys: Valu
     | [||] -> noValue ErrorKind.NoSoleExtreme span $"{word} of the empty set"
     | all ->
         let best, key =
-            all |> Array.reduce (fun a b -> if sign * compareKeys orders (snd b) (snd a) > 0 then b else a)
+            all
+            |> Array.reduce (fun a b ->
+                if sign * compareKeys orders (snd b) (snd a) > 0 then
+                    b
+                else
+                    a)
 
-        if all |> Array.exists (fun (other, its) -> Value.Same(its, key) && not (Value.Same(other, best))) then
+        if
+            all
+            |> Array.exists (fun (other, its) -> Value.Same(its, key) && not (Value.Same(other, best)))
+        then
             noValue ErrorKind.NoSoleExtreme span $"{word}: two members have the {word.ToLowerInvariant()} key"
         else
             best

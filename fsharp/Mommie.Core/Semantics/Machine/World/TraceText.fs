@@ -299,7 +299,14 @@ let decodeWith (opaque: string -> string -> Value) (world: World) (t: Type) (d: 
         | None -> raise (Unreadable $"the program has no EXTERN {name} with {arguments.Length} arguments")
 
     and fields (r: string) (isKept: string -> bool) (given: (string * Datum) list) : (string * Value) list =
-        byName r [ for f in world.Records[r].Fields do if isKept f.Name then f.Name, f.Type ] given
+        byName
+            r
+            [
+                for f in world.Records[r].Fields do
+                    if isKept f.Name then
+                        f.Name, f.Type
+            ]
+            given
 
     and byName (r: string) (declared: (string * Type) list) (given: (string * Datum) list) : (string * Value) list =
         for name, _ in given do

@@ -47,7 +47,9 @@ let beginsExpression (s: Stream) : bool =
     let isOpening (ahead: int) : bool =
         match afterArm s (ahead + 1) with
         | Some ':' -> peekAt s (ahead - 1) <> Tokens.keyword "MAP"
-        | Some kind -> kind = Implies && (peekAt s (ahead - 1) = Identifier || peekAt s (ahead - 1) = ')')
+        | Some kind ->
+            kind = Implies
+            && (peekAt s (ahead - 1) = Identifier || peekAt s (ahead - 1) = ')')
         | None -> false
 
     begins isOpening s

@@ -573,10 +573,12 @@ let modelItems: P<ModelItem list> = many1 modelItem
 let private model: P<Declaration> =
     let original: P<Name option> = opt (token '=' >>. name .>> keyword "WITH")
 
-    documented (tuple3 (keyword "MODEL" >>. name) original (block '{' '}' never modelItem)) (fun (n, from, items) doc span ->
-        match from with
-        | Some other -> Variant(n, other, items, doc, span)
-        | None -> Model(n, items, doc, span))
+    documented
+        (tuple3 (keyword "MODEL" >>. name) original (block '{' '}' never modelItem))
+        (fun (n, from, items) doc span ->
+            match from with
+            | Some other -> Variant(n, other, items, doc, span)
+            | None -> Model(n, items, doc, span))
 
 let private scenario: P<Declaration> =
     documented

@@ -99,7 +99,8 @@ let private prefixForm: P<ExprNode> =
                 (word "FROM" >>. inner)
                 (many unanswered)
             |>> Linearizable
-            pipe3 (keyword "LET" >>. name) (defines '=' >>. Arms.within -1 inner) (colon >>. inner) (fun n v e -> Let(n, v, e))
+            pipe3 (keyword "LET" >>. name) (defines '=' >>. Arms.within -1 inner) (colon >>. inner) (fun n v e ->
+                Let(n, v, e))
             pipe3 (keyword "IF" >>. inner) (keyword "THEN" >>. inner) (keyword "ELSE" >>. inner) (fun c a b ->
                 IfThenElse(c, a, b))
             keyword "ALWAYS" >>. inner |>> Always

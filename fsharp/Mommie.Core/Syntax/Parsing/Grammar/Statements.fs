@@ -147,7 +147,8 @@ let private forEach: P<StatementNode> =
         ForEach(generator.Variable, generator.Source, body))
 
 let private matching: P<StatementNode> =
-    word "MATCH" >>. expr .>>. between (token '{') (token '}') (many1 (Arms.arm .>>. braces))
+    word "MATCH" >>. expr
+    .>>. between (token '{') (token '}') (many1 (Arms.arm .>>. braces))
     |>> MatchStatement
 
 let private emit: P<StatementNode> = keyword "EMIT" >>. name .>>. args |>> Emit
