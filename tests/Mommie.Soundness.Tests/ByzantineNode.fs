@@ -38,6 +38,7 @@ let rec private partsOf (world: World) (t: Type) (v: Value) : (Type * Value) seq
     match t with
     | TRecord name -> within (world.Records[name].Fields |> List.map _.Type)
     | TTuple items -> within items
+    | TSum(_, cases) -> within (cases |> List.find (fun case -> case.Label = v.Text)).Types
     | TSet item
     | TSeq item
     | TOption item -> within (Seq.initInfinite (fun _ -> item))
@@ -138,6 +139,11 @@ type Forger(program: Program, started: Start.Started, random: Random, foreseen: 
         | TPrincipal -> pick world.Principals
         | TRole role -> pick world.Roles[role].Items
         | TEnum name -> pick world.Enums[name]
+        | TSum(_, cases) ->
+            let place = random.Next cases.Length
+
+            all (List.map (build state around) cases[place].Types)
+            |> Option.map (ofCase place cases[place].Label)
         | TOpaque name -> pick (Array.append (defaultArg (world.Carriers.TryFind name) [||]) (seen state t))
         | TDigest named ->
             // It can repeat a digest, hash what it has seen or made up, or send bytes that are the hash of nothing.

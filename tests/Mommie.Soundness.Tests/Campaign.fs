@@ -153,6 +153,10 @@ let private signs: (string * Text.RegularExpressions.Regex) list =
         "LINK", "LINK"
         "UNORDERED", "UNORDERED"
         "REPEATS", "REPEATS"
+        "a sum", "ENUM Op"
+        "MATCH in a body", @"MATCH [^{]*\{ \w+(\([^)]*\))? \{"
+        "GREATEST or LEAST", "GREATEST|LEAST"
+        "a variant", @"MODEL m ="
         "any feature", @"DIGEST|CLOSURE|SORT|WEIGHT|BY STAKE|\] \(\w \||RELAY|GOSSIP"
     ]
     |> List.map (fun (name, pattern) -> name, Text.RegularExpressions.Regex pattern)
@@ -302,6 +306,7 @@ let run (oracles: Oracle list) (workers: int) (first: int) (count: int) : Report
 let pairsFrom (first: int) : (Construct * Position)[] =
     if first < Programs.firstFeatured then plainPairs
     elif first < Programs.firstTimed then featuredPairs
+    elif first >= Programs.firstAlgebraic then algebraicPairs
     else [||]
 
 /// How many further seeds `topUp` considers for each program that a pair needs.
@@ -335,12 +340,7 @@ let addFailing (oracles: Oracle list) (kind: ErrorKind) (count: int) (from: int)
             | _ -> false
         | _ -> false
 
-    let first =
-        from
-        + (if kind.IsEqualSortKeys then
-               Programs.firstFeatured - 1
-           else
-               0)
+    let first = from + Programs.firstFailingWith kind - 1
 
     seq { first .. first + 9_999_999 }
     |> Seq.filter (Programs.mayFailWith kind)

@@ -18,6 +18,7 @@ let private programsPerPair: int = 2_500
 /// The first seed of the programs that are of this seed's kind.
 let internal kindOf (seed: int) : int =
     [
+        Random.Programs.firstAlgebraic
         Random.Programs.firstBounded
         Random.Programs.firstLinked
         Random.Programs.firstTimed
@@ -39,7 +40,9 @@ let private manyPrograms: int = 1_000
 
 /// Whether programs from this seed on must reach the oracle. The tests' samples with features or time are too small for some.
 let private mustReach (first: int) (areMany: bool) (oracle: Subject.Oracle) : bool =
-    if first >= Random.Programs.firstBounded then
+    if first >= Random.Programs.firstAlgebraic then
+        oracle.Name = "TLC"
+    elif first >= Random.Programs.firstBounded then
         oracle.Name = "TLC"
         || BoundedLies.own |> List.exists (fun own -> own.Name = oracle.Name)
     elif first >= Random.Programs.firstLinked then
@@ -187,6 +190,49 @@ let boundedLieTests: Test =
             }
         ]
 
+/// A MODEL as a variant has the items of the same MODEL written out, in any order.
+let private agreeOnVariants () : unit =
+    let first = Random.Programs.firstAlgebraic
+    requireKind first
+
+    let itemsOf (text: string) : Result<string list, unit> =
+        Random.Programs.typed text
+        |> Result.map (fun program -> (Random.Source.print program).Split(';', '\n') |> Seq.map _.Trim() |> Seq.sort |> List.ofSeq)
+        |> Result.mapError ignore
+
+    let compared =
+        Draw.choose 40 first (fun seed ->
+            let text = Random.Programs.generate seed
+
+            if text.Contains "MODEL m =" then
+                let written = itemsOf (Random.Programs.unbounded seed)
+                Expect.equal (itemsOf text) written text
+                Result.toOption written
+            else
+                None)
+
+    if Seeds.AreFixed then
+        Expect.isGreaterThan compared.Length 5 "variants compared"
+
+[<Tests>]
+let algebraicTests: Test =
+    let first = Random.Programs.firstAlgebraic
+
+    testList
+        "generated programs with sums and orders"
+        [
+            oracleTest Campaigns.Soundness Tier.quick "the checker agrees with itself" {
+                agree embedded Environment.ProcessorCount (first, 30)
+            }
+            oracleTest Campaigns.Soundness Tier.quick "a variant is its MODEL written out" { agreeOnVariants () }
+            oracleTest Campaigns.Tlc Tier.integration "TLC agrees" {
+                withTlc (fun jvm -> agree (Tlc.oracles jvm) 1 (first, 6))
+            }
+            oracleTest Campaigns.Invariants Tier.integration "prove agrees" {
+                withProver (fun oracles -> agree oracles 1 (first, 8))
+            }
+        ]
+
 /// So many programs go through the oracle, which must compare at least an eighth of them.
 let private agreeOnSteps (oracles: Subject.Oracle list) (workers: int) (first: int) (size: int) : unit =
     requireKind first
@@ -211,7 +257,7 @@ let stepTests: Test =
     testList
         "generated claims about steps"
         [
-            for kind, first in kinds do
+            for kind, first in kinds @ [ "with sums and orders", Random.Programs.firstAlgebraic ] do
                 oracleTest Campaigns.Soundness Tier.quick $"the checker agrees with the reference semantics, {kind}" {
                     agreeOnSteps Steps.oracles Environment.ProcessorCount first 60
                 }

@@ -250,6 +250,7 @@ let private twinned (r: Record) : Record list * Enum =
         {
             Name = r.Name + "Kinds"
             Members = [ "isOwn" + r.Name; "is" + twin.Name ]
+            Cases = []
             Doc = []
             Span = Span.none
         }

@@ -47,6 +47,11 @@ public sealed class CampaignTests
     [Campaign(Campaigns.Nodes)]
     public void So_they_do_with_links() => Run(15, Programs.firstLinked);
 
+    [Fact]
+    [Integration]
+    [Campaign(Campaigns.Nodes)]
+    public void So_they_do_with_sums_and_orders() => Run(15, Programs.firstAlgebraic);
+
     private void Run(int count, int first)
     {
         foreach (var seeds in Seeds.Draw(count, first).Chunk(Seeded.BatchSize))
@@ -72,7 +77,7 @@ public sealed class CampaignTests
             .ResultValue.Nodes.SelectMany(n => n.Variables)
             .SelectMany(v => Walk.all(v.Initial))
             .Any(e => e.Node.IsCallReads)
-            ? Modelled.Of(text).Single()
+            ? Modelled.Of(text).First()
             : null;
 
     private static string SeedOf(Modelled model) => model.Tree.Name[1..];

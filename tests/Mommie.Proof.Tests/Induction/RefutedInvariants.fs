@@ -99,8 +99,12 @@ let ofSeed (seed: int) : Case option =
             else
                 Programs.firstTimed
         )
-    | 10 ->
-        let text: string = DataPrograms.generate seed
+    | 20 -> general Programs.firstAlgebraic
+    | 10
+    | 21 ->
+        let text: string =
+            DataPrograms.generate (if seed % 23 = 10 then seed else Programs.firstAlgebraic + seed)
+
         Some(examine seed "data" 2 text (Support.program text))
     | _ ->
         match TinyPrograms.generate seed with

@@ -96,6 +96,7 @@ type StatementForm =
     | Assign
     | AssignAt
     | If
+    | Match
     | ForEach
     | Publish
     | Emit
@@ -125,6 +126,13 @@ type Feature =
     | Unions
     /// RELAY and GOSSIP
     | Relays
+    /// ENUM cases with fields, and MATCH
+    | Sums
+    /// comparisons of tuples, GREATEST and LEAST
+    | Orders
+
+    /// Whether only the seeds from `Programs.firstAlgebraic` on have it.
+    member this.IsAlgebraic: bool = this.IsSums || this.IsOrders
 
 /// The feature that a construct needs.
 let featureOf (construct: Construct) : Feature option =
@@ -136,6 +144,9 @@ let featureOf (construct: Construct) : Feature option =
     | Construct.Issuer(IssuerForm.Weighted | IssuerForm.BoundWeighted) -> Some Feature.Weights
     | Construct.SeveralTypes -> Some Feature.Unions
     | Construct.Statement StatementForm.Relay -> Some Feature.Relays
+    | Construct.Expression(Form.Builtin(Builtin.MakeCase _ | Builtin.IsCase _ | Builtin.CaseField _))
+    | Construct.Statement StatementForm.Match -> Some Feature.Sums
+    | Construct.Expression(Form.Builtin(Builtin.Compare _ | Builtin.Choice _)) -> Some Feature.Orders
     | _ -> None
 
 /// A place for constructs. Positions nest: an expression may be in the WHERE of a pattern, in a RETIRE, in a PROCEDURE.
@@ -210,6 +221,10 @@ let ofExpr (e: Expr) : Form list =
     | CallPure _ -> [ Form.Pure ]
     | CallReads _ -> [ Form.Reads ]
     | MakeRecord _ -> [ Form.Record ]
+    // The case makes no difference to the form.
+    | BuiltinCall(Builtin.MakeCase _, _) -> [ Form.Builtin(Builtin.MakeCase "") ]
+    | BuiltinCall(Builtin.IsCase _, _) -> [ Form.Builtin(Builtin.IsCase "") ]
+    | BuiltinCall(Builtin.CaseField _, _) -> [ Form.Builtin(Builtin.CaseField("", 0)) ]
     | BuiltinCall(b, _) -> [ Form.Builtin b ]
     | Unary(op, _) -> [ Form.Unary op ]
     | Binary(op, _, _) -> [ Form.Binary op ]
@@ -278,6 +293,7 @@ let ofStatement (originOf: string -> Origin) (s: Statement) : StatementForm =
     | CallExtern _ -> StatementForm.CallExtern
     | Assign _ -> StatementForm.Assign
     | AssignAt _ -> StatementForm.AssignAt
+    | If({ Node = BuiltinCall(Builtin.IsCase _, _) }, _, _) -> StatementForm.Match
     | If _ -> StatementForm.If
     | ForEach _ -> StatementForm.ForEach
     | PublishStatement p when (originOf p.RecordType).IsCarrier -> StatementForm.Relay
@@ -288,19 +304,24 @@ let ofStatement (originOf: string -> Origin) (s: Statement) : StatementForm =
     | Annotation _ -> invalidArg (nameof s) "only a proof file adds annotations"
 
 let rec private valuesOf (t: System.Type) : objnull list =
-    [
-        for case in FSharpType.GetUnionCases t do
-            match case.GetFields() with
-            | [||] -> yield FSharpValue.MakeUnion(case, [||])
-            | fields ->
-                for inner in valuesOf fields[0].PropertyType do
-                    yield FSharpValue.MakeUnion(case, [| inner |])
-    ]
+    let extend (rows: objnull list list) (field: System.Reflection.PropertyInfo) : objnull list list =
+        [ for row, value in List.allPairs rows (valuesOf field.PropertyType) -> row @ [ value ] ]
+
+    if t = typeof<string> then
+        [ box "" ]
+    elif t = typeof<int> then
+        [ box 0 ]
+    else
+        [
+            for case in FSharpType.GetUnionCases t do
+                for fields in Array.fold extend [ [] ] (case.GetFields()) do
+                    FSharpValue.MakeUnion(case, Array.ofList fields)
+        ]
 
 let private cachedValues: System.Collections.Concurrent.ConcurrentDictionary<System.Type, objnull list> =
     System.Collections.Concurrent.ConcurrentDictionary()
 
-/// Every value of a union whose cases have at most one field, itself such a union.
+/// Every value of a union whose fields are such unions. A field that is a string is empty, and an integer is 0.
 let every<'a> () : 'a list =
     cachedValues.GetOrAdd(typeof<'a>, valuesOf) |> List.map unbox<'a>
 
@@ -416,6 +437,7 @@ let permits (granted: Set<Right>) (form: Form) : bool =
     | Form.Builtin(Builtin.Parts | Builtin.Universe) -> false
     // The oracles for claims about steps put these around a program's probes.
     | Form.Builtin(Builtin.Old | Builtin.Restarting) -> false
+    | Form.Builtin(Builtin.Compare op) -> op.IsLess || op.IsLessEqual || op.IsGreater || op.IsGreaterEqual
     | _ -> true
 
 /// Whether the construct type-checks in the position.
@@ -448,8 +470,13 @@ let pairs: (Construct * Position)[] =
 let plainPairs: (Construct * Position)[] =
     pairs |> Array.filter (fst >> featureOf >> Option.isNone)
 
-/// The others.
-let featuredPairs: (Construct * Position)[] = Array.except plainPairs pairs
+/// Those that need sums or orders.
+let algebraicPairs: (Construct * Position)[] =
+    pairs |> Array.filter (fst >> featureOf >> Option.exists _.IsAlgebraic)
+
+/// Those that need another feature.
+let featuredPairs: (Construct * Position)[] =
+    Array.except (Array.append plainPairs algebraicPairs) pairs
 
 /// Whether generated programs can fail in this way. A campaign of full size must meet every kind that they can.
 let isGenerated (kind: ErrorKind) : bool =
@@ -464,6 +491,7 @@ let isGenerated (kind: ErrorKind) : bool =
     | ErrorKind.EmptyExtremum
     | ErrorKind.ChooseNotUnique
     | ErrorKind.EqualSortKeys
+    | ErrorKind.NoSoleExtreme
     | ErrorKind.EmptyQuorum
     | ErrorKind.NoSuchVariable
     | ErrorKind.OutsideUniverse
@@ -474,3 +502,5 @@ let isGenerated (kind: ErrorKind) : bool =
     // Only a replayed trace, or a MODEL that cannot start, has these.
     | ErrorKind.UnrecordedResult
     | ErrorKind.InvalidModel -> false
+    // A MATCH reads only the fields of the case that it has found.
+    | ErrorKind.OtherCase -> false

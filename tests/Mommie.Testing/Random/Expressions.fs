@@ -55,7 +55,10 @@ let private floor (form: Form) : int =
     match form with
     | Form.Known
     | Form.Builtin(Builtin.Digest | Builtin.Closure | Builtin.Sort)
+    | Form.Builtin(Builtin.MakeCase _)
     | Form.Binary BinaryOp.Extends -> 24
+    | Form.Builtin(Builtin.Compare _ | Builtin.IsCase _ | Builtin.CaseField _) -> 5
+    | Form.Builtin(Builtin.Choice _) -> 3
     | Form.Builtin(Builtin.Weight | Builtin.Tail | Builtin.Position) -> 6
     | _ -> 0
 
@@ -130,6 +133,51 @@ let private provided (condition: bool) (write: unit -> string) : Production = if
 
 let private list (items: string list) : string = String.concat ", " items
 
+/// A type that is ordered: an integer, a principal or, while `nesting` lasts, a tuple of those.
+let rec private orderedType (scope: Scope) (nesting: int) : Type =
+    scope.Choices.Weighted
+        [
+            6, fun () -> TInt
+            3, fun () -> someRole scope
+            2 * nesting, fun () -> TTuple(List.init 2 (fun _ -> orderedType scope (nesting - 1)))
+        ]
+        ()
+
+let rec private isOrdered (t: Type) : bool =
+    match t with
+    | TTuple items -> List.forall isOrdered items
+    | _ -> t.IsTInt || t.IsTRole
+
+/// The keys of a map whose values no other key has.
+let private distinguished (choices: Choices) (map: string) : string =
+    let y, z = choices.Fresh "x", choices.Fresh "x"
+    let alike = $"{{ {z} | {z} IN DOMAIN({map}), {map}[{z}] == {map}[{y}] }}"
+    $"{{ {y} | {y} IN DOMAIN({map}), COUNT({alike}) == 1 }}"
+
+/// An ENUM for a MATCH to take apart.
+let someEnum (scope: Scope) : Type =
+    let sums = scope.Schema.Extras.Sums
+    scope.Choices.Weighted [ 14, sums.Head; 3, List.last sums; 2, colour ]
+
+/// The beginnings of the arms of a MATCH, in any order and sometimes with an ELSE, each with the fields that it names.
+let arms (choices: Choices) (subject: Type) : (string * Named list) list =
+    let arm (case: Case) : string * Named list =
+        if case.Payload.IsEmpty || choices.Chance 10 then
+            case.Label, []
+        else
+            let fields =
+                [ for t in case.Types -> (if choices.Chance 85 then choices.Fresh "x" else "_"), t ]
+
+            call case.Label (List.map fst fields), List.filter (fst >> (<>) "_") fields
+
+    let cases = [ for case in casesOf subject -> choices.Below 100, case ] |> List.sortBy fst |> List.map snd
+
+    if choices.Chance 35 then
+        List.map arm (List.take (max 1 (choices.Below cases.Length)) cases |> List.truncate (cases.Length - 1))
+        @ [ "ELSE", [] ]
+    else
+        List.map arm cases
+
 /// An expression of exactly this type, at most `depth` levels deep.
 let rec expr (scope: Scope) (t: Type) (depth: int) : string =
     let choices = scope.Choices
@@ -193,6 +241,7 @@ and literal (scope: Scope) (t: Type) : string =
     | TInt -> choices.Pick [ "0"; "0"; "1"; "1"; "2" ]
     | TString -> choices.Pick [ "\"a\""; "\"a\""; "\"b\""; "\"c\"" ]
     | TEnum _ -> choices.Pick [ "Red"; "Blue" ]
+    | TSum _ -> ofCase scope (choices.Pick(buildable scope t)) 0
     | TRole role ->
         match named t scope.Schema.Constants with
         | [] when scope.May Right.Me && scope.Role = role -> "ME"
@@ -242,6 +291,15 @@ and private hashed (scope: Scope) : string =
         // Nodes also hash numbers that no input supplies.
         | TInt when scope.Choices.Chance 50 -> call f.Name [ string (2 + scope.Choices.Below 2) ]
         | t -> call f.Name [ leaf { scope with Schema = rest } t ]
+
+and private buildable (scope: Scope) (t: Type) : Case list =
+    casesOf t |> List.filter (_.Types >> List.forall (canBuild scope))
+
+and private ofCase (scope: Scope) (case: Case) (depth: int) : string =
+    if case.Payload.IsEmpty then
+        case.Label
+    else
+        call case.Label [ for t in case.Types -> hinted scope t depth ]
 
 and private several (scope: Scope) (t: Type) (depth: int) : string list =
     List.init (1 + scope.Choices.Below 2) (fun _ -> expr scope t depth)
@@ -458,11 +516,72 @@ and private sort (scope: Scope) (item: Type) (depth: int) : string =
         let order, i = $"ORDER({(roleOf scope.Schema role).Set})", choices.Fresh "x"
         sorted source $"(0 - (CHOOSE {i} IN DOMAIN({order}) : {order}[{i}] == {x}))"
     | _ ->
-        let keys, y, z = choices.Fresh "x", choices.Fresh "x", choices.Fresh "x"
-        let alike = $"{{ {z} | {z} IN DOMAIN({keys}), {keys}[{z}] == {keys}[{y}] }}"
-        let unique = $"{{ {y} | {y} IN DOMAIN({keys}), COUNT({alike}) == 1 }}"
+        let keys = choices.Fresh "x"
+        let unique = distinguished choices keys
         let last = $"{keys}[{x}]"
         $"(LET {keys} = MAP{{ {x}: {key ()} | {x} IN {source} }} : {sorted unique last})"
+
+/// A GREATEST or LEAST. Unless the program risks the error, its set has a member, and the last key tells all members apart.
+and private extremum (scope: Scope) (item: Type) (depth: int) (extreme: Extreme) : string =
+    let choices = scope.Choices
+    let x = choices.Fresh "x"
+    let source = expr scope (TSet item) depth
+    let inhabited = $"({source} UNION {{ {literal scope item} }})"
+
+    let key () : string =
+        expr (bind [ x, item ] scope) (orderedType scope 1) depth
+
+    let chosen (members: string) (last: string) : string =
+        let first = if choices.Chance 50 then key () + ", " else ""
+        $"({Mommie.Core.Syntax.Spelling.extremeName extreme} {x} IN {members} BY {first}{last})"
+
+    match item with
+    | _ when choices.Risks ErrorKind.NoSoleExtreme ->
+        chosen (if choices.Chance 50 then inhabited else orEmpty scope "{}" source) (key ())
+    | _ when isOrdered item -> chosen inhabited x
+    | TBool -> chosen inhabited $"(IF {x} THEN {choices.Pick [ 0; 2 ]} ELSE 1)"
+    | _ ->
+        let keys, unique = choices.Fresh "x", choices.Fresh "x"
+        let last = $"{keys}[{x}]"
+
+        $"(LET {keys} = MAP{{ {x}: {key ()} | {x} IN {inhabited} }} : LET {unique} = {distinguished choices keys} : "
+        + $"IF COUNT({unique}) == 0 THEN {leaf scope item} ELSE {chosen unique last})"
+
+/// What a MATCH takes apart: mostly a name in scope, since the case of a literal is known.
+and subject (scope: Scope) (t: Type) (depth: int) : string =
+    match named t (paths scope) with
+    | _ :: _ as found when scope.Choices.Chance 65 -> scope.Choices.Pick found
+    | _ -> expr scope t depth
+
+/// An expression that often depends on one of the names.
+and dependent (scope: Scope) (names: Named list) (t: Type) (depth: int) : string =
+    match scope.Choices.TryPick(names |> List.filter (snd >> canBuild scope)) with
+    | Some(name, own) when scope.Choices.Chance 70 ->
+        if own = t then
+            name
+        else
+            branching scope t $"({name} == {leaf (bind names scope) own})"
+    | _ -> expr (bind names scope) t depth
+
+and private matching (scope: Scope) (t: Type) (depth: int) : string =
+    let enum' = someEnum scope
+    let taken = subject scope enum' depth
+
+    let values =
+        [ for head, names in arms scope.Choices enum' -> $"{head}: {dependent scope names t depth}" ]
+
+    $"(MATCH {taken} {{ {list values} }})"
+
+and private lexicographic (scope: Scope) (depth: int) (op: BinaryOp) : string =
+    let choices = scope.Choices
+
+    let t =
+        match paths scope |> List.map snd |> List.filter (fun own -> own.IsTTuple && isOrdered own) with
+        | _ :: _ as inScope when choices.Chance 50 -> choices.Pick inScope
+        | _ -> TTuple(List.init (choices.Weighted [ 4, 2; 1, 3 ]) (fun _ -> orderedType scope 1))
+
+    let symbol = (if op.IsLess || op.IsLessEqual then "<" else ">") + (if op.IsLess || op.IsGreater then "" else "=")
+    $"({expr scope t depth} {symbol} {expr scope t depth})"
 
 and private weightOf (scope: Scope) (depth: int) : string =
     if scope.Choices.Chance 70 then
@@ -526,6 +645,12 @@ and private builtin (scope: Scope) (t: Type) (depth: int) (b: Builtin) : Product
     | Builtin.Weight, _ -> provided t.IsTInt (fun () -> weightOf scope depth)
     | Builtin.Closure, TSet item -> Some(fun () -> closure scope item depth)
     | Builtin.Sort, TSeq item -> Some(fun () -> sort scope item depth)
+    | Builtin.Compare op, _ -> provided t.IsTBool (fun () -> lexicographic scope depth op)
+    | Builtin.Choice extreme, _ -> provided (canBuild scope t) (fun () -> extremum scope t depth extreme)
+    | Builtin.MakeCase _, _ ->
+        let cases = buildable scope t |> List.filter (fun case -> not case.Payload.IsEmpty)
+        provided (not cases.IsEmpty) (fun () -> ofCase scope (scope.Choices.Pick cases) depth)
+    | (Builtin.IsCase _ | Builtin.CaseField _), _ -> Some(fun () -> matching scope t depth)
     | (Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Parts | Builtin.Universe), _
     | (Builtin.Old | Builtin.Restarting), _
     | (Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Order | Builtin.Domain | Builtin.Some),

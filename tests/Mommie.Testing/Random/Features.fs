@@ -7,13 +7,17 @@ open Mommie.Core.Model.Types
 open Mommie.Testing.Random.Constructs
 open Mommie.Testing.Random.Scope
 
-/// The features that the pending goals need, and some others.
-let choose (choices: Choices) : Set<Feature> =
+/// The features that the pending goals need, and some others of those that are allowed.
+let choose (choices: Choices) (isAllowed: Feature -> bool) : Set<Feature> =
+    let percent (f: Feature) : int =
+        match f with
+        | Feature.Traversals -> 10
+        | Feature.Sums -> 70
+        | Feature.Orders -> 40
+        | _ -> 25
+
     set (choices.Pending |> Seq.choose (_.Construct >> featureOf))
-    + set (
-        every<Feature>()
-        |> List.filter (fun f -> choices.Chance(if f.IsTraversals then 10 else 25))
-    )
+    + set (every<Feature>() |> List.filter (fun f -> isAllowed f && choices.Chance(percent f)))
 
 let private aimAt (choices: Choices) (construct: Construct) (position: Position) : unit =
     choices.Pending.Insert(
@@ -210,6 +214,91 @@ let private withRelays (choices: Choices) (schema: Schema) : Schema =
         Extras.Gossips = gossips
     }
 
+/// An ENUM with these cases, in any order. Fields of different cases have the same names, whatever their types.
+let private sumOf (choices: Choices) (name: string) (cases: (string * Type list) list) : Type =
+    let case (label: string, types: Type list) : Case =
+        let names = choices.Weighted [ 4, [ "first"; "second" ]; 4, [ "own" + label; "second" ]; 1, [ "tag"; "first" ] ]
+
+        {
+            Label = label
+            Payload = List.zip (List.take types.Length names) types
+        }
+
+    TSum(name, [ for one in cases -> choices.Below 100, case one ] |> List.sortBy fst |> List.map snd)
+
+/// A sum that nodes publish, receive and store. It may hold the first record, which therefore never holds it.
+let private withSums (choices: Choices) (outer: Schema) : Schema =
+    let schema = withSecondRecord outer
+    let first = schema.Records.Head
+
+    let simple () : Type =
+        choices.Pick [ TBool; TInt; TInt; TRole "Alpha"; TRole "Alpha"; token ]
+
+    let inner =
+        [
+            if choices.Chance 20 then
+                sumOf choices "Side" [ "Left", [ simple () ]; if choices.Chance 75 then "Right", [] ]
+        ]
+
+    let held () : Type =
+        choices.Weighted
+            [
+                6, fun () -> typeOver choices schema.Scalars 25
+                2, fun () -> first.Result
+                3, simple
+                6 * schema.Favoured.Length, fun () -> choices.Pick schema.Favoured
+            ]
+            ()
+
+    // Del or Noop can be built anywhere, and by any input.
+    let sum =
+        sumOf
+            choices
+            "Op"
+            [
+                "Put", [ held (); if choices.Chance 25 then simple () ]
+                if not inner.IsEmpty then
+                    "Del", inner
+                    "Noop", []
+                else
+                    yield! choices.Weighted [ 3, [ "Noop", [] ]; 1, [ "Del", [ simple () ] ]; 3, [ "Del", [ simple () ]; "Noop", [] ] ]
+            ]
+
+    let fields (r: Signature) : Named list =
+        if r = first || r <> schema.Records[1] && choices.Chance 50 then
+            r.Parameters
+        else
+            let isKept = List.contains r.Name schema.Extras.Union || choices.Chance 20
+
+            (if isKept then r.Parameters else [])
+            @ [ r.Name.ToLowerInvariant() + "op", typeOver choices [ sum ] 10 ]
+
+    let sometimesReturned: Signature list -> Signature list =
+        List.map (fun f -> if f.Result <> digest && choices.Chance 25 then { f with Result = sum } else f)
+
+    if choices.Chance 35 then
+        aimAt choices (Construct.Statement StatementForm.Match) Position.Body
+
+    { withFields fields schema with
+        Scalars = schema.Scalars @ inner @ List.replicate 3 sum
+        Favoured = schema.Favoured @ [ sum ]
+        Constants = schema.Constants @ [ if choices.Chance 20 then "USUAL", sum ]
+        Pure = sometimesReturned schema.Pure
+        Reads = sometimesReturned schema.Reads
+        Extras.Sums = sum :: inner
+    }
+    |> withVariables choices [ sum ]
+    |> withExterns choices sum
+
+/// A variable that holds a key, or a set to choose from.
+let private withOrders (choices: Choices) (schema: Schema) : Schema =
+    let ballot = TTuple [ TInt; TRole "Alpha" ]
+
+    let key =
+        choices.Weighted [ 4, ballot; 2, TTuple [ TInt; TInt ]; 1, TTuple [ ballot; TInt ]; 1, TRole "Alpha" ]
+
+    withVariables choices [ (if choices.Chance 30 then TSet key else key) ] schema
+
 /// The schema with the declarations of its features.
 let declare (choices: Choices) (schema: Schema) : Schema =
     let add (current: Schema) (feature: Feature) : Schema =
@@ -219,6 +308,8 @@ let declare (choices: Choices) (schema: Schema) : Schema =
         | Feature.Weights -> withWeights choices current
         | Feature.Unions -> withUnion choices current
         | Feature.Relays -> withRelays choices current
+        | Feature.Sums -> withSums choices current
+        | Feature.Orders -> withOrders choices current
 
     if (schema.Has Feature.Unions || schema.Has Feature.Relays) && choices.Chance 30 then
         aimAt choices (Construct.Statement StatementForm.Retire) Position.Body

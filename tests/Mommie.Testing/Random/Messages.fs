@@ -18,7 +18,8 @@ let declare (choices: Choices) (schema: Schema) : Schema =
         }
 
     let first =
-        record "Msg" [ choices.Weighted [ 6, TBool; 2, TInt; 1, TRole "Alpha" ] ]
+        let sums = [ for sum in List.truncate 1 schema.Extras.Sums -> 27, sum ]
+        record "Msg" [ choices.Weighted([ 6, TBool; 2, TInt; 1, TRole "Alpha" ] @ sums) ]
 
     let second = record "Note" []
 
@@ -74,6 +75,7 @@ let private recording (binder: string) (r: Signature) : string =
         match r.Parameters with
         | (name, TBool) :: _ -> $"(IF {binder}.{name} THEN 1 ELSE 2)"
         | (name, TInt) :: _ -> $"(IF {binder}.{name} == 0 THEN 1 ELSE 2)"
+        | (name, TSum(_, first :: _)) :: _ -> $"(MATCH {binder}.{name} {{ {first.Label}: 1, ELSE: 2 }})"
         | (name, _) :: _ -> $"(IF {binder}.{name} IN (({{ ME }} UNION A) INTERSECT ({{ ME }} UNION B)) THEN 1 ELSE 2)"
         | [] -> "3"
 

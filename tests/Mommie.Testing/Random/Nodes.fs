@@ -27,6 +27,7 @@ let private weight (form: StatementForm) : int =
     match form with
     | StatementForm.Assign -> 10
     | StatementForm.Publish -> 8
+    | StatementForm.Match
     | StatementForm.Relay -> 5
     | StatementForm.If
     | StatementForm.Retire
@@ -211,6 +212,26 @@ let rec private statement (scope: Scope) (nesting: int) (form: StatementForm) : 
          else
              first),
         scope
+    | StatementForm.Match ->
+        let t = someEnum scope
+        let taken = subject (enter Position.Condition scope) t (choices.Below 2)
+
+        let arm (head: string, names: Named list) : string =
+            let inner = enter Position.Branch scope
+            let variable, own = choices.Pick scope.Variables
+
+            // An arm may read its fields after it has assigned to the subject.
+            let statements =
+                [
+                    if choices.Chance 50 then
+                        block (bind names inner) (nesting + 1)
+                    if choices.Chance 60 then
+                        $"{variable} <- {dependent inner names own 0};"
+                ]
+
+            $"""{head} {{ {String.concat " " statements} }}"""
+
+        $"""MATCH {taken} {{ {arms choices t |> List.map arm |> String.concat " "} }}""", scope
     | StatementForm.ForEach ->
         let t = someType scope
         let inner = enter Position.LoopSource scope
@@ -274,9 +295,9 @@ and private block (scope: Scope) (nesting: int) : string =
     let forms =
         every<StatementForm>()
         |> List.filter (Construct.Statement >> scope.Schema.Allows)
-        |> List.filter (fun form -> nesting < 2 || not (form.IsIf || form.IsForEach))
+        |> List.filter (fun form -> nesting < 2 || not (form.IsIf || form.IsMatch || form.IsForEach))
         |> List.map (fun form ->
-            let isFavoured = form.IsAssign || form.IsEmit && choices.ReadsOutputs
+            let isFavoured = form.IsAssign || form.IsMatch || form.IsEmit && choices.ReadsOutputs
             weight form * choices.Taste form + (if isFavoured then 4 else 0), form)
 
     required scope nesting

@@ -22,10 +22,13 @@ let firstTimed: int = 200_000_000
 /// The programs from this seed up to `firstBounded` have LINKs, and some have REPEATS. One in seven has deadlines or losses too.
 let firstLinked: int = 600_000_000
 
-/// The programs of this seed and of all greater ones are programs of the first three kinds, with LIES AT MOST and no PROPERTY to check.
+/// The programs from this seed up to `firstAlgebraic` are programs of the first three kinds, with LIES AT MOST and no PROPERTY to check.
 let firstBounded: int = 1_000_000_000
 
-/// About a quarter of the programs with deadlines or losses have features too.
+/// The programs from this seed on have sums, orders or both, and some write their MODEL as a variant. Some have deadlines or links too.
+let firstAlgebraic: int = 2_000_000_000
+
+/// Whether it has features besides sums and orders. About a quarter of the programs of the later kinds do.
 let private hasFeatures (seed: int) : bool =
     seed >= firstFeatured && (seed < firstTimed || seed % 13 < 3)
 
@@ -49,10 +52,19 @@ let goalsOf (seed: int) : (Construct * Position) list =
 
     if seed < firstFeatured then
         some goalsPerProgram goals
+    elif seed >= firstAlgebraic then
+        some 2 algebraicPairs @ some 1 (if hasFeatures seed then featuredPairs else goals)
     elif hasFeatures seed then
         some 1 featuredPairs @ some 1 goals
     else
         some 1 goals
+
+/// The first seed of the kind of programs in which to look for this error.
+let firstFailingWith (kind: ErrorKind) : int =
+    match kind with
+    | ErrorKind.EqualSortKeys -> firstFeatured
+    | ErrorKind.NoSoleExtreme -> firstAlgebraic
+    | _ -> 1
 
 /// Whether the seed's program is among those most likely to fail in this way. It is not generated to find out.
 let mayFailWith (kind: ErrorKind) (seed: int) : bool =
@@ -64,6 +76,7 @@ let mayFailWith (kind: ErrorKind) (seed: int) : bool =
         | ErrorKind.EmptyExtremum -> is (Form.Builtin Builtin.Min) || is (Form.Builtin Builtin.Max)
         | ErrorKind.IndexOutOfRange -> is Form.SeqAt
         | ErrorKind.EqualSortKeys -> is (Form.Builtin Builtin.Sort)
+        | ErrorKind.NoSoleExtreme -> every<Extreme>() |> List.exists (Builtin.Choice >> Form.Builtin >> is)
         | ErrorKind.MissingKey -> is Form.MapAt
         | ErrorKind.DuplicateKey -> is Form.MapLiteral || is Form.MapComprehension
         | ErrorKind.Overflow -> is (Form.Binary BinaryOp.Multiply)
@@ -314,6 +327,8 @@ let private declarations (schema: Schema) : string list =
             | Some parent -> $"ROLE {role.Name} {role.Set} SUBSET OF {parent};"
             | None -> $"ROLE {role.Name} {role.Set};"
         "ENUM Colour { Red, Blue } TYPE Token; DURATION tick; DURATION tock;"
+        for sum in schema.Extras.Sums do
+            Source.enumeration (show sum) (casesOf sum)
         for name, t in schema.Constants do
             $"CONST {show t} {name};"
         for r in schema.Records do
@@ -408,6 +423,7 @@ let private model (scope: Scope) (items: string list) : string list =
             match t with
             | _ when name = stake -> Features.stakes scope.Schema
             | TRole _ -> $"{name} = a_1;"
+            | TSum _ -> $"{name} = {Expressions.literal { scope with Schema.Constants = [] } t};"
             | TMap(_, said) -> $"{name} = MAP{{ issuer: {Expressions.literal scope said} | issuer IN A }};"
             | _ -> ()
         yield! items
@@ -480,7 +496,8 @@ let private write (choices: Choices) (schema: Schema) : string * Scope =
     |> String.concat "\n",
     scope
 
-let private unbounded (seed: int) : string =
+/// The text of a seed's program, if it is not one with LIES AT MOST, with its MODEL written out.
+let unbounded (seed: int) : string =
     let choices = Choices seed
 
     // A separate stream, so that a seed without a theme does not depend on these choices.
@@ -490,14 +507,18 @@ let private unbounded (seed: int) : string =
     for goal in goalsOf seed do
         choices.Pending.Add(focusOn choices goal)
 
-    let features =
-        if hasFeatures seed then
-            Features.choose choices
-        else
-            Set.empty
+    let isAlgebraic = seed >= firstAlgebraic
 
-    let isLinked = seed >= firstLinked
-    let isTimed = seed >= firstTimed && (not isLinked || seed % 7 = 0)
+    let features =
+        Features.choose choices (fun f -> if f.IsAlgebraic then isAlgebraic else hasFeatures seed)
+
+    let isLinked = if isAlgebraic then seed % 19 < 4 else seed >= firstLinked
+
+    let isTimed =
+        if isAlgebraic then
+            seed % 11 = 0
+        else
+            seed >= firstTimed && (not isLinked || seed % 7 = 0)
 
     let favoured =
         [
@@ -508,7 +529,7 @@ let private unbounded (seed: int) : string =
         ]
 
     let schema =
-        schemaOf choices features (isTimed || isLinked && seed % 3 > 0) favoured
+        schemaOf choices features (isTimed || isLinked && seed % 3 > 0 || isAlgebraic && choices.Chance 40) favoured
         |> (if usesHashes then Hashes.declare themes else id)
         |> Features.declare choices
         |> (if isTimed then Timing.declare choices else id)
@@ -534,15 +555,17 @@ let private bounded (seed: int) : string =
     |> Seq.find _.Contains("BYZANTINE")
     |> Disruptions.withFewLies choices
 
-/// The source text of the seed's program. It has one MODEL, the invariant `Probes`, and often the property `Live`.
+/// The source text of the seed's program. It has the MODEL `m`, the invariant `Probes`, and often the property `Live`.
 /// A few seeds give a text that does not type-check.
 let generate (seed: int) : string =
-    if seed >= firstBounded then
+    if seed >= firstAlgebraic then
+        Variants.sometimes seed (unbounded seed)
+    elif seed >= firstBounded then
         bounded seed
     else
         unbounded seed
 
-/// The typed program of a text, or its first error.
+/// The typed program of a text, or its first error. A MODEL that is only there for `m` to be its variant is left out.
 let typed (text: string) : Result<Tree.Program, string> =
     let firstError (diagnostics: Diagnostic list) : string option =
         diagnostics
@@ -554,6 +577,10 @@ let typed (text: string) : Result<Tree.Program, string> =
     match tree, firstError syntax with
     | Some parsed, None ->
         match Typing.Typing.check parsed with
-        | Some program, _ -> Ok program
+        | Some program, _ ->
+            Ok
+                { program with
+                    Models = program.Models |> List.filter (fun m -> m.Name <> Variants.original)
+                }
         | None, diagnostics -> Error(defaultArg (firstError diagnostics) "")
     | _, error -> Error(defaultArg error "")

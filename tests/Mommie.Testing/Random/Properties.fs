@@ -25,6 +25,21 @@ let rec private observations (scope: Scope) (path: string, t: Type) : string lis
     | TMap _ -> [ $"(COUNT(DOMAIN({path})) == 1)" ]
     | TOption _ -> [ $"({path} == NIL)" ]
     | TTuple items -> observations scope ($"{path}.1", items.Head)
+    | TSum(_, cases) ->
+        let under (head: string) (condition: string) : string =
+            $"""(MATCH {path} {{ {head}: {condition}{(if cases.Length > 1 then ", ELSE: FALSE" else "")} }})"""
+
+        [
+            for case in cases.Tail do
+                under case.Label "TRUE"
+            for case in cases do
+                let names = [ for t in case.Types -> scope.Choices.Fresh "x", t ]
+
+                for name in names do
+                    for condition in List.truncate 1 (observations scope name) do
+                        under (call case.Label (List.map fst names)) condition
+        ]
+        |> List.truncate 5
     | TRecord _
     | TPart _ ->
         fieldsOf scope.Schema t

@@ -68,6 +68,8 @@ type Provisions =
         Loses: bool
         /// the types of each LINK, and whether it is ordered
         Links: (Signature list * bool) list
+        /// the ENUMs with fields. The first is the one that nodes pass around, and may hold the others.
+        Sums: Type list
     }
 
 /// Those of a program without features.
@@ -85,6 +87,7 @@ let noExtras: Provisions =
         Exchange = None
         Loses = false
         Links = []
+        Sums = []
     }
 
 /// What the program declares.
@@ -118,7 +121,7 @@ type Schema =
 /// The constant that weighs principals.
 let stake: string = "STAKE"
 
-/// The program's only enum.
+/// The program's only enum without fields.
 let colour: Type = TEnum "Colour"
 
 /// An opaque type whose values the MODEL lists.
@@ -152,8 +155,10 @@ type Choices(seed: int) =
         |> List.filter (fun kind ->
             if kind.IsEqualSortKeys then
                 seed % 7 = 0
+            elif kind.IsNoSoleExtreme then
+                seed % 17 < 4
             else
-                isReckless && random.Next 3 = 0)
+                not kind.IsOtherCase && isReckless && random.Next 3 = 0)
         |> HashSet
 
     /// Goals that are still to be generated.
@@ -309,6 +314,7 @@ let rec canBuild (scope: Scope) (t: Type) : bool =
     | TOption inner -> canBuild scope inner
     | TMap(key, value) -> canBuild scope key && canBuild scope value
     | TTuple items -> List.forall (canBuild scope) items
+    | TSum(_, cases) -> cases |> List.exists (_.Types >> List.forall (canBuild scope))
     | TOpaque _ -> t = token || scope.May Right.Pure
     | TBool
     | TInt
@@ -316,6 +322,13 @@ let rec canBuild (scope: Scope) (t: Type) : bool =
     | TPrincipal
     | TRole _
     | TEnum _ -> true
+
+/// The cases of an ENUM, with or without fields.
+let casesOf (t: Type) : Case list =
+    if t = colour then
+        [ for label in [ "Red"; "Blue" ] -> { Label = label; Payload = [] } ]
+    else
+        Cases.all t
 
 /// A random type over these scalars.
 let typeOver (choices: Choices) (scalars: Type list) (compoundPercent: int) : Type =

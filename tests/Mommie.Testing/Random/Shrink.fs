@@ -19,6 +19,12 @@ let private simplerExprs (e: Expr) : Expr list =
         | _, TBool -> [ BoolLiteral true; BoolLiteral false ]
         | _, TInt -> [ IntLiteral 0L; IntLiteral 1L ]
         | _, TSet(TRole role) -> [ RoleSet role ]
+        | _, TSum(name, cases) ->
+            [
+                for case in cases do
+                    if case.Payload.IsEmpty then
+                        EnumMember(name, case.Label)
+            ]
         | _ -> []
 
     let rec nearest (outer: Expr) : Expr list =
@@ -151,6 +157,13 @@ let private simplerDeclarations (p: Program) : Program seq =
         for externs in omissions p.Externs -> { p with Externs = externs }
         for records in omissions p.Records -> { p with Records = records }
         for enums in omissions p.Enums -> { p with Enums = enums }
+
+        for i, e in List.indexed p.Enums do
+            for cases in omissions e.Cases ->
+                { p with
+                    Enums = List.updateAt i { e with Cases = cases } p.Enums
+                }
+
         for links in omissions p.Links -> { p with Links = links }
 
         for i, f in List.indexed p.Faults ->

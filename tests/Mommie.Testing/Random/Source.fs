@@ -45,8 +45,60 @@ let private publish (program: Program) (p: Publish) : string =
     ]
     |> String.concat " "
 
+/// An arm of a MATCH in a body: its case, or None for ELSE; the names of fields, by index; and its statements.
+type private BodyArm = string option * Map<int, string> * Statement list
+
+let rec private armOf (subject: Expr) ((label, names, body): BodyArm) : BodyArm =
+    match body with
+    | { Node = LocalValue(name, { Node = BuiltinCall(Builtin.CaseField(case, i), [ read ]) }) } :: rest when read = subject ->
+        armOf subject (Some case, names.Add(i, name.Name), rest)
+    | _ -> label, names, body
+
+/// The arms that a chain of IFs stands for. `left`: the cases that no earlier arm has taken.
+let rec private armsOf (subject: Expr) (left: string list) (body: Statement list) : BodyArm list =
+    match body with
+    | [ { Node = If(Cases.Test(tested, label), yes, no) } ] when tested = subject && left.Length > 1 && List.contains label left ->
+        armOf subject (Some label, Map.empty, yes) :: armsOf subject (List.except [ label ] left) no
+    | _ -> [ armOf subject (None, Map.empty, body) ]
+
+let private labelsOf (program: Program) (subject: Expr) : string list =
+    program.TryFindEnum(Types.show subject.Type) |> Option.fold (fun _ e -> e.Members) []
+
+/// Whether an IF can only have been written as a MATCH, since it tells a case with fields.
+let private isMatch (program: Program) (subject: Expr) (s: Statement) : bool =
+    armsOf subject (labelsOf program subject) [ s ]
+    |> List.choose (fun (label, _, _) -> Option.bind program.TryFindCase label)
+    |> List.exists (fun case -> not case.Payload.IsEmpty)
+
 let rec private block (program: Program) (body: Statement list) : string =
-    body |> List.map (statement program) |> String.concat " "
+    let rec texts (statements: Statement list) : string list =
+        match statements with
+        | { Node = LocalValue(name, value) } :: rest when Cases.isSubject name ->
+            match rest with
+            | { Node = If({ Node = BoolLiteral true }, only, []) } :: later ->
+                matching program value (Build.local name) only :: texts later
+            | { Node = If _ } as chain :: later -> matching program value (Build.local name) [ chain ] :: texts later
+            // The shrinker has removed the arms.
+            | _ -> texts rest
+        | s :: rest -> statement program s :: texts rest
+        | [] -> []
+
+    String.concat " " (texts body)
+
+/// The MATCH on `written`, which its tests and fields call `subject`.
+and private matching (program: Program) (written: Expr) (subject: Expr) (body: Statement list) : string =
+    let arm ((label, names, statements): BodyArm) : string =
+        let head =
+            match label with
+            | Some case when not names.IsEmpty ->
+                let fields = (Cases.find subject.Type case).Payload
+                $"""{case}({fields |> List.mapi (fun i _ -> defaultArg (names.TryFind i) "_") |> commas})"""
+            | _ -> defaultArg label "ELSE"
+
+        $"{head} {{ {block program statements} }}"
+
+    let arms = armsOf subject (labelsOf program subject) body |> List.map arm
+    $"""MATCH {operand program written} {{ {String.concat " " arms} }}"""
 
 and private statement (program: Program) (s: Statement) : string =
     let show = Show.expr program
@@ -60,6 +112,7 @@ and private statement (program: Program) (s: Statement) : string =
     | CallExtern(f, arguments) -> $"{apply f arguments};"
     | Assign(x, e) -> $"{x} <- {show e};"
     | AssignAt(x, key, e) -> $"{x}[{show key}] <- {show e};"
+    | If(Cases.Test(subject, _), _, _) when isMatch program subject s -> matching program subject subject [ s ]
     | If(c, a, []) -> $"IF ({show c}) {{ {block program a} }}"
     | If(c, a, b) -> $"IF ({show c}) {{ {block program a} }} ELSE {{ {block program b} }}"
     | ForEach(b, source, inner) -> $"FOREACH ({b.Name} IN {operand program source}) {{ {block program inner} }}"
@@ -288,6 +341,15 @@ let isReadable (program: Program) : bool =
     |> List.filter _.Origin.IsCarrier
     |> List.forall (_.Fields >> List.forall (fun field -> not (isUnnamed field.Type)))
 
+/// The declaration of an ENUM.
+let enumeration (name: string) (cases: Types.Case list) : string =
+    let written (case: Types.Case) : string =
+        match [ for field, t in case.Payload -> $"{Types.show t} {field}" ] with
+        | [] -> case.Label
+        | fields -> $"{case.Label}({commas fields})"
+
+    $"ENUM {name} {{ {commas (List.map written cases)} }}"
+
 let private write (extracts: bool) (typed: Program) : string =
     let program =
         Option.foldBack withWrittenDeadlines typed.Clock.States (withoutImplicit typed)
@@ -304,7 +366,11 @@ let private write (extracts: bool) (typed: Program) : string =
                                |> List.map (fault program)
                                |> String.concat " "} }}"""
         for name in program.OpaqueTypes -> $"TYPE {name};"
-        for e in program.Enums -> $"ENUM {e.Name} {{ {commas e.Members} }}"
+        for e in program.Enums ->
+            if e.Cases.IsEmpty then
+                $"ENUM {e.Name} {{ {commas e.Members} }}"
+            else
+                enumeration e.Name e.Cases
         for name in program.Durations -> $"DURATION {name};"
         for o in program.Clock.Assumed -> $"ASSUME {o.Shorter} < {o.Longer};"
         yield! List.map externOf program.Externs

@@ -23,6 +23,13 @@ let private variables: (string * string * string list) list =
         "w", "SET<Node>", [ "{}"; "{ ME }"; "S" ]
     ]
 
+/// A sum and a key. Only the seeds from `Programs.firstAlgebraic` on have them, and with them MATCH, the order of tuples, GREATEST and LEAST.
+let private algebraic: (string * string * string list) list =
+    [
+        "op", "Op", [ "Noop"; "Noop"; "Put(0, P)" ]
+        "bal", "(Int, Node)", [ "(0, ME)"; "(1, P)" ]
+    ]
+
 /// What an expression may mention.
 type private Scope =
     {
@@ -80,6 +87,10 @@ let rec private integer (scope: Scope) : string =
                 "?", (fun _ -> $"{map}[ME]")
         ]
 
+    let choice (source: string) (keys: string -> string list) : string =
+        let z = fresh scope
+        $"""({among [ "GREATEST"; "LEAST" ]} {z} IN {source} BY {among (keys z)})"""
+
     let operator = among [ "+"; "-"; "*" ]
     let division = among [ "/ 2"; "% 2"; "/ -2"; "% 3" ]
 
@@ -111,6 +122,11 @@ let rec private integer (scope: Scope) : string =
              "e", (fun e -> $"{e}.a")
              "t", (fun t -> $"{t}.1")
              "w", (fun w -> $"COUNT({w})")
+             "op", (fun op -> let z = fresh scope in $"(MATCH {op} {{ Put({z}, _): {z}, ELSE: {one ()} }})")
+             "op", (fun op -> let z = fresh scope in $"(MATCH {op} {{ Noop: 2, Put: {one ()}, Drop({z}): {z}.a }})")
+             "bal", (fun b -> choice $"{{ {b}, ({one ()}, P) }}" (fun z -> [ z; $"{z}.2, -{z}.1" ]) + ".1")
+             "bal", (fun b -> choice $"{{ {b}.1, {one ()} }}" (fun z -> [ $"-{z}"; $"{z} %% 2, {z}" ]))
+             "bal?", (fun b -> choice $"({b}.1 .. {one ()})" (fun z -> [ z; $"{z} / 2" ]))
          ])
 
 and private comparison (scope: Scope) : string =
@@ -178,6 +194,12 @@ let private condition (scope: Scope) : string =
                  "w", (fun w -> $"{node scope} IN {w}")
                  "w", (fun w -> $"{w} SUBSETEQ S")
                  "w", (fun w -> $"{w} == N")
+                 "op", (fun op -> $"{op} == " + pick scope.Random [ "Noop"; $"Put({one ()}, {node scope})" ])
+                 "op", (fun op -> $"MATCH {op} {{ Put(_, {z}): {z} == {node scope}, ELSE: {comparison scope} }}")
+                 "op", (fun op -> $"MATCH {op} {{ Drop({z}): {z}.yes, Put: TRUE, Noop: FALSE }}")
+                 "bal", (fun b -> $"{b} {operator} ({one ()}, {node scope})")
+                 "bal", (fun b -> $"({one ()}, {b}) {operator} ({one ()}, ({one ()}, {node scope}))")
+                 "bal", (fun b -> $"({b}.1, {one ()}) {operator} ({one ()}, {integer scope})")
              ])
 
     $"({formula})"
@@ -223,6 +245,11 @@ let private assignment (scope: Scope) : string =
         "e <- "
         + among [ $"Pair({integer scope}, {condition scope});"; $"e WITH {{ a = {one ()} }};" ]
     | "t" -> $"t <- ({one ()}, {condition scope});"
+    | "op" ->
+        "op <- "
+        + among [ "Noop;"; $"Put({integer scope}, {node scope});"; $"Drop(Pair({one ()}, {condition scope}));" ]
+    | "bal" when chance scope.Random 50 -> $"bal <- ({integer scope}, {node scope});"
+    | "bal" -> $"bal <- GREATEST {z} IN {{ bal, ({one ()}, {node scope}) }} BY {z};"
     | "w" ->
         "w <- "
         + among [ $"w UNION {{ {node scope} }};"; $"w MINUS {{ {node scope} }};"; "N;" ]
@@ -256,6 +283,10 @@ let rec private statement (scope: Scope) : string =
     | 8
     | 9
     | 10 -> publish scope
+    | 11
+    | 12
+    | 13 when has "op" ->
+        $"MATCH op {{ Put({z}, _) {{ {assignment scope} {assignment inner} }} Noop {{ }} ELSE {{ {assignment scope} }} }}"
     | _ -> assignment scope
 
 let private trigger (scope: Scope) (index: int) : string * Scope =
@@ -345,8 +376,17 @@ let private claims (outer: Scope) (steps: int) : string list =
 let generate (seed: int) : string =
     let random = Random seed
 
+    let isAlgebraic = seed >= Mommie.Testing.Random.Programs.firstAlgebraic
+
     let chosen =
-        ("i", "Int", [ "0"; "0"; "1" ]) :: several random (1 + random.Next 2) variables
+        ("i", "Int", [ "0"; "0"; "1" ])
+        :: several random (1 + random.Next 2) (if isAlgebraic then algebraic else variables)
+
+    let sum =
+        if isAlgebraic then
+            " ENUM Op { Put(Int a, Node by), Drop(Pair a), Noop }"
+        else
+            ""
 
     let scope =
         {
@@ -385,7 +425,7 @@ CONST Int k;
 CONST Node P;
 ASSUME {{assumption}};
 FAULTS { {{faults}}; }
-ENUM Colour { Red, Green, Blue }
+ENUM Colour { Red, Green, Blue }{{sum}}
 RECORD X { Int a; }
 RECORD Pair { Int a; Bool yes; }
 EXTERN PURE Bool g(Int n);
