@@ -79,6 +79,15 @@ type Decoder(world: World, emitted: Emit.ModelEmission) =
             world.Enums[name]
             |> Array.tryFind (fun m -> m.Text = member')
             |> Option.defaultWith (fun () -> strange v name)
+        | TSum(name, cases), _ ->
+            match cases |> List.tryFindIndex (fun case -> Text case.Label = fieldOf v Tagged.Tag) with
+            | Some place ->
+                let case = cases[place]
+
+                List.map2 decode case.Types (List.map (fieldOf v) (Tagged.fields t case.Label))
+                |> Array.ofList
+                |> ofCase place case.Label
+            | None -> strange v name
         | TOpaque o, Atom name ->
             match Map.tryFind o world.Carriers with
             | Some values ->

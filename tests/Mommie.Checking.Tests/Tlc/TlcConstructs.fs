@@ -1,5 +1,5 @@
 /// TLC against the embedded checker on the programs in tests/cases/tlc/constructs: digests, traversals, weights, derived records,
-/// deadlines, losses, claims about steps and LINEARIZABLE.
+/// sums, orders, deadlines, losses, claims about steps and LINEARIZABLE.
 /// A MODEL is violated exactly if its name ends in `Fails`, so the two cannot agree merely because both ignore a construct.
 module Mommie.Checking.Tests.TlcConstructs
 

@@ -102,6 +102,13 @@ let builtinCall (em: Emission) builtin (result: Type) (args: MExpr list) (transl
     | Builtin.Slice, _, _ -> Apply(em.Demand("slice", "Slice"), translated)
     | Builtin.Tail, _, _ -> Apply(em.Demand("rest", "Rest"), translated)
     | Builtin.Position, _, _ -> Apply(em.Demand("position", "Position"), translated)
+    | Builtin.Compare op, left :: right :: _, a :: b :: orders ->
+        Lexicographic.comparison em op orders (left.Type, a) (right.Type, b)
+    | Builtin.Choice extreme, { Type = TMap(_, key) } :: _, keys :: orders ->
+        Lexicographic.choice em extreme orders key keys
+    | Builtin.MakeCase label, _, _ -> Tagged.make result label translated
+    | Builtin.IsCase label, _, [ a ] -> Tagged.isCase label a
+    | Builtin.CaseField(label, index), [ subject ], [ a ] -> Tagged.read subject.Type label index a
     | Builtin.Get, _, _ -> Apply(em.Demand("get", "Get"), translated)
     | Builtin.Domain, [ { Type = TSeq _ } ], [ a ] -> Infix("..", Int 0L, Infix("-", Apply("Len", [ a ]), Int 1L))
     | Builtin.Domain, _, [ a ] -> Prefix("DOMAIN", a)
@@ -130,6 +137,6 @@ let builtinCall (em: Emission) builtin (result: Type) (args: MExpr list) (transl
             | Some crash -> conj [ honestOne em p; Infix("\\notin", p, crash) ]
             | None -> honestOne em p
     // No wildcard, so that the compiler asks for the translation of a new built-in function.
-    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Weight | Builtin.Digest | Builtin.Parts | Builtin.Universe | Builtin.Old | Builtin.Restarting | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct as other),
+    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Weight | Builtin.Digest | Builtin.Parts | Builtin.Universe | Builtin.Old | Builtin.Restarting | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Compare _ | Builtin.Choice _ | Builtin.MakeCase _ | Builtin.IsCase _ | Builtin.CaseField _ | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct as other),
       _,
       _ -> invalidArg (nameof builtin) $"{other} with {args.Length} arguments"

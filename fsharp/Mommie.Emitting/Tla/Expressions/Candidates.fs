@@ -58,6 +58,7 @@ let private isLarge (program: Program) (record: string) : bool =
         | TDigest inner
         | TOption inner -> scalars around inner
         | TTuple items -> List.sumBy (scalars around) items
+        | TSum(_, cases) -> cases |> List.map (_.Types >> List.sumBy (scalars around)) |> List.fold max 1
         | _ -> 1
 
     scalars [] (TRecord record) > mostListedScalars
@@ -80,6 +81,7 @@ let rec private simplest (e: Emission) (path: string list) (t: Type) : Expr =
     | TMap _ -> Set [ Tuple [] ]
     | TDigest _ -> Set [ DigestTerms.junk ]
     | TTuple items -> Cross(List.map (simplest e path) items)
+    | TSum _ -> anyOne e (Tagged.over (simplest e path) t)
     | TRecord r when
         not (List.contains r path || e.Restricted.Contains r)
         && (published e r).IsNone

@@ -30,6 +30,8 @@ let internal isRaised (program: Program) (e: MExpr) (kind: ErrorKind) : bool =
     | ErrorKind.UnrecordedResult
     | ErrorKind.InvalidModel
     | ErrorKind.Misplaced -> false
+    // A field is read only under the test of its case, and TLC evaluates the read only where that arm is taken.
+    | ErrorKind.OtherCase -> false
     | ErrorKind.NoSuchVariable ->
         match e.Node with
         | NodeVariable(_, role, _) -> mayBeByzantine program role
@@ -42,6 +44,7 @@ let internal isRaised (program: Program) (e: MExpr) (kind: ErrorKind) : bool =
     | ErrorKind.EmptyExtremum
     | ErrorKind.ChooseNotUnique
     | ErrorKind.EqualSortKeys
+    | ErrorKind.NoSoleExtreme
     | ErrorKind.EmptyQuorum
     | ErrorKind.OutsideUniverse
     | ErrorKind.EmptyUniverse

@@ -39,6 +39,7 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
     | StringLiteral text -> String text
     | BoolLiteral b -> Bool b
     | Nil -> Tuple []
+    | EnumMember(_, label) when e.Type.IsTSum -> Tagged.make e.Type label []
     | EnumMember(_, name) -> String name
     | Me -> s.Self
     | Issuer -> s.Issuer |> Option.defaultValue (Name "ISSUER")
@@ -88,6 +89,7 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
         match a.Node with
         | IntLiteral n -> Int(-n)
         | _ -> Prefix("-", sub a)
+    | Binary(BinaryOp.Equal, subject, { Node = EnumMember(_, label); Type = TSum _ }) -> Tagged.isCase label (sub subject)
     | Binary(operator, a, b) -> binary em operator (sub a) b (sub b)
     | Quantified(quantifier, generators, body) -> quantified s quantifier generators body
     | ExprNode.Choose(g, body) ->
@@ -97,6 +99,13 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
                 Filter(bound (bindName s g.Binder) (sub g.Source), sub body) |> simplerFilter
             ]
         )
+    // The fields of an arm share one LET.
+    | ExprNode.Let(b, ({ Node = BuiltinCall(Builtin.CaseField _, _) } as value), body) when not (mayFail value) ->
+        let named = define (bindName s b) [] (sub value)
+
+        match sub body with
+        | Let(others, inner) -> Let(named :: others, inner)
+        | inner -> Let([ named ], inner)
     | ExprNode.Let(b, value, body) ->
         let name = bindName s b
         let isForced = mayFail value && not (Strictness.reads em.Program b.Name body)

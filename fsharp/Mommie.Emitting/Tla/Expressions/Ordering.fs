@@ -16,6 +16,7 @@ let rec private needsKey (t: Type) : bool =
     match t with
     | TString
     | TEnum _
+    | TSum _
     | TRecord _
     | TPart _
     | TDigest _
@@ -71,6 +72,17 @@ let rec private key (em: Emission) (around: string list) (t: Type) (value: Expr)
     match t with
     | TString -> rank em (strings em.Plan) value
     | TEnum name -> rank em (em.Program.FindEnum name).Members value
+    | TSum(_, cases) ->
+        let ofCase (case: Case) : Expr =
+            let field (i: int) (own: Type) : Expr =
+                key em around own (Tagged.read t case.Label i value)
+
+            Tuple [ Int(int64 (Cases.place t case.Label)); Tuple(List.mapi field case.Types) ]
+
+        let earlier = List.take (cases.Length - 1) cases
+
+        (earlier, ofCase (List.last cases))
+        ||> List.foldBack (fun case rest -> If(Tagged.isCase case.Label value, ofCase case, rest))
     | TRecord record when not (List.contains record around) -> fields record (fun _ -> true)
     | TPart(record, present) -> fields record (fun name -> List.contains name present)
     | TDigest named ->

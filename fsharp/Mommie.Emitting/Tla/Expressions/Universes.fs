@@ -62,6 +62,7 @@ let rec ofType (e: Emission) (whose: Whose) (path: string list) (t: Type) : Expr
     | TPrincipal -> principals e
     | TRole r -> roleSet e r
     | TEnum name -> Set(e.Program.FindEnum name |> fun d -> d.Members |> List.map String)
+    | TSum _ -> Tagged.over inner t
     | TOpaque o ->
         match whose with
         | Liars when not (isBound e o && (recorders e (Learnable.variableFor (TOpaque o))).IsEmpty) ->

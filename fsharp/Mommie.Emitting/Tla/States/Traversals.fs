@@ -1,4 +1,4 @@
-/// The operators that go through a whole value: CLOSURE, SORT, WEIGHT, EXTENDS and `Builtin.Parts`.
+/// The operators that go through a whole value: CLOSURE, SORT, GREATEST, LEAST, the order of tuples, WEIGHT, EXTENDS and `Builtin.Parts`.
 module internal Mommie.Core.Tla.Traversals
 
 open Mommie.Core.Model
@@ -74,6 +74,36 @@ let private sort (e: Emission) (l: Letters) : Definition =
     |> given l [ l.M, l.A ]
     |> define l.Name [ l.A ]
 
+let private precedes (e: Emission) (l: Letters) : Definition =
+    isBelow e (Name l.M) (Name l.N)
+    |> given l [ l.M, l.A; l.N, l.B ]
+    |> define l.Name [ l.A; l.B ]
+
+/// `word`: "greatest" or "least".
+let private extreme (e: Emission) (l: Letters) (word: string) : Definition =
+    let other = e.Names.Fresh "other"
+    let members = Prefix("DOMAIN", Name l.M)
+    let own, others = at l.M (Name l.X), at l.M (Name other)
+
+    let isBeaten =
+        if word = "greatest" then
+            Lexicographic.precedes e own others
+        else
+            Lexicographic.precedes e others own
+
+    let reason = $"{word.ToUpperInvariant()}: not exactly one member has the {word} key"
+
+    Let(
+        [ define l.S [] (Filter(bound l.X members, Forall([ bound other members ], negate isBeaten))) ],
+        If(
+            equal (size (Name l.S)) (Int 1L),
+            Choose(bound l.X (Name l.S), Bool true),
+            Apply("Assert", [ Bool false; Tuple [ String reason; Name l.M ] ])
+        )
+    )
+    |> given l [ l.M, l.A ]
+    |> define l.Name [ l.A ]
+
 /// The translation of what `build` makes of a record, whose value is `value`.
 let private ofRecord (e: Emission) (record: string) (value: Expr) (build: MExpr -> MExpr) : Expr =
     let name = "the record"
@@ -139,6 +169,12 @@ let definition (e: Emission) (l: Letters) (words: string array) : Definition opt
             [
                 "The keys of A, in the lexicographic order of their values. Equal values are an error."
             ]
+    | [ "precedes" ] ->
+        precedes e l
+        |> commented [ "A is lexicographically less than B, which has as many integers." ]
+    | [ "greatest" | "least" as word ] ->
+        extreme e l word
+        |> commented [ $"The key of A with the {word} value. None or several is an error." ]
     | [ "extends"; record ] ->
         extends e l record
         |> commented [ $"The digest A is B, or names a {record} with a parent that extends B." ]

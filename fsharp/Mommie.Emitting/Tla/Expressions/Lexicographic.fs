@@ -1,0 +1,60 @@
+/// Comparisons of tuples, GREATEST and LEAST. Their operators take flat tuples of integers.
+module internal Mommie.Core.Tla.Lexicographic
+
+open Mommie.Core.Syntax.Tree
+open Mommie.Core.Model.Types
+open Mommie.Core.Tla.Tree
+open Mommie.Core.Tla.Scope
+
+let rec private leaves (t: Type) (key: Expr) : (Type * Expr) list =
+    match t, key with
+    | TTuple types, Tuple members -> List.map2 leaves types members |> List.concat
+    | TTuple types, _ -> types |> List.mapi (fun i item -> leaves item (At(key, Int(int64 i + 1L)))) |> List.concat
+    | _ -> [ t, key ]
+
+let private isFlat (t: Type) : bool =
+    match t with
+    | TTuple types -> types |> List.forall _.IsTInt
+    | _ -> false
+
+/// A key as such a tuple. `orders`: one for each principal in it.
+let private flat (em: Emission) (orders: Expr list) (t: Type) (key: Expr) : Expr =
+    let integer (left: Expr list) (own: Type, leaf: Expr) : Expr * Expr list =
+        match left with
+        | order :: rest when own.IsTRole -> Apply(em.Demand("position", "Position"), [ order; leaf ]), rest
+        | _ -> leaf, left
+
+    if isFlat t then
+        key
+    else
+        Tuple(fst (List.mapFold integer orders (leaves t key)))
+
+/// `a < b` on flat tuples.
+let precedes (em: Emission) (a: Expr) (b: Expr) : Expr =
+    Apply(em.Demand("precedes", "Precedes"), [ a; b ])
+
+/// `a op b` on keys of these types.
+let comparison (em: Emission) (op: BinaryOp) (orders: Expr list) (left: Type * Expr) (right: Type * Expr) : Expr =
+    let a = left ||> flat em orders
+    let b = right ||> flat em orders
+
+    match op with
+    | BinaryOp.Less -> precedes em a b
+    | BinaryOp.Greater -> precedes em b a
+    | BinaryOp.LessEqual -> negate (precedes em b a)
+    | BinaryOp.GreaterEqual -> negate (precedes em a b)
+    | other -> invalidArg (nameof op) $"{other} is no order"
+
+/// The member with the extreme key, of a function from members to keys of this type.
+let choice (em: Emission) (extreme: Extreme) (orders: Expr list) (key: Type) (keys: Expr) : Expr =
+    let flattened =
+        match keys with
+        // The operator reads every key, so the function need not be computed beforehand.
+        | Function(bounds, value)
+        | Infix("@@", Function(bounds, value), Tuple []) -> Function(bounds, flat em orders key value)
+        | _ ->
+            let x = em.Names.Fresh "member"
+            Function([ bound x (Prefix("DOMAIN", keys)) ], flat em orders key (At(keys, Name x)))
+
+    let name = if extreme.IsGreatest then "Greatest" else "Least"
+    Apply(em.Demand(name.ToLowerInvariant(), name), [ flattened ])
