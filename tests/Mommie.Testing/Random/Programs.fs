@@ -423,7 +423,7 @@ let private model (scope: Scope) (items: string list) : string list =
             match t with
             | _ when name = stake -> Features.stakes scope.Schema
             | TRole _ -> $"{name} = a_1;"
-            | TSum _ -> $"{name} = {Expressions.literal { scope with Schema.Constants = [] } t};"
+            | TSum _ -> $"{name} = {Expressions.literal scope t};"
             | TMap(_, said) -> $"{name} = MAP{{ issuer: {Expressions.literal scope said} | issuer IN A }};"
             | _ -> ()
         yield! items
