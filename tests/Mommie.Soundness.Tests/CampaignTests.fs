@@ -250,6 +250,7 @@ let internal kinds: (string * int) list =
         "plain", 1
         "with features", Random.Programs.firstFeatured
         "with time", Random.Programs.firstTimed
+        "with sums and orders", Random.Programs.firstAlgebraic
     ]
 
 [<Tests>]
@@ -257,7 +258,7 @@ let stepTests: Test =
     testList
         "generated claims about steps"
         [
-            for kind, first in kinds @ [ "with sums and orders", Random.Programs.firstAlgebraic ] do
+            for kind, first in kinds do
                 oracleTest Campaigns.Soundness Tier.quick $"the checker agrees with the reference semantics, {kind}" {
                     agreeOnSteps Steps.oracles Environment.ProcessorCount first 60
                 }

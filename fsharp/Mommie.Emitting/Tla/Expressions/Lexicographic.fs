@@ -6,10 +6,19 @@ open Mommie.Core.Model.Types
 open Mommie.Core.Tla.Tree
 open Mommie.Core.Tla.Scope
 
-let rec private leaves (t: Type) (key: Expr) : (Type * Expr) list =
+let private isPath (e: Expr) : bool =
+    not (contains (fun part -> not (part.IsName || part.IsInt || part.IsAt || part.IsField)) e)
+
+/// The integers and principals in a key. A tuple that is computed gets a name in `named`, so that it is written once.
+let rec private leaves (em: Emission) (named: ResizeArray<Definition>) (t: Type) (key: Expr) : (Type * Expr) list =
     match t, key with
-    | TTuple types, Tuple members -> List.map2 leaves types members |> List.concat
-    | TTuple types, _ -> types |> List.mapi (fun i item -> leaves item (At(key, Int(int64 i + 1L)))) |> List.concat
+    | TTuple types, Tuple members -> List.map2 (leaves em named) types members |> List.concat
+    | TTuple types, _ when isPath key ->
+        leaves em named t (Tuple [ for i in 1 .. types.Length -> At(key, Int(int64 i)) ])
+    | TTuple _, _ ->
+        let name = em.Names.Fresh "ordered"
+        named.Add(define name [] key)
+        leaves em named t (Name name)
     | _ -> [ t, key ]
 
 let private isFlat (t: Type) : bool =
@@ -27,7 +36,13 @@ let private flat (em: Emission) (orders: Expr list) (t: Type) (key: Expr) : Expr
     if isFlat t then
         key
     else
-        Tuple(fst (List.mapFold integer orders (leaves t key)))
+        let named = ResizeArray<Definition>()
+        let integers = Tuple(fst (List.mapFold integer orders (leaves em named t key)))
+
+        if named.Count = 0 then
+            integers
+        else
+            Let(List.ofSeq named, integers)
 
 /// `a < b` on flat tuples.
 let precedes (em: Emission) (a: Expr) (b: Expr) : Expr =
