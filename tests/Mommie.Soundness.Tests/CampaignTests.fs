@@ -197,7 +197,11 @@ let private agreeOnVariants () : unit =
 
     let itemsOf (text: string) : Result<string list, unit> =
         Random.Programs.typed text
-        |> Result.map (fun program -> (Random.Source.print program).Split(';', '\n') |> Seq.map _.Trim() |> Seq.sort |> List.ofSeq)
+        |> Result.map (fun program ->
+            (Random.Source.print program).Split(';', '\n')
+            |> Seq.map _.Trim()
+            |> Seq.sort
+            |> List.ofSeq)
         |> Result.mapError ignore
 
     let compared =

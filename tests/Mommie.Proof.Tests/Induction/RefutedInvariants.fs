@@ -103,7 +103,12 @@ let ofSeed (seed: int) : Case option =
     | 10
     | 21 ->
         let text: string =
-            DataPrograms.generate (if seed % 23 = 10 then seed else Programs.firstAlgebraic + seed)
+            DataPrograms.generate (
+                if seed % 23 = 10 then
+                    seed
+                else
+                    Programs.firstAlgebraic + seed
+            )
 
         Some(examine seed "data" 2 text (Support.program text))
     | _ ->

@@ -56,7 +56,8 @@ let rec private plain (program: Program) (v: Value) : Json =
     | Kind.Term -> str (Show.value program v)
     | Kind.Anyone -> str "ANYONE"
     | Kind.Record -> Json.Object(List.zip (Data.fields program v.Text) items)
-    | Kind.Enum when not items.IsEmpty -> Json.Object [ v.Text, Json.Object(List.zip (Data.fields program v.Text) items) ]
+    | Kind.Enum when not items.IsEmpty ->
+        Json.Object [ v.Text, Json.Object(List.zip (Data.fields program v.Text) items) ]
     | Kind.Part ->
         let kept =
             Data.fields program v.Text
@@ -69,7 +70,10 @@ let rec private plain (program: Program) (v: Value) : Json =
     | Kind.Set -> Json.Bag items
     | Kind.Map when
         pairs v
-        |> Array.forall (fun (k, _) -> k.Kind = Kind.Int || k.Kind = Kind.Principal || k.Kind = Kind.Enum && k.Items.Length = 0)
+        |> Array.forall (fun (k, _) ->
+            k.Kind = Kind.Int
+            || k.Kind = Kind.Principal
+            || k.Kind = Kind.Enum && k.Items.Length = 0)
         ->
         Json.Object [ for k, x in pairs v -> Show.value program k, plain program x ]
     | Kind.Map -> Json.Bag(List.chunkBySize 2 items |> List.map Json.List)

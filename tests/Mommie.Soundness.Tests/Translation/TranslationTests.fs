@@ -118,7 +118,13 @@ let private generated (seeds: int seq) : Case seq =
 /// Seeds of each range. Their programs seldom fail, so further ones aim at each kind of evaluation error.
 let private seedsFrom (from: int) (count: int) : int list =
     [
-        for first in [ 0; Programs.firstFeatured - 1; Programs.firstTimed - 1; Programs.firstAlgebraic - 1 ] do
+        for first in
+            [
+                0
+                Programs.firstFeatured - 1
+                Programs.firstTimed - 1
+                Programs.firstAlgebraic - 1
+            ] do
             yield! List.init count ((+) (first + from))
 
         for kind in Constructs.every<ErrorKind>() do

@@ -293,7 +293,11 @@ let ofStatement (originOf: string -> Origin) (s: Statement) : StatementForm =
     | CallExtern _ -> StatementForm.CallExtern
     | Assign _ -> StatementForm.Assign
     | AssignAt _ -> StatementForm.AssignAt
-    | If({ Node = BuiltinCall(Builtin.IsCase _, _) }, _, _) -> StatementForm.Match
+    | If({
+             Node = BuiltinCall(Builtin.IsCase _, _)
+         },
+         _,
+         _) -> StatementForm.Match
     | If _ -> StatementForm.If
     | ForEach _ -> StatementForm.ForEach
     | PublishStatement p when (originOf p.RecordType).IsCarrier -> StatementForm.Relay
@@ -305,7 +309,9 @@ let ofStatement (originOf: string -> Origin) (s: Statement) : StatementForm =
 
 let rec private valuesOf (t: System.Type) : objnull list =
     let extend (rows: objnull list list) (field: System.Reflection.PropertyInfo) : objnull list list =
-        [ for row, value in List.allPairs rows (valuesOf field.PropertyType) -> row @ [ value ] ]
+        [
+            for row, value in List.allPairs rows (valuesOf field.PropertyType) -> row @ [ value ]
+        ]
 
     if t = typeof<string> then
         [ box "" ]

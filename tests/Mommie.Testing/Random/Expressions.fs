@@ -166,14 +166,22 @@ let arms (choices: Choices) (subject: Type) : (string * Named list) list =
             case.Label, []
         else
             let fields =
-                [ for t in case.Types -> (if choices.Chance 85 then choices.Fresh "x" else "_"), t ]
+                [
+                    for t in case.Types -> (if choices.Chance 85 then choices.Fresh "x" else "_"), t
+                ]
 
             call case.Label (List.map fst fields), List.filter (fst >> (<>) "_") fields
 
-    let cases = [ for case in casesOf subject -> choices.Below 100, case ] |> List.sortBy fst |> List.map snd
+    let cases =
+        [ for case in casesOf subject -> choices.Below 100, case ]
+        |> List.sortBy fst
+        |> List.map snd
 
     if choices.Chance 35 then
-        List.map arm (List.take (max 1 (choices.Below cases.Length)) cases |> List.truncate (cases.Length - 1))
+        List.map
+            arm
+            (List.take (max 1 (choices.Below cases.Length)) cases
+             |> List.truncate (cases.Length - 1))
         @ [ "ELSE", [] ]
     else
         List.map arm cases
@@ -537,7 +545,12 @@ and private extremum (scope: Scope) (item: Type) (depth: int) (extreme: Extreme)
 
     match item with
     | _ when choices.Risks ErrorKind.NoSoleExtreme ->
-        chosen (if choices.Chance 50 then inhabited else orEmpty scope "{}" source) (key ())
+        chosen
+            (if choices.Chance 50 then
+                 inhabited
+             else
+                 orEmpty scope "{}" source)
+            (key ())
     | _ when isOrdered item -> chosen inhabited x
     | TBool -> chosen inhabited $"(IF {x} THEN {choices.Pick [ 0; 2 ]} ELSE 1)"
     | _ ->
@@ -568,7 +581,9 @@ and private matching (scope: Scope) (t: Type) (depth: int) : string =
     let taken = subject scope enum' depth
 
     let values =
-        [ for head, names in arms scope.Choices enum' -> $"{head}: {dependent scope names t depth}" ]
+        [
+            for head, names in arms scope.Choices enum' -> $"{head}: {dependent scope names t depth}"
+        ]
 
     $"(MATCH {taken} {{ {list values} }})"
 
@@ -576,11 +591,18 @@ and private lexicographic (scope: Scope) (depth: int) (op: BinaryOp) : string =
     let choices = scope.Choices
 
     let t =
-        match paths scope |> List.map snd |> List.filter (fun own -> own.IsTTuple && isOrdered own) with
+        match
+            paths scope
+            |> List.map snd
+            |> List.filter (fun own -> own.IsTTuple && isOrdered own)
+        with
         | _ :: _ as inScope when choices.Chance 50 -> choices.Pick inScope
         | _ -> TTuple(List.init (choices.Weighted [ 4, 2; 1, 3 ]) (fun _ -> orderedType scope 1))
 
-    let symbol = (if op.IsLess || op.IsLessEqual then "<" else ">") + (if op.IsLess || op.IsGreater then "" else "=")
+    let symbol =
+        (if op.IsLess || op.IsLessEqual then "<" else ">")
+        + (if op.IsLess || op.IsGreater then "" else "=")
+
     $"({expr scope t depth} {symbol} {expr scope t depth})"
 
 and private weightOf (scope: Scope) (depth: int) : string =

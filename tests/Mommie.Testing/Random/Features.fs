@@ -17,7 +17,10 @@ let choose (choices: Choices) (isAllowed: Feature -> bool) : Set<Feature> =
         | _ -> 25
 
     set (choices.Pending |> Seq.choose (_.Construct >> featureOf))
-    + set (every<Feature>() |> List.filter (fun f -> isAllowed f && choices.Chance(percent f)))
+    + set (
+        every<Feature>()
+        |> List.filter (fun f -> isAllowed f && choices.Chance(percent f))
+    )
 
 let private aimAt (choices: Choices) (construct: Construct) (position: Position) : unit =
     choices.Pending.Insert(
@@ -217,14 +220,25 @@ let private withRelays (choices: Choices) (schema: Schema) : Schema =
 /// An ENUM with these cases, in any order. Fields of different cases have the same names, whatever their types.
 let private sumOf (choices: Choices) (name: string) (cases: (string * Type list) list) : Type =
     let case (label: string, types: Type list) : Case =
-        let names = choices.Weighted [ 4, [ "first"; "second" ]; 4, [ "own" + label; "second" ]; 1, [ "tag"; "first" ] ]
+        let names =
+            choices.Weighted
+                [
+                    4, [ "first"; "second" ]
+                    4, [ "own" + label; "second" ]
+                    1, [ "tag"; "first" ]
+                ]
 
         {
             Label = label
             Payload = List.zip (List.take types.Length names) types
         }
 
-    TSum(name, [ for one in cases -> choices.Below 100, case one ] |> List.sortBy fst |> List.map snd)
+    TSum(
+        name,
+        [ for one in cases -> choices.Below 100, case one ]
+        |> List.sortBy fst
+        |> List.map snd
+    )
 
 /// A sum that nodes publish, receive and store. It may hold the first record, which therefore never holds it.
 let private withSums (choices: Choices) (outer: Schema) : Schema =
@@ -237,7 +251,14 @@ let private withSums (choices: Choices) (outer: Schema) : Schema =
     let inner =
         [
             if choices.Chance 20 then
-                sumOf choices "Side" [ "Left", [ simple () ]; if choices.Chance 75 then "Right", [] ]
+                sumOf
+                    choices
+                    "Side"
+                    [
+                        "Left", [ simple () ]
+                        if choices.Chance 75 then
+                            "Right", []
+                    ]
         ]
 
     let held () : Type =
@@ -256,12 +277,23 @@ let private withSums (choices: Choices) (outer: Schema) : Schema =
             choices
             "Op"
             [
-                "Put", [ held (); if choices.Chance 25 then simple () ]
+                "Put",
+                [
+                    held ()
+                    if choices.Chance 25 then
+                        simple ()
+                ]
                 if not inner.IsEmpty then
                     "Del", inner
                     "Noop", []
                 else
-                    yield! choices.Weighted [ 3, [ "Noop", [] ]; 1, [ "Del", [ simple () ] ]; 3, [ "Del", [ simple () ]; "Noop", [] ] ]
+                    yield!
+                        choices.Weighted
+                            [
+                                3, [ "Noop", [] ]
+                                1, [ "Del", [ simple () ] ]
+                                3, [ "Del", [ simple () ]; "Noop", [] ]
+                            ]
             ]
 
     let fields (r: Signature) : Named list =
@@ -274,7 +306,11 @@ let private withSums (choices: Choices) (outer: Schema) : Schema =
             @ [ r.Name.ToLowerInvariant() + "op", typeOver choices [ sum ] 10 ]
 
     let sometimesReturned: Signature list -> Signature list =
-        List.map (fun f -> if f.Result <> digest && choices.Chance 25 then { f with Result = sum } else f)
+        List.map (fun f ->
+            if f.Result <> digest && choices.Chance 25 then
+                { f with Result = sum }
+            else
+                f)
 
     if choices.Chance 35 then
         aimAt choices (Construct.Statement StatementForm.Match) Position.Body
@@ -282,7 +318,12 @@ let private withSums (choices: Choices) (outer: Schema) : Schema =
     { withFields fields schema with
         Scalars = schema.Scalars @ inner @ List.replicate 3 sum
         Favoured = schema.Favoured @ [ sum ]
-        Constants = schema.Constants @ [ if choices.Chance 20 then "USUAL", sum ]
+        Constants =
+            schema.Constants
+            @ [
+                if choices.Chance 20 then
+                    "USUAL", sum
+            ]
         Pure = sometimesReturned schema.Pure
         Reads = sometimesReturned schema.Reads
         Extras.Sums = sum :: inner
@@ -295,7 +336,13 @@ let private withOrders (choices: Choices) (schema: Schema) : Schema =
     let ballot = TTuple [ TInt; TRole "Alpha" ]
 
     let key =
-        choices.Weighted [ 4, ballot; 2, TTuple [ TInt; TInt ]; 1, TTuple [ ballot; TInt ]; 1, TRole "Alpha" ]
+        choices.Weighted
+            [
+                4, ballot
+                2, TTuple [ TInt; TInt ]
+                1, TTuple [ ballot; TInt ]
+                1, TRole "Alpha"
+            ]
 
     withVariables choices [ (if choices.Chance 30 then TSet key else key) ] schema
 

@@ -297,7 +297,9 @@ and private block (scope: Scope) (nesting: int) : string =
         |> List.filter (Construct.Statement >> scope.Schema.Allows)
         |> List.filter (fun form -> nesting < 2 || not (form.IsIf || form.IsMatch || form.IsForEach))
         |> List.map (fun form ->
-            let isFavoured = form.IsAssign || form.IsMatch || form.IsEmit && choices.ReadsOutputs
+            let isFavoured =
+                form.IsAssign || form.IsMatch || form.IsEmit && choices.ReadsOutputs
+
             weight form * choices.Taste form + (if isFavoured then 4 else 0), form)
 
     required scope nesting

@@ -53,7 +53,8 @@ let goalsOf (seed: int) : (Construct * Position) list =
     if seed < firstFeatured then
         some goalsPerProgram goals
     elif seed >= firstAlgebraic then
-        some 2 algebraicPairs @ some 1 (if hasFeatures seed then featuredPairs else goals)
+        some 2 algebraicPairs
+        @ some 1 (if hasFeatures seed then featuredPairs else goals)
     elif hasFeatures seed then
         some 1 featuredPairs @ some 1 goals
     else

@@ -153,12 +153,9 @@ type Choices(seed: int) =
         // The error of a feature takes no draw, which would change the programs without it.
         every<ErrorKind>()
         |> List.filter (fun kind ->
-            if kind.IsEqualSortKeys then
-                seed % 7 = 0
-            elif kind.IsNoSoleExtreme then
-                seed % 17 < 4
-            else
-                not kind.IsOtherCase && isReckless && random.Next 3 = 0)
+            if kind.IsEqualSortKeys then seed % 7 = 0
+            elif kind.IsNoSoleExtreme then seed % 17 < 4
+            else not kind.IsOtherCase && isReckless && random.Next 3 = 0)
         |> HashSet
 
     /// Goals that are still to be generated.

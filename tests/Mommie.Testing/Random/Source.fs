@@ -50,19 +50,27 @@ type private BodyArm = string option * Map<int, string> * Statement list
 
 let rec private armOf (subject: Expr) ((label, names, body): BodyArm) : BodyArm =
     match body with
-    | { Node = LocalValue(name, { Node = BuiltinCall(Builtin.CaseField(case, i), [ read ]) }) } :: rest when read = subject ->
-        armOf subject (Some case, names.Add(i, name.Name), rest)
+    | {
+          Node = LocalValue(name,
+                            {
+                                Node = BuiltinCall(Builtin.CaseField(case, i), [ read ])
+                            })
+      } :: rest when read = subject -> armOf subject (Some case, names.Add(i, name.Name), rest)
     | _ -> label, names, body
 
 /// The arms that a chain of IFs stands for. `left`: the cases that no earlier arm has taken.
 let rec private armsOf (subject: Expr) (left: string list) (body: Statement list) : BodyArm list =
     match body with
-    | [ { Node = If(Cases.Test(tested, label), yes, no) } ] when tested = subject && left.Length > 1 && List.contains label left ->
-        armOf subject (Some label, Map.empty, yes) :: armsOf subject (List.except [ label ] left) no
+    | [ {
+            Node = If(Cases.Test(tested, label), yes, no)
+        } ] when tested = subject && left.Length > 1 && List.contains label left ->
+        armOf subject (Some label, Map.empty, yes)
+        :: armsOf subject (List.except [ label ] left) no
     | _ -> [ armOf subject (None, Map.empty, body) ]
 
 let private labelsOf (program: Program) (subject: Expr) : string list =
-    program.TryFindEnum(Types.show subject.Type) |> Option.fold (fun _ e -> e.Members) []
+    program.TryFindEnum(Types.show subject.Type)
+    |> Option.fold (fun _ e -> e.Members) []
 
 /// Whether an IF can only have been written as a MATCH, since it tells a case with fields.
 let private isMatch (program: Program) (subject: Expr) (s: Statement) : bool =
@@ -75,8 +83,9 @@ let rec private block (program: Program) (body: Statement list) : string =
         match statements with
         | { Node = LocalValue(name, value) } :: rest when Cases.isSubject name ->
             match rest with
-            | { Node = If({ Node = BoolLiteral true }, only, []) } :: later ->
-                matching program value (Build.local name) only :: texts later
+            | {
+                  Node = If({ Node = BoolLiteral true }, only, [])
+              } :: later -> matching program value (Build.local name) only :: texts later
             | { Node = If _ } as chain :: later -> matching program value (Build.local name) [ chain ] :: texts later
             // The shrinker has removed the arms.
             | _ -> texts rest

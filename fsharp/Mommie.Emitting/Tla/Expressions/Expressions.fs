@@ -89,7 +89,12 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
         match a.Node with
         | IntLiteral n -> Int(-n)
         | _ -> Prefix("-", sub a)
-    | Binary(BinaryOp.Equal, subject, { Node = EnumMember(_, label); Type = TSum _ }) -> Tagged.isCase label (sub subject)
+    | Binary(BinaryOp.Equal,
+             subject,
+             {
+                 Node = EnumMember(_, label)
+                 Type = TSum _
+             }) -> Tagged.isCase label (sub subject)
     | Binary(operator, a, b) -> binary em operator (sub a) b (sub b)
     | Quantified(quantifier, generators, body) -> quantified s quantifier generators body
     | ExprNode.Choose(g, body) ->
@@ -100,7 +105,11 @@ let rec expr (s: Scope) (e: MExpr) : Expr =
             ]
         )
     // The fields of an arm share one LET.
-    | ExprNode.Let(b, ({ Node = BuiltinCall(Builtin.CaseField _, _) } as value), body) when not (mayFail value) ->
+    | ExprNode.Let(b,
+                   ({
+                        Node = BuiltinCall(Builtin.CaseField _, _)
+                    } as value),
+                   body) when not (mayFail value) ->
         let named = define (bindName s b) [] (sub value)
 
         match sub body with

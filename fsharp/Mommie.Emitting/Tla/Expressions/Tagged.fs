@@ -12,7 +12,9 @@ let Tag: string = "tag"
 /// The names of a case's fields. TLC may compare the fields of one name before it compares the tags, so a name must have one type in the
 /// whole ENUM. Where one has not, every name ends with the number of its case.
 let fields (sum: Type) (label: string) : string list =
-    let declared = Cases.all sum |> List.collect _.Payload |> List.distinct |> List.map fst
+    let declared =
+        Cases.all sum |> List.collect _.Payload |> List.distinct |> List.map fst
+
     let clashes = List.distinct (Tag :: declared) <> Tag :: declared
     let suffix = if clashes then $"_{Cases.place sum label + 1}" else ""
     [ for name, _ in (Cases.find sum label).Payload -> Names.field name + suffix ]
@@ -22,7 +24,8 @@ let make (sum: Type) (label: string) (values: Expr list) : Expr =
     Record((Tag, String label) :: List.zip (fields sum label) values)
 
 /// `value.tag = "Put"`
-let isCase (label: string) (value: Expr) : Expr = equal (Field(value, Tag)) (String label)
+let isCase (label: string) (value: Expr) : Expr =
+    equal (Field(value, Tag)) (String label)
 
 /// A field of a value of the case.
 let read (sum: Type) (label: string) (index: int) (value: Expr) : Expr =
@@ -34,6 +37,9 @@ let over (setOf: Type -> Expr) (sum: Type) : Expr =
         if case.Payload.IsEmpty then
             Set [ make sum case.Label [] ]
         else
-            RecordSet((Tag, Set [ String case.Label ]) :: List.zip (fields sum case.Label) (List.map setOf case.Types))
+            RecordSet(
+                (Tag, Set [ String case.Label ])
+                :: List.zip (fields sum case.Label) (List.map setOf case.Types)
+            )
 
     Cases.all sum |> List.map ofCase |> List.reduce union

@@ -94,7 +94,9 @@ let private extreme (e: Emission) (l: Letters) (word: string) : Definition =
     let reason = $"{word.ToUpperInvariant()}: not exactly one member has the {word} key"
 
     Let(
-        [ define l.S [] (Filter(bound l.X members, Forall([ bound other members ], negate isBeaten))) ],
+        [
+            define l.S [] (Filter(bound l.X members, Forall([ bound other members ], negate isBeaten)))
+        ],
         If(
             equal (size (Name l.S)) (Int 1L),
             Choose(bound l.X (Name l.S), Bool true),

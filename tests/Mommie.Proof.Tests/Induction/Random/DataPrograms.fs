@@ -247,7 +247,12 @@ let private assignment (scope: Scope) : string =
     | "t" -> $"t <- ({one ()}, {condition scope});"
     | "op" ->
         "op <- "
-        + among [ "Noop;"; $"Put({integer scope}, {node scope});"; $"Drop(Pair({one ()}, {condition scope}));" ]
+        + among
+            [
+                "Noop;"
+                $"Put({integer scope}, {node scope});"
+                $"Drop(Pair({one ()}, {condition scope}));"
+            ]
     | "bal" when chance scope.Random 50 -> $"bal <- ({integer scope}, {node scope});"
     | "bal" -> $"bal <- GREATEST {z} IN {{ bal, ({one ()}, {node scope}) }} BY {z};"
     | "w" ->
