@@ -58,23 +58,21 @@ let rec private armOf (subject: Expr) ((label, names, body): BodyArm) : BodyArm 
       } :: rest when read = subject -> armOf subject (Some case, names.Add(i, name.Name), rest)
     | _ -> label, names, body
 
-/// The arms that a chain of IFs stands for. `left`: the cases that no earlier arm has taken.
-let rec private armsOf (subject: Expr) (left: string list) (body: Statement list) : BodyArm list =
-    match body with
-    | [ {
-            Node = If(Cases.Test(tested, label), yes, no)
-        } ] when tested = subject && left.Length > 1 && List.contains label left ->
-        armOf subject (Some label, Map.empty, yes)
-        :: armsOf subject (List.except [ label ] left) no
-    | _ -> [ armOf subject (None, Map.empty, body) ]
+/// The arms that a chain of IFs stands for. The IFs of one MATCH share its span, which tells them from those of a MATCH in its last arm.
+let private armsOf (subject: Expr) (whole: Statement list) : BodyArm list =
+    let rec from (body: Statement list) : BodyArm list =
+        match body with
+        | [ {
+                Node = If(Cases.Test(tested, label), yes, no)
+            } as s ] when tested = subject && Span.same s.Span whole.Head.Span ->
+            armOf subject (Some label, Map.empty, yes) :: from no
+        | _ -> [ armOf subject (None, Map.empty, body) ]
 
-let private labelsOf (program: Program) (subject: Expr) : string list =
-    program.TryFindEnum(Types.show subject.Type)
-    |> Option.fold (fun _ e -> e.Members) []
+    from whole
 
 /// Whether an IF can only have been written as a MATCH, since it tells a case with fields.
 let private isMatch (program: Program) (subject: Expr) (s: Statement) : bool =
-    armsOf subject (labelsOf program subject) [ s ]
+    armsOf subject [ s ]
     |> List.choose (fun (label, _, _) -> Option.bind program.TryFindCase label)
     |> List.exists (fun case -> not case.Payload.IsEmpty)
 
@@ -106,7 +104,7 @@ and private matching (program: Program) (written: Expr) (subject: Expr) (body: S
 
         $"{head} {{ {block program statements} }}"
 
-    let arms = armsOf subject (labelsOf program subject) body |> List.map arm
+    let arms = armsOf subject body |> List.map arm
     $"""MATCH {operand program written} {{ {String.concat " " arms} }}"""
 
 and private statement (program: Program) (s: Statement) : string =
