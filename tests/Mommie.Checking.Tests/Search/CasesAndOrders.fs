@@ -12,6 +12,7 @@ let private constant (formula: string) : string =
     $$"""PROGRAM T ROLE Leader L SUBSET OF P; ROLE Peer P;
 ENUM Op { Put(Int key, Bool flag), Delete(Int key), Noop }
 ENUM Colour { Red, Green }
+RECORD Note { }
 FUNCTION Peer at(Int i) = ORDER(P)[i];
 FUNCTION Int keyOf(Op op) = MATCH op { Put(k, _): k, Noop: -1, Delete(k): 10 * k };
 INVARIANT I : {{formula}}
@@ -129,6 +130,8 @@ let private shown: Test =
             [
                 "FORALL o IN {Noop} : MATCH o { Put(_, b): b, Noop: TRUE, Delete(k): k > 0 }"
                 "FORALL o IN {Put(1, TRUE)} : MATCH o { Delete: FALSE, ELSE: TRUE }"
+                "FORALL o IN {Noop} : MATCH o { Put: TRUE, Delete: TRUE, ELSE: MATCH o { Noop: TRUE, Put: FALSE, ELSE: FALSE } }"
+                "PUBLISHED [MATCH Delete(1) { Put: at(0), ELSE: at(1) }, _, _] Note"
                 "MATCH (IF TRUE THEN Noop ELSE Delete(1)) { Delete(k): k > 0, ELSE: TRUE }"
                 "(1, at(0)) < (GREATEST e IN {(1, at(1))} BY e.1, e.2)"
             ] do

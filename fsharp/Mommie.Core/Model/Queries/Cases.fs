@@ -97,11 +97,18 @@ let rec private armOf (subject: Expr) ((label, names, body): WrittenArm) : Writt
           rest) when read = subject -> armOf subject (Some case, names.Add(i, name), rest)
     | _ -> label, names, body
 
-let rec private armsOf (subject: Expr) (e: Expr) : WrittenArm list =
-    match e.Node with
-    | IfThenElse(Test(tested, label), yes, no) when tested = subject ->
-        armOf subject (Some label, Map.empty, yes) :: armsOf subject no
-    | _ -> [ armOf subject (None, Map.empty, e) ]
+/// An IF that tests a case which is already decided belongs to a MATCH inside the last arm.
+let private armsOf (subject: Expr) (whole: Expr) : WrittenArm list =
+    let rec from (taken: string list) (e: Expr) : WrittenArm list =
+        let isOpen (label: string) : bool =
+            not (List.contains label taken) && taken.Length + 1 <> (all subject.Type).Length
+
+        match e.Node with
+        | IfThenElse(Test(tested, label), yes, no) when tested = subject && (taken.IsEmpty || isOpen label) ->
+            armOf subject (Some label, Map.empty, yes) :: from (label :: taken) no
+        | _ -> [ armOf subject (None, Map.empty, e) ]
+
+    from [] whole
 
 /// The subject and the arms, if the expression can only have been written as a MATCH.
 let (|Written|_|) (node: ExprNode) : (Expr * WrittenArm list) option =

@@ -314,6 +314,17 @@ let private atom (s: Stream) : Reply<Expr> =
                 text.Length - 1
 
         leaf (StringLiteral(text.Substring(1, length)))
+    | '_' when
+        (peekAt s -1 = '(' || peekAt s -1 = ',')
+        && (peekAt s 1 = ')' || peekAt s 1 = ',')
+        ->
+        Diagnostic.error
+            "MOM1035"
+            (spanHere s)
+            "expected an expression, found `_`, which can only be a whole field of a pattern or an arm"
+        |> Diagnostic.withMend
+            "Write a value. To match a part of a field, name the record and test it: `X m {{ WHERE MATCH m.op { Put(k, _): k == key, ELSE: FALSE }; }}`."
+        |> refuse s
     | '(' -> tuple s
     | '{' -> set s
     | '[' when s.UserState.Source.Partner[index s] > 0 ->

@@ -85,7 +85,11 @@ let private issuer: P<IssuerSlot> =
             (keyword "ALL" >>. postfixExpr |>> AllOf) s
         elif peek s = Tokens.Identifier && second = kw "IN" then
             (name .>> keyword "IN" >>= withBinder) s
-        elif peek s = Tokens.Identifier && second = Tokens.Identifier then
+        elif
+            peek s = Tokens.Identifier
+            && second = Tokens.Identifier
+            && not (Arms.beginsExpression s)
+        then
             (name >>= withBinder) s
         else
             let start = index s
