@@ -39,8 +39,8 @@ let private surcharge (isHarmful: Symbol -> bool) (template: Template) : int =
     | Op.AtLeast _ when template.Body.Arguments[0].HasBinder -> 10
     | _ -> 0
 
-/// Membership in the sets that a relation's arguments, or a map's values, are.
-let private nested (relation: Template) (collections: Term list) : Template list =
+/// Membership in the sets that a relation's arguments, or a map's values, are or hold in a case.
+let rec private nested (program: Program) (relation: Template) (collections: Term list) : Template list =
     [
         for collection in collections do
             match collection.Sort with
@@ -48,11 +48,32 @@ let private nested (relation: Template) (collections: Term list) : Template list
             | Sort.Map(item, _) ->
                 let hole = Var("x", item)
 
+                yield
+                    {
+                        Holes = relation.Holes @ [ hole ]
+                        Body = conj [ relation.Body; contains collection (variable hole) ]
+                    }
+            | sort ->
+                for case in casesWithFields program sort do
+                    let ofCase =
+                        { relation with
+                            Body = conj [ relation.Body; isBuiltBy case collection ]
+                        }
+
+                    yield! nested program ofCase (fieldsBy case collection)
+    ]
+
+/// The template with one hole narrowed to a case, whose fields are holes in turn. A lemma can then leave some of those open.
+let private byCase (program: Program) (template: Template) : Template list =
+    [
+        for hole in template.Holes do
+            for case in casesWithFields program hole.Sort do
+                let fields = [ for name, sort in case.Fields -> Var(name, sort) ]
+
                 {
-                    Holes = relation.Holes @ [ hole ]
-                    Body = conj [ relation.Body; contains collection (variable hole) ]
+                    Holes = template.Holes |> List.collect (fun other -> if other = hole then fields else [ other ])
+                    Body = substitute [ (hole, construct case (List.map variable fields)) ] template.Body
                 }
-            | _ -> ()
     ]
 
 let private relationsOf (program: Program) (symbols: Symbol list) : Template list =
@@ -67,8 +88,8 @@ let private relationsOf (program: Program) (symbols: Symbol list) : Template lis
                 let values =
                     symbols |> List.find (fun other -> other.Meaning = Meaning.Variable(role, name))
 
-                yield! nested relation [ apply values arguments ]
-            | Meaning.Published _ -> yield! nested relation arguments
+                yield! nested program relation [ apply values arguments ]
+            | Meaning.Published _ -> yield! nested program relation arguments
             | _ -> ()
     ]
 
@@ -251,7 +272,7 @@ let catalogueOf
     let total = [ for keys, _ in Provenance.totalMaps system -> Op.Apply keys ]
 
     {
-        Relations = relations
+        Relations = relations @ List.collect (byCase program) relations
         Premises =
             relations
             |> List.filter (fun relation -> not (List.contains relation.Body.Op total))
@@ -262,7 +283,7 @@ let catalogueOf
             @ List.map snd sequences
         Functions = distinctScalar (functionsIn terms)
         NodeStates = List.choose (nodeState program) symbols
-        Quorums = distinctScalar (chosen @ quorums)
+        Quorums = distinctScalar (chosen @ quorums @ List.collect (byCase program) quorums)
         PotentialQuorums = potential
         Rankings = Rankings.rankingsIn terms
         Constants = constantsIn program terms

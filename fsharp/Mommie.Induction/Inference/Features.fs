@@ -74,7 +74,11 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
                     operand (whole.Cost + (if item.IsPrincipal then 3 else 1)) (select (someOf item) 0 whole.Term)
                 ]
             | Sort.Seq _ -> [ operand (whole.Cost + 1) (length whole.Term) ]
-            | _ -> []
+            | sort ->
+                [
+                    for case in casesWithFields program sort do
+                        yield! List.map (operand whole.Cost) (fieldsBy case whole.Term)
+                ]
 
         whole :: List.collect (withParts (depth - 1)) parts
 
@@ -285,8 +289,8 @@ type private Builder(program: Program, kinds: Kinds, catalogue: Catalogue, premi
         | sort ->
             [
                 for constructor in constructorsOf program sort do
-                    if constructor.Fields.IsEmpty then
-                        feature (max 0 (subject.Cost - 1)) (equal term (construct constructor []))
+                    if constructor.Fields.IsEmpty || sort.IsEnum then
+                        feature (max 0 (subject.Cost - 1)) (isBuiltBy constructor term)
             ]
 
     /// Each way to rank one choice of operands below another.

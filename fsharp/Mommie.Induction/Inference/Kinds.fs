@@ -13,10 +13,17 @@ type Place =
     | Parameter of Symbol * int
     | Result of Symbol
     | Field of Sort * int
+    | CaseField of Constructor * int
     /// the values of one map `*m`
     | Entry of Var
     /// the numbers that are divided or multiplied by this one
     | Operand of Term
+
+let private fieldOf (constructor: Constructor) (index: int) : Place =
+    if constructor.Sort.IsEnum then
+        Place.CaseField(constructor, index)
+    else
+        Place.Field(constructor.Sort, index)
 
 /// Where the value of a term comes from.
 let rec private placesOf (term: Term) : Place list =
@@ -26,7 +33,7 @@ let rec private placesOf (term: Term) : Place list =
     | Op.Apply symbol when symbol.Meaning.IsLookup && term.Arguments[0].Op.IsVariable ->
         [ Place.Entry term.Arguments[0].Free.Head ]
     | Op.Apply symbol -> [ Place.Result symbol ]
-    | Op.Select(constructor, index) -> [ Place.Field(constructor.Sort, index) ]
+    | Op.Select(constructor, index) -> [ fieldOf constructor index ]
     | Op.Ite -> List.collect placesOf (List.tail (List.ofArray term.Arguments))
     | Op.Add
     | Op.Scale _
@@ -66,7 +73,7 @@ let private flowsOf (term: Term) : (Place * Term) list =
                 else
                     Place.Field(Sort.Record record, k - 2))
         | _ -> into (fun index -> Place.Parameter(symbol, index))
-    | Op.Construct constructor -> into (fun index -> Place.Field(constructor.Sort, index))
+    | Op.Construct constructor -> into (fieldOf constructor)
     | _ -> []
 
 /// Disjoint sets of places.

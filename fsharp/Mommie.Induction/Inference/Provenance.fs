@@ -57,13 +57,27 @@ let private aged (formula: Term) : Var list * Term =
     let template = Templates.generalise isRead formula
     template.Holes, template.Body
 
+/// An equation between a given value and a case that holds some of the variables, as the test of that case and an equation for each field.
+/// The test then outlasts a field that is dropped.
+let rec private byField (vars: Var list) (part: Term) : Term list =
+    let opened (value: Term, built: Term) : Term list option =
+        match built.Op with
+        | Op.Construct case when case.Sort.IsEnum && mentions vars built && not (mentions vars value) ->
+            let equations = List.map2 equal (fieldsBy case value) (List.ofArray built.Arguments)
+            Some(isBuiltBy case value :: List.collect (byField vars) equations)
+        | _ -> None
+
+    match part.Op, part.Arguments with
+    | Op.Equal, [| a; b |] -> List.tryPick opened [ a, b; b, a ] |> Option.defaultValue [ part ]
+    | _ -> [ part ]
+
 /// Drops what is said of a value that no statement or set holds, such as that some earlier ballot was lower.
 /// That a ballot was `10 * round + id` stays, since it tells whose the ballot is.
 let rec private withoutLoose (formula: Term) : Term =
     match formula.Op with
     | Op.Or -> disj (List.map withoutLoose (disjuncts formula))
     | Op.Exists vars ->
-        let parts = conjuncts formula.Arguments[0]
+        let parts = conjuncts formula.Arguments[0] |> List.collect (byField vars)
         let held = parts |> List.filter _.ReadsState |> List.collect _.Free
 
         let built =

@@ -160,9 +160,7 @@ let private holdings (system: TransitionSystem) (symbol: Symbol) : ((Var * Var l
             | Sort.Principal -> [ equal read.Body node ]
             | Sort.Option item -> [ neg (equal read.Body (construct (nilOf item) [])) ]
             | Sort.Enum _ as sort ->
-                [
-                    for value in Vocabulary.constructorsOf system.Program sort -> equal read.Body (construct value [])
-                ]
+                [ for case in Vocabulary.constructorsOf system.Program sort -> isBuiltBy case read.Body ]
             | _ -> []
 
         [

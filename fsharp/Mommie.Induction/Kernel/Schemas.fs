@@ -40,10 +40,12 @@ let rec private hasCollection (program: Program) (sort: Sort) : bool =
     | Sort.Set _
     | Sort.Seq _
     | Sort.Map _ -> true
-    // A recursive record contains itself in an OPTION or a collection, so this ends.
+    // A recursive record contains itself in an OPTION or a collection, and no ENUM contains itself, so this ends.
+    | Sort.Enum _
     | Sort.Record _
     | Sort.Tuple _ ->
-        (Vocabulary.constructorsOf program sort).Head.Fields
+        Vocabulary.constructorsOf program sort
+        |> List.collect _.Fields
         |> List.exists (snd >> hasCollection program)
     | _ -> false
 
@@ -52,6 +54,11 @@ let sameContents (program: Program) (a: Term) (b: Term) : Term option =
         None
     elif a.Sort.IsRecord || a.Sort.IsTuple then
         Some(conj (List.map2 equal (Vocabulary.components program a) (Vocabulary.components program b)))
+    elif a.Sort.IsEnum then
+        let agreeIn (case: Constructor) : Term =
+            conj (isBuiltBy case a :: isBuiltBy case b :: List.map2 equal (fieldsBy case a) (fieldsBy case b))
+
+        Some(disj (List.map agreeIn (Vocabulary.constructorsOf program a.Sort)))
     else
         Some(sameValue (unfold (Scalar a)) (unfold (Scalar b)))
 

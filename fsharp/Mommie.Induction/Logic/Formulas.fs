@@ -30,10 +30,11 @@ let construct (constructor: Constructor) (fields: Term list) : Term =
            |> List.indexed
            |> List.forall (fun (index, field) -> field = select constructor index whole)
 
+    // A value of another constructor differs from its copy.
     match fields with
     | first :: _ when
         first.Op.IsSelect
-        && not (constructor.Sort.IsOption || constructor.Sort.IsDigest)
+        && (constructor.Sort.IsRecord || constructor.Sort.IsTuple)
         && isCopyOf first.Arguments[0]
         ->
         first.Arguments[0]
@@ -129,11 +130,27 @@ let rec distinct (terms: Term list) : Term =
     | [] -> yes
     | first :: rest -> conj (List.map (equal first >> neg) rest @ [ distinct rest ])
 
+/// The fields of a value. They are unspecified unless it comes from this constructor.
+let fieldsBy (constructor: Constructor) (value: Term) : Term list =
+    constructor.Fields |> List.mapi (fun index _ -> select constructor index value)
+
 /// The value comes from this constructor, and not from another of its sort.
 let isBuiltBy (constructor: Constructor) (value: Term) : Term =
-    equal
-        value
-        (construct constructor (constructor.Fields |> List.mapi (fun index _ -> select constructor index value)))
+    equal value (construct constructor (fieldsBy constructor value))
+
+/// A case of an ENUM that is built from its own fields in a value: the case, and that value.
+let (|CaseCopy|_|) (term: Term) : (Constructor * Term) option =
+    match term.Op, List.ofArray term.Arguments with
+    | Op.Construct case, (first :: _ as fields) when case.Sort.IsEnum && first.Op = Op.Select(case, 0) ->
+        Some(case, first.Arguments[0])
+        |> Option.filter (fun (_, whole) -> fields = fieldsBy case whole)
+    | _ -> None
+
+/// An `isBuiltBy` for a case with fields: the case, and the value.
+let (|CaseTest|_|) (formula: Term) : (Constructor * Term) option =
+    match formula.Op, formula.Arguments with
+    | Op.Equal, [| value; CaseCopy(case, whole) |] when value = whole -> Some(case, value)
+    | _ -> None
 
 let atLeast (measure: Measure) (var: Var) (body: Term) (count: Term) : Term =
     if body = no then

@@ -14,6 +14,7 @@ type Sort =
     /// the elements of `{}` and NIL before their context gives them a type
     | Bottom
     | Opaque of string
+    /// its constructors are the cases, which may have fields
     | Enum of string
     | Record of string
     | Tuple of Sort list

@@ -10,6 +10,7 @@ open Mommie.Core.Model.Tree
 type Part =
     | Field of name: string
     | Component of int
+    | CaseField of label: string * index: int
     /// any key of a MAP
     | Key
     /// any member of a SET, element of a SEQ or value of a MAP
@@ -141,11 +142,16 @@ let ofType (declared: Type) (taint: Taint) : Taint =
     else
         taint
 
+/// The fields of a case.
+let partsOfCase (case: Case) : (Part * Type) list =
+    case.Types |> List.mapi (fun index held -> Part.CaseField(case.Label, index), held)
+
 let rec private partsOf (program: Program) (declared: Type) : (Part * Type) list =
     match declared with
     | TRecord record
     | TPart(record, _) -> [ for field in program.FieldsOf record -> Part.Field field.Name, field.Type ]
     | TTuple items -> items |> List.mapi (fun index item -> Part.Component(index + 1), item)
+    | TSum(_, cases) -> List.collect partsOfCase cases
     | TSet item
     | TSeq item -> [ Part.Item, item ]
     | TMap(key, item) -> [ Part.Key, key; Part.Item, item ]

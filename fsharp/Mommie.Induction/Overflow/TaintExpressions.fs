@@ -207,6 +207,17 @@ and private learn (isTrue: bool) (condition: Expr) (scope: Scope) : Scope =
         { learn isTrue body (qualify (List.map Generate generators) (silent scope)) with
             Report = scope.Report
         }
+    // A value has no integers in the fields of a case that it is not of.
+    | BuiltinCall(Builtin.IsCase label, [ subject ]), _ ->
+        Cases.all subject.Type
+        |> List.filter (fun case -> (case.Label = label) <> isTrue)
+        |> List.collect partsOfCase
+        |> List.fold (fun known (part, _) -> refinePart subject part clean known) scope
+    // The order of two tuples bounds only their first members, and never strictly.
+    | BuiltinCall(Builtin.Compare op, a :: b :: orders), _ ->
+        let isBelow = (op.IsLess || op.IsLessEqual) = isTrue
+        let first (key: Expr) : Expr = (Keys.integers orders key).Head
+        learnBinary true (if isBelow then BinaryOp.LessEqual else BinaryOp.GreaterEqual) (first a) (first b) scope
     | Known pattern, true -> accept true pattern scope
     | _ -> scope
 
@@ -292,6 +303,7 @@ and private refine (e: Expr) (limit: Taint) (scope: Scope) : Scope =
     | Field(record, name, _) -> refinePart record (Part.Field name) taint scope
     | TupleItem(tuple, index) -> refinePart tuple (Part.Component index) taint scope
     | BuiltinCall((Builtin.Some | Builtin.Value | Builtin.Digest), [ inner ]) -> refine inner taint scope
+    | BuiltinCall(Builtin.CaseField(label, index), [ whole ]) -> refinePart whole (Part.CaseField(label, index)) taint scope
     | BuiltinCall(Builtin.Domain, [ map ]) -> refinePart map Part.Key (project Part.Item taint) scope
     | Binary((BinaryOp.Add | BinaryOp.Subtract), a, b) when isModerate b -> refine a (join signed (shifted taint)) noted
     | Binary(BinaryOp.Add, a, b) when isModerate a -> refine b (join signed (shifted taint)) noted

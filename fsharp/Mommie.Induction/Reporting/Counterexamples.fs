@@ -38,7 +38,9 @@ let rec private integersIn (program: Program) (term: Term) : Term list =
     | Sort.Record _
     | Sort.Tuple _ -> List.collect (integersIn program) (Vocabulary.components program term)
     | Sort.Option(Sort.Record _ as item) when not term.Op.IsSelect -> integersIn program (select (someOf item) 0 term)
-    | _ -> []
+    | sort ->
+        Vocabulary.casesWithFields program sort
+        |> List.collect (fun case -> List.collect (integersIn program) (fieldsBy case term))
 
 /// Fewer facts and small numbers make a counterexample easier to read.
 let private simplifications (program: Program) (model: Model) : Term list =

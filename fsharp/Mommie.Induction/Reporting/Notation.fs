@@ -15,6 +15,8 @@ type Style =
         /// the text of a closed term, where it is not to be spelled out
         Override: Term -> string option
         Names: (Var * string) list
+        /// the fields that the arms around the text have named
+        CaseFields: (Term * string) list
         /// whether the text is meant for a proof file
         IsLemma: bool
         /// called with each name that ranges over a whole type
@@ -26,6 +28,7 @@ let plain (program: Program) : Style =
         Program = program
         Override = (fun _ -> None)
         Names = []
+        CaseFields = []
         IsLemma = false
         OnUnbounded = ignore
     }
@@ -69,6 +72,7 @@ let private freshName (style: Style) (hint: string) : string =
 
     let taken =
         List.map snd style.Names
+        @ List.map snd style.CaseFields
         @ List.map (fun (constant: Constant) -> constant.Name) program.Constants
         @ List.map (fun (declared: Function) -> declared.Name) program.Functions
         @ List.collect (fun (role: Role) -> [ role.Name; role.Set ]) program.Roles
@@ -176,10 +180,10 @@ let private verifiersOf (program: Program) (record: string) : string list =
 let private allOf (program: Program) (sort: Sort) : string option =
     match sort with
     | Sort.Bool -> Some "{ FALSE, TRUE }"
-    | Sort.Enum name -> Some $"{{ {commas (program.FindEnum name).Members} }}"
+    | Sort.Enum name when (program.FindEnum name).Cases.IsEmpty -> Some $"{{ {commas (program.FindEnum name).Members} }}"
     | _ -> None
 
-/// Uses an equation with a known side: it defines a variable, or the fields of a record, tuple or SOME that has variables in it.
+/// Uses an equation with a known side: it defines a variable, or the fields of a record, tuple, case or SOME that has variables in it.
 let private solve (bound: Binding) (condition: Term) : Binding option =
     let isKnown (term: Term) : bool = not (mentions bound.Unbound term)
 
@@ -190,6 +194,8 @@ let private solve (bound: Binding) (condition: Term) : Binding option =
                 [
                     if built.Sort.IsOption then
                         neg (equal known (construct (nilOf built.Arguments[0].Sort) []))
+                    if built.Sort.IsEnum then
+                        isBuiltBy constructor known
                     for index, field in Seq.indexed built.Arguments do
                         yield! conjuncts (equal (select constructor index known) field)
                 ]
@@ -254,19 +260,40 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
         atom constructor.Label
     | _, Op.Construct constructor -> atom $"{constructor.Label}({commas (List.map _.Text (operands ()))})"
     | _, Op.Select(constructor, _) when constructor.Sort.IsOption -> atom $"VALUE({(operand 0).Text})"
+    | _, Op.Select(case, _) when case.Sort.IsEnum ->
+        match style.CaseFields |> List.tryFind (fst >> (=) term), term.Sort with
+        | Some(_, name), _ -> atom name
+        | None, sort ->
+            let nothing =
+                match sort with
+                | Sort.Set _ -> "{}"
+                | Sort.Map _ -> "MAP{}"
+                | _ -> "VALUE(NIL)"
+
+            matching style (case, term.Arguments[0]) term (fun inner -> phrase inner term) (atom nothing)
     | _, Op.Select(constructor, index) -> atom $"{at atomLevel (operand 0)}.{fst constructor.Fields[index]}"
     | _, Op.Not -> negation style term.Arguments[0]
-    | _, Op.And -> chain andLevel "&&" "TRUE" (operands ())
-    | _, Op.Or -> chain orLevel "||" "FALSE" (operands ())
+    | _, Op.And ->
+        match Raising.armIn (conjuncts term) with
+        | Some arm -> chain andLevel "&&" "TRUE" (besideArm style id arm)
+        | None -> chain andLevel "&&" "TRUE" (operands ())
+    | _, Op.Or ->
+        match Raising.armIn (List.map neg (disjuncts term)) with
+        | Some arm -> chain orLevel "||" "FALSE" (besideArm style neg arm)
+        | None -> chain orLevel "||" "FALSE" (operands ())
     | _, Op.Ite ->
-        {
-            Text = $"IF {(operand 0).Text} THEN {(operand 1).Text} ELSE {(operand 2).Text}"
-            Level = quantifierLevel
-        }
+        match term.Arguments with
+        | [| CaseTest(case, value); taken; _ |] -> matching style (case, value) taken (fun inner -> phrase inner taken) (operand 2)
+        | _ ->
+            {
+                Text = $"IF {(operand 0).Text} THEN {(operand 1).Text} ELSE {(operand 2).Text}"
+                Level = quantifierLevel
+            }
     | _, Op.Equal ->
-        match deadlineIn style.Program term with
-        | Some(deadline, state) -> atom (stateText style.Program deadline (phrase style deadline).Text state)
-        | None -> infix comparisonLevel "==" (operand 0) (operand 1)
+        match term, deadlineIn style.Program term with
+        | CaseTest(case, value), _ -> matching style (case, value) yes (fun _ -> atom "TRUE") (atom "FALSE")
+        | _, Some(deadline, state) -> atom (stateText style.Program deadline (phrase style deadline).Text state)
+        | _, None -> infix comparisonLevel "==" (operand 0) (operand 1)
     | _, Op.LessOrEqual -> comparison style "<=" term
     | _, Op.Add ->
         match term.Arguments[1].Op with
@@ -286,6 +313,51 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
             Text = $"CHOOSE {name} : {(phrase (naming var name style) term.Arguments[0]).Text}"
             Level = quantifierLevel
         }
+
+/// A MATCH with an arm for one case, which names the fields that `content` reads.
+and private matching
+    (style: Style)
+    (case: Constructor, value: Term)
+    (content: Term)
+    (body: Style -> Phrase)
+    (otherwise: Phrase)
+    : Phrase =
+    let name (outer: Style) ((hint: string, _: Sort), field: Term) : string * Style =
+        if List.contains field (subterms content) then
+            let fresh = freshName outer hint
+
+            fresh,
+            { outer with
+                CaseFields = (field, fresh) :: outer.CaseFields
+            }
+        else
+            "_", outer
+
+    let names, inner = List.mapFold name style (List.zip case.Fields (fieldsBy case value))
+
+    let arms =
+        [
+            if List.forall ((=) "_") names then
+                $"{case.Label}: {at implicationLevel (body inner)}"
+            else
+                $"{case.Label}({commas names}): {at implicationLevel (body inner)}"
+            if (Vocabulary.constructorsOf style.Program case.Sort).Length > 1 then
+                $"ELSE: {at implicationLevel otherwise}"
+        ]
+
+    atom $"MATCH {at atomLevel (phrase style value)} {{ {commas arms} }}"
+
+/// The conjuncts, or with `neg` the disjuncts of their negation, where a MATCH stands for those of the arm.
+and private besideArm (style: Style) (sign: Term -> Term) (arm: Raising.Arm) : Phrase list =
+    let inside = sign (conj arm.Inside)
+
+    [
+        if not arm.Outside.IsEmpty then
+            // Several are a chain with the same operator, which needs no parentheses.
+            let written = phrase style (sign (conj arm.Outside))
+            if arm.Outside.Length > 1 then atom written.Text else written
+        matching style (arm.Case, arm.Subject) inside (fun inner -> phrase inner inside) (phrase style (sign no))
+    ]
 
 /// Two positions in one role are compared as their principals are.
 and private comparison (style: Style) (operator: string) (term: Term) : Phrase =
@@ -383,7 +455,10 @@ and private negation (style: Style) (formula: Term) : Phrase =
     let operand (index: int) : Phrase = phrase style formula.Arguments[index]
 
     match formula.Op with
-    | Op.Equal when (deadlineIn style.Program formula).IsNone -> infix comparisonLevel "!=" (operand 0) (operand 1)
+    | Op.Equal when (deadlineIn style.Program formula).IsNone ->
+        match formula with
+        | CaseTest(case, value) -> matching style (case, value) yes (fun _ -> atom "FALSE") (atom "TRUE")
+        | _ -> infix comparisonLevel "!=" (operand 0) (operand 1)
     | Op.LessOrEqual -> comparison style ">" formula
     | Op.AtLeast _ -> infix comparisonLevel "<" (size style formula) (operand 1)
     | Op.Exists vars when (wildcards style vars formula.Arguments[0]).IsNone ->
@@ -420,7 +495,11 @@ and private size (style: Style) (quorum: Term) : Phrase =
 
     let conditions =
         [
-            for condition in bound.Conditions do
+            for condition in
+                (if (Raising.armIn bound.Conditions).IsSome then
+                     [ conj bound.Conditions ]
+                 else
+                     bound.Conditions) do
                 let text = phrase bound.Inner condition |> at (comparisonLevel - 3)
 
                 // In a comprehension, a bare `x IN s` would bind x again.
@@ -444,10 +523,13 @@ and private existential (style: Style) (vars: Var list) (body: Term) : Phrase =
         let bound = bind style vars (conjuncts body)
         quantified "EXISTS" bound (phrase bound.Inner (conj bound.Conditions))
 
-/// No values satisfy the conjunction. What is said positively becomes a premise, and the last condition the conclusion.
+/// No values satisfy the conjunction.
 and private universal (style: Style) (vars: Var list) (body: Term) : Phrase =
     let bound = bind style vars (conjuncts body)
+    quantified "FORALL" bound (denial bound.Inner bound.Conditions)
 
+/// Not all the conditions hold. What is said positively becomes a premise, and the last condition the conclusion.
+and private denial (style: Style) (conditions: Term list) : Phrase =
     let isPremise (condition: Term) : bool =
         condition.Op.IsApply
         || condition.Op.IsEqual
@@ -455,25 +537,26 @@ and private universal (style: Style) (vars: Var list) (body: Term) : Phrase =
         || (neg condition |> symbolOf |> Option.exists _.Meaning.IsByzantine)
         || (neg condition).Op.IsEqual && (deadlineIn style.Program (neg condition)).IsSome
 
-    let premises, denials =
-        match List.partition isPremise bound.Conditions with
-        // The total conditions may be what makes the others defined.
-        | _ when List.exists isPartial bound.Conditions -> List.partition (isPartial >> not) bound.Conditions
-        | (_ :: _ as all), [] -> List.take (all.Length - 1) all, [ List.last all ]
-        | split -> split
+    let denying (premises: Term list, denials: Term list) : Term list * Phrase =
+        premises, phrase style (neg (conj denials))
 
-    let conclusion = phrase bound.Inner (neg (conj denials))
+    let premises, conclusion =
+        match Raising.armIn conditions, List.partition isPremise conditions with
+        | Some arm, _ ->
+            arm.Outside,
+            matching style (arm.Case, arm.Subject) (conj arm.Inside) (fun inner -> denial inner arm.Inside) (atom "TRUE")
+        // The total conditions may be what makes the others defined.
+        | _ when List.exists isPartial conditions -> denying (List.partition (isPartial >> not) conditions)
+        | _, ((_ :: _ as all), []) -> denying (List.take (all.Length - 1) all, [ List.last all ])
+        | _, split -> denying split
 
     if premises.IsEmpty then
-        quantified "FORALL" bound conclusion
+        conclusion
     else
-        quantified
-            "FORALL"
-            bound
-            {
-                Text = $"{at orLevel (phrase bound.Inner (conj premises))} => {at implicationLevel conclusion}"
-                Level = implicationLevel
-            }
+        {
+            Text = $"{at orLevel (phrase style (conj premises))} => {at implicationLevel conclusion}"
+            Level = implicationLevel
+        }
 
 /// Binds a variable to the members of a set, which the conditions in `used` say it is in.
 and private generate (var: Var) (set: string) (used: Term list) (bound: Binding) : Binding =
@@ -610,7 +693,9 @@ and private generateAgreed (quorum: Term) (bound: Binding) : Binding option =
     |> Option.map (Templates.unaddressed bound.Inner.Program)
     |> Option.filter (fun statement ->
         statement.Arguments[1..]
-        |> Array.exists (asVariable >> Option.exists (fun var -> List.contains var bound.Unbound)))
+        |> Array.exists (fun field ->
+            mentions bound.Unbound field
+            && (field.Op.IsVariable || field.Op.IsConstruct && field.Sort.IsEnum)))
     |> Option.bind (fun statement ->
         match (symbolsOf statement).Head.Meaning with
         | Meaning.Published record ->
@@ -738,7 +823,7 @@ and private bind (style: Style) (vars: Var list) (conditions: Term list) : Bindi
     complete (unstarted style vars conditions)
 
 /// The term on one line.
-let show (style: Style) (term: Term) : string = (phrase style term).Text
+let show (style: Style) (term: Term) : string = (phrase style (Raising.raised style.Program term)).Text
 
 /// The same, as a proof file would have it, and the names in it that range over a whole type.
 let lemma (program: Program) (formula: Term) : string * string list =

@@ -71,7 +71,7 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
     let declare (vars: Var list) (scope: Scope) : Scope =
         [ for var in vars -> var, reserve 1 ] @ scope
 
-    /// The values of a sort that has only constants.
+    /// The values of a sort that have no parts.
     let constantsOf (sort: Sort) : (int64 * Term) list =
         match sort with
         | Sort.Bool -> [ 0L, no; 1L, yes ]
@@ -143,10 +143,25 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
             let code = universe.Intern(constructorName constructor, [||])
             fun _ -> code
         | Op.Construct constructor ->
-            let label, fields =
-                constructorName constructor, Array.init term.Arguments.Length operand
+            let label = constructorName constructor
 
-            fun frame -> universe.Intern(label, fields |> Array.map (fun field -> field frame))
+            match term with
+            // This is how `isBuiltBy` tests the case, which must not miss the fields of another.
+            | CaseCopy(_, original) ->
+                let whole = this.Value(scope, original)
+
+                fun frame ->
+                    let code = whole frame
+                    if (universe.Datum code).Label = label then code else 0L
+            | _ ->
+                let fields = Array.init term.Arguments.Length operand
+                fun frame -> universe.Intern(label, fields |> Array.map (fun field -> field frame))
+        | Op.Select(constructor, index) when constructor.Sort.IsEnum ->
+            let whole, label = operand 0, constructorName constructor
+
+            fun frame ->
+                let datum = universe.Datum(whole frame)
+                if datum.Label = label then datum.Parts[index] else missed frame
         // Only `isBuiltBy` selects from a digest of the other kind, and must then be false.
         | Op.Select(constructor, index) when constructor.Sort.IsDigest ->
             let whole, label = operand 0, constructorName constructor
@@ -271,14 +286,21 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
                 frame.Terms[slot] <- term
                 rest frame
 
-            match var.Sort with
-            | Sort.Bool
-            | Sort.Enum _ ->
+            let anyConstant: Test =
                 let constants = constantsOf var.Sort
                 fun frame -> constants |> List.exists (fun (value, term) -> bind frame value term)
-            | sort ->
-                anyRow (universe.TableOf sort) (fun frame row ->
+
+            let anyElement () : Test =
+                anyRow (universe.TableOf var.Sort) (fun frame row ->
                     bind frame row.Arguments[0] (if isPartial then row.Terms[0] else no))
+
+            match var.Sort with
+            | sort when not (Vocabulary.casesWithFields program sort).IsEmpty ->
+                let others = anyElement ()
+                fun frame -> anyConstant frame || others frame
+            | Sort.Bool
+            | Sort.Enum _ -> anyConstant
+            | _ -> anyElement ()
         | Joins.Assign(var, value, others) ->
             let code, slot = this.Value(scope, value), slotOf scope var
             let rest = this.Plan(scope, List.except [ var ] unbound, others, visit)

@@ -34,6 +34,7 @@ let private solved (opensDigests: bool) (unbound: Var list) (conjunct: Term) : T
                     [
                         match constructor.Sort with
                         | Sort.Option item -> neg (equal known (construct (nilOf item) []))
+                        | Sort.Enum _
                         | Sort.Digest _ -> isBuiltBy constructor known
                         | _ -> ()
                         yield!

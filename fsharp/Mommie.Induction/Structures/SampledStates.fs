@@ -39,6 +39,7 @@ type private Encoder(program: Program, universe: Universe) =
         | Sort.Digest item
         | Sort.Seq item -> Array.create value.Items.Length item
         | Sort.Map(key, item) -> Array.init value.Items.Length (fun index -> if index % 2 = 0 then key else item)
+        | Sort.Enum _
         | Sort.Record _
         | Sort.Tuple _
         | Sort.Option _ -> [| for _, field in (constructorOf sort value).Fields -> field |]

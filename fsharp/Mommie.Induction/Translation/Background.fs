@@ -29,6 +29,14 @@ let wellTyped (program: Program) (declared: Type) (value: Term) : Term =
             fields (name :: unfolded) (program.FieldsOf name |> List.map _.Type)
         | TPart(record, names) -> fields unfolded (partFields program record names |> List.map _.Type)
         | TTuple items -> fields unfolded items
+        // The fields of the other cases are unspecified, and their roles may be empty.
+        | TSum(_, cases) ->
+            conj
+                [
+                    for case in cases do
+                        let built = caseOf program term.Sort case.Label
+                        implies (isBuiltBy built term) (conj (List.map2 (check unfolded) case.Types (fieldsBy built term)))
+                ]
         | TOption item ->
             let sort = sortOf program item
 
@@ -57,6 +65,7 @@ let private hasValues (program: Program) (declared: Type) : Term =
             conj [ for field in program.FieldsOf name -> check (name :: unfolded) field.Type ]
         | TPart(record, names) -> conj [ for field in partFields program record names -> check unfolded field.Type ]
         | TTuple items -> conj (List.map (check unfolded) items)
+        | TSum(_, cases) -> disj [ for case in cases -> conj (List.map (check unfolded) case.Types) ]
         | _ -> yes
 
     check [] declared

@@ -76,7 +76,7 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
     | BoolLiteral value -> Scalar(truth value)
     | StringLiteral literal -> Scalar(text literal)
     | Nil -> Scalar(construct (nilOf Sort.Bottom) [])
-    | EnumMember(_, name) -> Scalar(construct (constructorsOf env.Program sort |> List.find (_.Label >> (=) name)) [])
+    | EnumMember(_, name) -> Scalar(construct (caseOf env.Program sort name) [])
     | Me -> Scalar env.Me
     | Issuer -> Scalar env.Issuer
     | NoOneSet
@@ -124,6 +124,18 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
         Traversals.closure env.Program first (tableOf env first.Parameter.Sort steps)
     | BuiltinCall(Builtin.Sort, [ keys ]) ->
         Traversals.sorted env e.Span (tableOf env (valuesOf (emptyOf sort)).Body.Sort keys)
+    | BuiltinCall(Builtin.Compare op, a :: b :: orders) ->
+        let integers (key: Expr) : Term list =
+            OrderedKeys.integers env.Program orders (termAt env (sortOf env.Program key.Type) key)
+
+        Scalar(OrderedKeys.comparison op (integers a) (integers b))
+    | BuiltinCall(Builtin.Choice which, ({ Type = Mommie.Core.Model.Types.TMap(_, key) } as keys) :: orders) ->
+        let table = tableOf env sort keys
+
+        let integers (item: Term) : Term list =
+            OrderedKeys.integers env.Program orders (termOf (coerce (sortOf env.Program key) (table.Entry item)))
+
+        Scalar(OrderedKeys.extreme env e.Span which table.Keys integers)
     | BuiltinCall(Builtin.Old, [ read ]) -> translate { env with Read = apply } read
     | BuiltinCall(Builtin.Restarting, _) -> Scalar(truth env.IsRestarting)
     | BuiltinCall(name, arguments) -> Operators.builtin env e name arguments.Head (List.map (translate env) arguments)
@@ -144,7 +156,7 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
     | Published _ -> quantified env e
     | _ -> data env sort e
 
-/// The map of a CLOSURE or SORT. That of a comprehension is not stored, so that its values stay formulas.
+/// The map of a CLOSURE, SORT, GREATEST or LEAST. That of a comprehension is not stored, so that its values stay formulas.
 and private tableOf (env: Env) (item: Sort) (map: Expr) : Traversals.Table =
     match map.Node with
     | MapComprehension({ Node = Local name }, value, [ Generate generator ]) when name = generator.Binder.Name ->
@@ -274,7 +286,7 @@ and private quantified (env: Env) (e: Expr) : Value =
             | vars -> image vars condition (termOf range.Inner.Locals[generator.Binder.Name])
 
         let candidates = among (conj [ range.Condition; test ])
-        let rivals = Operators.rivalsOf range.Vars range.Condition test |> Option.map among
+        let rivals = Operators.rivalsOf env.Program range.Vars range.Condition test |> Option.map among
         require env e.Span "CHOOSE of nothing" (isInhabited (defaultArg rivals candidates))
         require env e.Span "CHOOSE of several values" (Operators.hasAtMostOne candidates)
 

@@ -67,6 +67,18 @@ let compareEqual (a: Value) (b: Value) : Term =
         conj [ compareAtMost x y; compareAtMost y x ]
     | x, y -> sameValue x y
 
+/// That the first integers come before the second in lexicographic order, or equal them unless `isStrict`. There are equally many.
+let rec precedes (isStrict: bool) (low: Term list) (high: Term list) : Term =
+    match low, high with
+    | [ a ], [ b ] when not isStrict -> compareAtMost a b
+    | a :: lower, b :: higher ->
+        disj
+            [
+                neg (compareAtMost b a)
+                conj [ compareEqual (Scalar a) (Scalar b); precedes isStrict lower higher ]
+            ]
+    | _ -> truth (not isStrict)
+
 let private asSet (value: Value) : Value =
     match sortOfValue value with
     | Sort.Bottom -> emptyOf (Sort.Set Sort.Bottom)
@@ -180,6 +192,17 @@ let private sum (env: Env) (call: Expr) (terms: Value) : Term =
     | Some(Measure.Weight weights) -> Measures.total weights
     | _ -> approximate env call.Span "SUM" Sort.Int
 
+/// The members of a set that is written out, and not empty.
+let listedIn (members: Lambda) : Term list option =
+    let listed =
+        disjuncts members.Body
+        |> List.map (definitionIn [ members.Parameter ] >> Option.map snd)
+
+    if not listed.IsEmpty && List.forall Option.isSome listed then
+        Some(List.choose id listed)
+    else
+        None
+
 let private extremum (env: Env) (span: Span) (isMax: bool) (set: Value) : Term =
     let members = domainOf (coerce (Sort.Set Sort.Int) set)
 
@@ -192,13 +215,9 @@ let private extremum (env: Env) (span: Span) (isMax: bool) (set: Value) : Term =
              "MIN of the empty set")
         (isInhabited members)
 
-    let listed =
-        disjuncts members.Body
-        |> List.map (definitionIn [ members.Parameter ] >> Option.map snd)
-
-    if not listed.IsEmpty && List.forall Option.isSome listed then
-        List.reduce (if isMax then maximum else minimum) (List.choose id listed)
-    else
+    match listedIn members with
+    | Some listed -> List.reduce (if isMax then maximum else minimum) listed
+    | None ->
         let best = Var("best", Sort.Int)
 
         let bounds (x: Term) : Term =
@@ -209,9 +228,9 @@ let private extremum (env: Env) (span: Span) (isMax: bool) (set: Value) : Term =
 
         specified best (implies (isInhabited members) (conj [ members.At(variable best); everyMember members bounds ]))
 
-/// If the test selects the members with the greatest, or the least, integer key among some of a set: the condition for being among
-/// those. The set is finite, so some member passes the test unless there are none. No solver could find that out.
-let rivalsOf (vars: Var list) (isMember: Term) (test: Term) : Term option =
+/// If the test selects the members with the greatest, or the least, key among some of a set: the condition for being among those.
+/// A key is an integer or a tuple. The set is finite, so some member passes the test unless there are none. No solver could find that out.
+let rivalsOf (program: Program) (vars: Var list) (isMember: Term) (test: Term) : Term option =
     let others = List.map renamed vars
     let atOther = substitute (List.zip vars (List.map variable others))
 
@@ -220,10 +239,25 @@ let rivalsOf (vars: Var list) (isMember: Term) (test: Term) : Term option =
             for isBest in conjuncts test do
                 let isRival = conj (isMember :: List.except [ isBest ] (conjuncts test))
 
-                for key in subterms isBest |> List.filter _.Op.IsLessOrEqual |> Seq.collect _.Arguments do
-                    for bounds in [ atMost (atOther key) key; atMost key (atOther key) ] do
-                        if isBest = forall others (implies (atOther isRival) bounds) then
-                            isRival
+                let operands =
+                    subterms isBest
+                    |> List.filter _.Op.IsLessOrEqual
+                    |> List.collect (_.Arguments >> List.ofArray)
+
+                let tuple = operands |> List.filter (mentions vars) |> List.distinct
+
+                let orders =
+                    [
+                        for key in operands do
+                            yield! [ atMost (atOther key) key; atMost key (atOther key) ]
+                        if ordersTuples program && tuple.Length > 1 then
+                            yield precedes false (List.map atOther tuple) tuple
+                            yield precedes false tuple (List.map atOther tuple)
+                    ]
+
+                for bounds in orders do
+                    if isBest = forall others (implies (atOther isRival) bounds) then
+                        isRival
         ]
 
 let private concat (env: Env) (first: Value) (second: Value) : Value =
@@ -268,6 +302,18 @@ let private valueOfOption (env: Env) (span: Span) (option: Term) : Term =
         select (someOf item) 0 option
     | _ -> option
 
+/// A MATCH reads a field where the path says that the value is of this case, or of no other. Any other read has an obligation.
+let private fieldOfCase (env: Env) (span: Span) (label: string) (index: int) (whole: Term) : Term =
+    let case, path = caseOf env.Program whole.Sort label, conjuncts (conj env.Path)
+
+    let isExcluded (other: Constructor) : bool =
+        other = case || List.contains (neg (isBuiltBy other whole)) path
+
+    if not (List.forall isExcluded (constructorsOf env.Program whole.Sort)) then
+        require env span "a field of another case" (isBuiltBy case whole)
+
+    select case index whole
+
 let private withoutFaults (env: Env) (includesCrashes: bool) (operand: Expr) (value: Value) : Value =
     let isGood (declared: Type) (principal: Term) : Term =
         conj
@@ -308,10 +354,15 @@ let builtin (env: Env) (call: Expr) (name: Builtin) (first: Expr) (operands: Val
     | Builtin.Domain, [ collection ], _ -> Members(domainOf collection)
     | Builtin.Some, [ item ], _ -> Scalar(construct (someOf (sortOfValue item)) [ termOf item ])
     | Builtin.Value, [ option ], _ -> Scalar(valueOfOption env call.Span (termOf option))
+    | Builtin.MakeCase label, fields, _ ->
+        let case = caseOf env.Program (sortOf env.Program call.Type) label
+        Scalar(construct case (List.map2 (fun (_, sort) field -> termOf (coerce sort field)) case.Fields fields))
+    | Builtin.IsCase label, [ Scalar whole ], _ -> Scalar(isBuiltBy (caseOf env.Program whole.Sort label) whole)
+    | Builtin.CaseField(label, index), [ Scalar whole ], _ -> Scalar(fieldOfCase env call.Span label index whole)
     | Builtin.Order, _, RoleSet role -> Elements(roleSize role, lambda "k" Sort.Int (roleAt role))
     | Builtin.Honest, [ value ], _ -> withoutFaults env false first value
     | Builtin.Correct, [ value ], _ -> withoutFaults env true first value
     // No wildcard, so that the compiler asks for the translation of a new built-in function.
-    | (Builtin.Universe | Builtin.Old | Builtin.Restarting | Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct | Builtin.Sum | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Parts),
+    | (Builtin.Universe | Builtin.Old | Builtin.Restarting | Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Honest | Builtin.Correct | Builtin.Sum | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Parts | Builtin.Compare _ | Builtin.Choice _ | Builtin.MakeCase _ | Builtin.IsCase _ | Builtin.CaseField _),
       _,
       _ -> Scalar(approximate env call.Span "this built-in function" (sortOf env.Program call.Type))

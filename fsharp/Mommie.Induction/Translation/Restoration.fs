@@ -22,6 +22,7 @@ let private longestPath: int = 8
 
 // No field has these names.
 let private keys, values = "(key)", "(value)"
+let private ofCase (label: string) (index: int) : string = $"{label}.{index}"
 
 let private inside (field: string) (flow: Flow) : Flow =
     flow
@@ -92,7 +93,10 @@ type private Analysis(program: Program) =
         | BuiltinCall(Builtin.Get, [ sequence; _; fallback ]) -> union [ sequence; fallback ]
         | BuiltinCall((Builtin.Count | Builtin.Len | Builtin.Domain | Builtin.Digest | Builtin.Weight), _) -> Set.empty
         | BuiltinCall(Builtin.Closure, [ start; steps ]) -> flow start + at keys (flow steps)
-        | BuiltinCall(Builtin.Sort, [ map ]) -> at keys (flow map)
+        | BuiltinCall((Builtin.Sort | Builtin.Choice _), map :: _) -> at keys (flow map)
+        | BuiltinCall((Builtin.Compare _ | Builtin.IsCase _), _) -> Set.empty
+        | BuiltinCall(Builtin.MakeCase label, fields) -> labelled (List.init fields.Length (ofCase label)) fields
+        | BuiltinCall(Builtin.CaseField(label, index), [ whole ]) -> at (ofCase label index) (flow whole)
         | BuiltinCall(Builtin.Slice, sequence :: _)
         | SeqAt(sequence, _) -> flow sequence
         | BuiltinCall(_, parts)

@@ -24,7 +24,8 @@ let rec sortOf (program: Program) (declared: Type) : Sort =
     | TRole _ -> Sort.Principal
     | TBottom -> Sort.Bottom
     | TOpaque name -> Sort.Opaque name
-    | TEnum name -> Sort.Enum name
+    | TEnum name
+    | TSum(name, _) -> Sort.Enum name
     | TRecord name -> Sort.Record name
     | TPart(record, names) -> Sort.Tuple [ for field in partFields program record names -> sortOf program field.Type ]
     | TTuple items -> Sort.Tuple(List.map (sortOf program) items)
@@ -48,16 +49,32 @@ let constructorsOf (program: Program) (sort: Sort) : Constructor list =
         [
             named [ for field in program.FieldsOf name -> field.Name, sortOf program field.Type ] name
         ]
-    | Sort.Enum name -> (program.FindEnum name).Members |> List.map (named [])
+    | Sort.Enum name ->
+        match program.FindEnum name with
+        | { Cases = []; Members = members } -> List.map (named []) members
+        | { Cases = cases } ->
+            [
+                for case in cases -> named [ for field, held in case.Payload -> field, sortOf program held ] case.Label
+            ]
     | Sort.Tuple items -> [ tupleOf items ]
     | Sort.Option item -> [ nilOf item; someOf item ]
     | Sort.Digest item -> [ junkOf item; digestOf item ]
     | _ -> []
 
+/// A case of an ENUM.
+let caseOf (program: Program) (sort: Sort) (label: string) : Constructor =
+    constructorsOf program sort |> List.find (fun case -> case.Label = label)
+
+/// The cases with fields, if the sort is that of an ENUM.
+let casesWithFields (program: Program) (sort: Sort) : Constructor list =
+    if sort.IsEnum then
+        constructorsOf program sort |> List.filter (_.Fields.IsEmpty >> not)
+    else
+        []
+
 /// The fields of a record or tuple.
 let components (program: Program) (value: Term) : Term list =
-    let constructor = List.head (constructorsOf program value.Sort)
-    constructor.Fields |> List.mapi (fun index _ -> select constructor index value)
+    fieldsBy (List.exactlyOne (constructorsOf program value.Sort)) value
 
 let private untyped (meaning: Meaning) (result: Sort) (arguments: Term list) : Term =
     apply (Symbol(meaning, arguments |> List.map _.Sort, result, [])) arguments
@@ -134,6 +151,21 @@ let extendedRecords (program: Program) : Set<string> =
             ]
 
     extended.GetValue(program, find)
+
+let private ordering =
+    System.Runtime.CompilerServices.ConditionalWeakTable<Program, bool ref>()
+
+/// Whether some expression compares tuples, or chooses by a key.
+let ordersTuples (program: Program) : bool =
+    let find (_: Program) : bool ref =
+        Walk.visited (fun visitor -> Walk.program visitor program)
+        |> Seq.exists (fun e ->
+            match e.Node with
+            | BuiltinCall((Builtin.Compare _ | Builtin.Choice _), _) -> true
+            | _ -> false)
+        |> ref
+
+    ordering.GetValue(program, find).Value
 
 let unknown (id: int) (sort: Sort) (arguments: Term list) : Term =
     untyped (Meaning.Unknown(id, false)) sort arguments

@@ -28,9 +28,9 @@ let isBuiltBy (constructor: Constructor) (value: Value) : bool =
     | _ -> value.Items.Length = constructor.Fields.Length
 
 /// Values carry no types, so this cannot tell one opaque type from another.
-let rec private hasSort (sort: Sort) (value: Value) : bool =
+let rec private hasSort (program: Program) (sort: Sort) (value: Value) : bool =
     let holds (kind: Kind) (item: Sort) : bool =
-        value.Kind = kind && Array.forall (hasSort item) value.Items
+        value.Kind = kind && Array.forall (hasSort program item) value.Items
 
     match sort with
     | Sort.Bool -> value.Kind = Kind.Bool
@@ -39,19 +39,19 @@ let rec private hasSort (sort: Sort) (value: Value) : bool =
     | Sort.Principal -> value.Kind = Kind.Principal
     | Sort.Bottom -> false
     | Sort.Opaque _ -> value.Kind = Kind.Atom || value.Kind = Kind.Term
-    | Sort.Enum _ -> value.Kind = Kind.Enum
+    | Sort.Enum name -> value.Kind = Kind.Enum && List.contains value.Text (program.FindEnum name).Members
     | Sort.Record name -> value.Kind = Kind.Record && value.Text = name
     | Sort.Tuple items ->
         value.Kind = Kind.Tuple
         && value.Items.Length = items.Length
-        && Seq.forall2 hasSort items value.Items
+        && Seq.forall2 (hasSort program) items value.Items
     | Sort.Option item -> value.Kind = Kind.Nil || holds Kind.Some item
     | Sort.Set item -> holds Kind.Set item
     | Sort.Seq item -> holds Kind.Seq item
     | Sort.Digest named -> holds Kind.Digest named
     | Sort.Map(key, item) ->
         value.Kind = Kind.Map
-        && pairs value |> Array.forall (fun (k, v) -> hasSort key k && hasSort item v)
+        && pairs value |> Array.forall (fun (k, v) -> hasSort program key k && hasSort program item v)
 
 /// A sort with more values than this is treated as infinite.
 let private mostListed: int = 256
@@ -74,8 +74,7 @@ type Domains(program: Program, principals: Value list) =
     let construct (constructor: Constructor) (fields: Value[]) : Value =
         match constructor.Sort with
         | Sort.Record name -> record name fields
-        | Sort.Enum _ ->
-            ofEnum (int64 (constructors constructor.Sort |> List.findIndex ((=) constructor))) constructor.Label
+        | Sort.Enum _ -> ofCase (constructors constructor.Sort |> List.findIndex ((=) constructor)) constructor.Label fields
         | Sort.Option _ -> if fields.Length = 0 then nil else some fields[0]
         | Sort.Digest named when constructor = junkOf named -> unknownDigest $"junk {fields[0].Number}"
         | Sort.Digest _ -> digest fields[0]
@@ -148,7 +147,7 @@ type Domains(program: Program, principals: Value list) =
 
                  List.collect within (List.ofSeq values))
 
-        let occurring (sort: Sort) : Value list = List.filter (hasSort sort) parts.Value
+        let occurring (sort: Sort) : Value list = List.filter (hasSort program sort) parts.Value
 
         // The machine need not build a pattern's map `*m` if nothing reads it.
         let built (sort: Sort) : Value list =
