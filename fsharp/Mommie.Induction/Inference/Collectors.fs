@@ -1,4 +1,4 @@
-/// Lemmas about a node that collects answers one by one, and may keep the best so far.
+/// Lemmas about a node that collects answers one by one, and may keep the best so far, or all of them.
 module internal Mommie.Induction.Collectors
 
 open Mommie.Induction.Symbols
@@ -80,6 +80,31 @@ let private lemmasAbout (system: TransitionSystem) (reaction: Reaction) (set: Sy
         ]
         |> List.filter (snd >> _.ReadsState >> not)
 
+    // For each other set that the step fills from the answer, for a later GREATEST or LEAST: a name, that it is a member, and that
+    // the answer adds it.
+    let gathered =
+        [
+            for symbol, _ in step.Updates do
+                if
+                    Vocabulary.ordersTuples system.Program
+                    && symbol <> set
+                    && symbol.Meaning.IsVariable
+                    && symbol.Parameters.Length = 2
+                    && Templates.isRelation system.Program symbol
+                then
+                    let item = Var("x", symbol.Parameters[1])
+                    let isKept = apply symbol [ variable me; variable item ]
+
+                    let isAdded =
+                        after step isKept |> under (neg isKept :: neg isMember :: required @ phase)
+
+                    if isAdded <> no && not isAdded.ReadsState then
+                        item, isKept, isAdded
+        ]
+
+    let isGathered =
+        [ for item, isKept, isAdded in gathered -> forall [ item ] (implies isAdded isKept) ]
+
     let best = reaction.Branches |> List.tryPick (improvementIn reaction required)
 
     let answered (known: Var list) (facts: Term list) : Term =
@@ -92,9 +117,14 @@ let private lemmasAbout (system: TransitionSystem) (reaction: Reaction) (set: Sy
 
     [
         if adds <> no then
-            answered (me :: issuer.Free) (isDone stored :: required @ isBeaten)
+            answered (me :: issuer.Free) (isDone stored :: required @ isBeaten @ isGathered)
             |> implies (conj (isMember :: phase))
             |> forall (me :: issuer.Free)
+
+            for item, isKept, isAdded in gathered do
+                answered [ me ] (isAdded :: required)
+                |> implies (conj (isKept :: phase))
+                |> forall [ me; item ]
 
             for found in Option.toList best do
                 let facts =

@@ -171,6 +171,7 @@ let tests: Test =
             cases
                 "unsound"
                 [
+                    "CaseAsRecord"
                     "ChooseStrictMaximum"
                     "DeadlineVolatile"
                     "EmptyRole"
@@ -185,6 +186,7 @@ let tests: Test =
                     "ChooseBeyondTheSet"
                     "ChooseSeveral"
                     "EqualSortKeys"
+                    "LeastOfTiedMembers"
                     "OrderInsideSequence"
                     "PickBeforeKnown"
                     "QuorumOfPure"

@@ -31,6 +31,35 @@ let private provedOf (program: Program) : Goal list =
     Goal.NoErrors :: [ for property in program.Properties -> Goal.Invariant property.Name ]
     |> Attempts.proved (TimeSpan.FromSeconds 60.0) samples program
 
+/// Adds to a number that a Byzantine node sends, under a guard.
+let private adder (guard: string) (body: string) : Program =
+    Support.program
+        $$"""PROGRAM Adder
+ROLE Peer P;
+FAULTS { P BYZANTINE; }
+ENUM Op { Add(Int n, Int m), Other(Int k), Noop }
+RECORD Say { Op op; Int a; Int b; }
+FUNCTION Int first(Op o) = MATCH o { Add(n, _): n, ELSE: 0 };
+NODE Peer IN P {
+  VAR Int next <- 0;
+  TRANSITION Hear WHEN [p P == 1, ME, NOONE] Say s WHERE {{guard}} @@{ next <- {{body}} + 9; @@}
+}
+"""
+
+/// A guard, an operand, and whether a lie can make the operand overflow.
+let private operands: (string * string * bool) list =
+    [
+        "TRUE", "first(s.op)", true
+        "MATCH s.op { Add(n, _): n <= 9, ELSE: TRUE }", "first(s.op)", false
+        "MATCH s.op { Add(_, m): m <= 9, Other(k): k <= 9, Noop: TRUE }", "first(s.op)", true
+        "TRUE", "first(Add(s.a, 0))", true
+        "TRUE", "first(Add(0, s.a))", false
+        "(s.a, s.b) < (9, 9)", "s.a", false
+        "(s.a, s.b) < (9, 9)", "s.b", true
+        "!((s.a, s.b) < (9, 9))", "s.a", true
+        "TRUE", "(LEAST x IN { s.a, s.b } BY x)", true
+    ]
+
 let private source: string =
     """PROGRAM Notes
 ROLE Node N;
@@ -47,7 +76,7 @@ NODE Node IN N {
 let private program: Lazy<Program> =
     lazy (Attempts.combined source "PROOF OF Notes")
 
-/// A formula is printed as it was written, with `p` as its first name.
+/// The translation of a lemma, printed.
 let private printed (text: string) : string =
     let combined = Attempts.combined source $"PROOF OF Notes\nLEMMA L : {text}"
     let env = Context.topLevel combined (Context.Log(fun () -> 1))
@@ -77,6 +106,14 @@ let tests: Test =
                     Expect.equal expected.Length (byHand.Properties.Length + 1) "the claims proved of the encoding"
                     Expect.equal (provedOf sum) expected "the claims proved of the program"
                     Expect.isLessThanOrEqual (statesOf sum) (statesOf byHand) "the states"
+                }
+
+            for guard, operand, overflows in operands do
+                test $"whether a lie can make {operand} overflow where {guard}" {
+                    let result =
+                        Attempts.check Attempts.plain (adder guard operand) [ Claims.NoErrorsName ]
+
+                    Expect.equal (not result.Overflows.Value.IsEmpty) overflows "a hazard"
                 }
 
             for written, expected in lemmas do

@@ -44,6 +44,10 @@ public sealed class InferenceTests : IDisposable
     [InlineData("inference/ChosenProposal", "OneValue")]
     [InlineData("inference/RunningMaximum", "Agreement")]
     [InlineData("inference/DecimalBallots", "SingleValue")]
+    [InlineData("inference/LooseBallots", "Agreement")]
+    [InlineData("inference/PeerBallots", "Agreement")]
+    [InlineData("sums/Store", "WasWritten")]
+    [InlineData("sums/Lock", "Exclusion")]
     public void The_invariant_is_proved_and_the_checker_accepts_its_lemmas_as_printed(string name, string invariant)
     {
         var path = Copy(name);
