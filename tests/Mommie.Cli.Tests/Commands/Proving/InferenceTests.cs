@@ -45,6 +45,7 @@ public sealed class InferenceTests : IDisposable
     [InlineData("inference/RunningMaximum", "Agreement")]
     [InlineData("inference/DecimalBallots", "SingleValue")]
     [InlineData("inference/LooseBallots", "Agreement")]
+    [InlineData("inference/GatheredVotes", "Agreement")]
     [InlineData("inference/PeerBallots", "Agreement")]
     [InlineData("sums/Store", "WasWritten")]
     [InlineData("sums/Lock", "Exclusion")]
