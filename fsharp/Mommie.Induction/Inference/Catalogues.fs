@@ -71,7 +71,9 @@ let private byCase (program: Program) (template: Template) : Template list =
                 let fields = [ for name, sort in case.Fields -> Var(name, sort) ]
 
                 {
-                    Holes = template.Holes |> List.collect (fun other -> if other = hole then fields else [ other ])
+                    Holes =
+                        template.Holes
+                        |> List.collect (fun other -> if other = hole then fields else [ other ])
                     Body = substitute [ (hole, construct case (List.map variable fields)) ] template.Body
                 }
     ]

@@ -103,7 +103,9 @@ let private lemmasAbout (system: TransitionSystem) (reaction: Reaction) (set: Sy
         ]
 
     let isGathered =
-        [ for item, isKept, isAdded in gathered -> forall [ item ] (implies isAdded isKept) ]
+        [
+            for item, isKept, isAdded in gathered -> forall [ item ] (implies isAdded isKept)
+        ]
 
     let best = reaction.Branches |> List.tryPick (improvementIn reaction required)
 

@@ -40,7 +40,8 @@ let private operandsOf (literal: Term) : (Term * Term) option =
 /// The value that an operand is a field or the position of.
 let rec private rankedBy (operand: Term) : Term =
     match operand.Op with
-    | Op.Select(constructor, _) when not (constructor.Sort.IsOption || constructor.Sort.IsEnum) -> rankedBy operand.Arguments[0]
+    | Op.Select(constructor, _) when not (constructor.Sort.IsOption || constructor.Sort.IsEnum) ->
+        rankedBy operand.Arguments[0]
     | Op.Apply symbol when symbol.Meaning.IsRolePosition -> rankedBy operand.Arguments[0]
     | _ -> operand
 

@@ -160,7 +160,9 @@ let private holdings (system: TransitionSystem) (symbol: Symbol) : ((Var * Var l
             | Sort.Principal -> [ equal read.Body node ]
             | Sort.Option item -> [ neg (equal read.Body (construct (nilOf item) [])) ]
             | Sort.Enum _ as sort ->
-                [ for case in Vocabulary.constructorsOf system.Program sort -> isBuiltBy case read.Body ]
+                [
+                    for case in Vocabulary.constructorsOf system.Program sort -> isBuiltBy case read.Body
+                ]
             | _ -> []
 
         [

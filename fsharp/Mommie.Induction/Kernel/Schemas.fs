@@ -56,7 +56,11 @@ let sameContents (program: Program) (a: Term) (b: Term) : Term option =
         Some(conj (List.map2 equal (Vocabulary.components program a) (Vocabulary.components program b)))
     elif a.Sort.IsEnum then
         let agreeIn (case: Constructor) : Term =
-            conj (isBuiltBy case a :: isBuiltBy case b :: List.map2 equal (fieldsBy case a) (fieldsBy case b))
+            conj (
+                isBuiltBy case a
+                :: isBuiltBy case b
+                :: List.map2 equal (fieldsBy case a) (fieldsBy case b)
+            )
 
         Some(disj (List.map agreeIn (Vocabulary.constructorsOf program a.Sort)))
     else

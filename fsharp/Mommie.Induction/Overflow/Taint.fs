@@ -144,7 +144,8 @@ let ofType (declared: Type) (taint: Taint) : Taint =
 
 /// The fields of a case.
 let partsOfCase (case: Case) : (Part * Type) list =
-    case.Types |> List.mapi (fun index held -> Part.CaseField(case.Label, index), held)
+    case.Types
+    |> List.mapi (fun index held -> Part.CaseField(case.Label, index), held)
 
 let rec private partsOf (program: Program) (declared: Type) : (Part * Type) list =
     match declared with

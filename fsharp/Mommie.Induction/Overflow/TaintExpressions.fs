@@ -217,7 +217,16 @@ and private learn (isTrue: bool) (condition: Expr) (scope: Scope) : Scope =
     | BuiltinCall(Builtin.Compare op, a :: b :: orders), _ ->
         let isBelow = (op.IsLess || op.IsLessEqual) = isTrue
         let first (key: Expr) : Expr = (Keys.integers orders key).Head
-        learnBinary true (if isBelow then BinaryOp.LessEqual else BinaryOp.GreaterEqual) (first a) (first b) scope
+
+        learnBinary
+            true
+            (if isBelow then
+                 BinaryOp.LessEqual
+             else
+                 BinaryOp.GreaterEqual)
+            (first a)
+            (first b)
+            scope
     | Known pattern, true -> accept true pattern scope
     | _ -> scope
 
@@ -303,7 +312,8 @@ and private refine (e: Expr) (limit: Taint) (scope: Scope) : Scope =
     | Field(record, name, _) -> refinePart record (Part.Field name) taint scope
     | TupleItem(tuple, index) -> refinePart tuple (Part.Component index) taint scope
     | BuiltinCall((Builtin.Some | Builtin.Value | Builtin.Digest), [ inner ]) -> refine inner taint scope
-    | BuiltinCall(Builtin.CaseField(label, index), [ whole ]) -> refinePart whole (Part.CaseField(label, index)) taint scope
+    | BuiltinCall(Builtin.CaseField(label, index), [ whole ]) ->
+        refinePart whole (Part.CaseField(label, index)) taint scope
     | BuiltinCall(Builtin.Domain, [ map ]) -> refinePart map Part.Key (project Part.Item taint) scope
     | Binary((BinaryOp.Add | BinaryOp.Subtract), a, b) when isModerate b -> refine a (join signed (shifted taint)) noted
     | Binary(BinaryOp.Add, a, b) when isModerate a -> refine b (join signed (shifted taint)) noted

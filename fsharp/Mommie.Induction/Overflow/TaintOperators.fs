@@ -123,7 +123,11 @@ let builtin (name: Builtin) (operands: Operand list) (certain: Taint list) : Tai
     | Builtin.Closure -> join (at 0) (nest Part.Item (project Part.Key (at 1)))
     | Builtin.Sort -> nest Part.Item (project Part.Key (at 0))
     | Builtin.Choice _ -> project Part.Key (at 0)
-    | Builtin.MakeCase label -> compose (operands |> List.mapi (fun index field -> Part.CaseField(label, index), field.Taint))
+    | Builtin.MakeCase label ->
+        compose (
+            operands
+            |> List.mapi (fun index field -> Part.CaseField(label, index), field.Taint)
+        )
     | Builtin.CaseField(label, index) -> project (Part.CaseField(label, index)) (at 0)
     | Builtin.Parts -> flatten (at 0)
     | Builtin.Append -> join (at 0) (nest Part.Item (at 1))

@@ -180,7 +180,8 @@ let private verifiersOf (program: Program) (record: string) : string list =
 let private allOf (program: Program) (sort: Sort) : string option =
     match sort with
     | Sort.Bool -> Some "{ FALSE, TRUE }"
-    | Sort.Enum name when (program.FindEnum name).Cases.IsEmpty -> Some $"{{ {commas (program.FindEnum name).Members} }}"
+    | Sort.Enum name when (program.FindEnum name).Cases.IsEmpty ->
+        Some $"{{ {commas (program.FindEnum name).Members} }}"
     | _ -> None
 
 /// Uses an equation with a known side: it defines a variable, or the fields of a record, tuple, case or SOME that has variables in it.
@@ -283,7 +284,8 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
         | None -> chain orLevel "||" "FALSE" (operands ())
     | _, Op.Ite ->
         match term.Arguments with
-        | [| CaseTest(case, value); taken; _ |] -> matching style (case, value) taken (fun inner -> phrase inner taken) (operand 2)
+        | [| CaseTest(case, value); taken; _ |] ->
+            matching style (case, value) taken (fun inner -> phrase inner taken) (operand 2)
         | _ ->
             {
                 Text = $"IF {(operand 0).Text} THEN {(operand 1).Text} ELSE {(operand 2).Text}"
@@ -333,7 +335,8 @@ and private matching
         else
             "_", outer
 
-    let names, inner = List.mapFold name style (List.zip case.Fields (fieldsBy case value))
+    let names, inner =
+        List.mapFold name style (List.zip case.Fields (fieldsBy case value))
 
     let arms =
         [
@@ -355,7 +358,11 @@ and private besideArm (style: Style) (sign: Term -> Term) (arm: Raising.Arm) : P
         if not arm.Outside.IsEmpty then
             // Several are a chain with the same operator, which needs no parentheses.
             let written = phrase style (sign (conj arm.Outside))
-            if arm.Outside.Length > 1 then atom written.Text else written
+
+            if arm.Outside.Length > 1 then
+                atom written.Text
+            else
+                written
         matching style (arm.Case, arm.Subject) inside (fun inner -> phrase inner inside) (phrase style (sign no))
     ]
 
@@ -544,7 +551,12 @@ and private denial (style: Style) (conditions: Term list) : Phrase =
         match Raising.armIn conditions, List.partition isPremise conditions with
         | Some arm, _ ->
             arm.Outside,
-            matching style (arm.Case, arm.Subject) (conj arm.Inside) (fun inner -> denial inner arm.Inside) (atom "TRUE")
+            matching
+                style
+                (arm.Case, arm.Subject)
+                (conj arm.Inside)
+                (fun inner -> denial inner arm.Inside)
+                (atom "TRUE")
         // The total conditions may be what makes the others defined.
         | _ when List.exists isPartial conditions -> denying (List.partition (isPartial >> not) conditions)
         | _, ((_ :: _ as all), []) -> denying (List.take (all.Length - 1) all, [ List.last all ])
@@ -823,7 +835,8 @@ and private bind (style: Style) (vars: Var list) (conditions: Term list) : Bindi
     complete (unstarted style vars conditions)
 
 /// The term on one line.
-let show (style: Style) (term: Term) : string = (phrase style (Raising.raised style.Program term)).Text
+let show (style: Style) (term: Term) : string =
+    (phrase style (Raising.raised style.Program term)).Text
 
 /// The same, as a proof file would have it, and the names in it that range over a whole type.
 let lemma (program: Program) (formula: Term) : string * string list =

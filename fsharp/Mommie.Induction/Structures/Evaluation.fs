@@ -161,7 +161,11 @@ type Compiler(program: Program, universe: Universe, isPartial: bool) =
 
             fun frame ->
                 let datum = universe.Datum(whole frame)
-                if datum.Label = label then datum.Parts[index] else missed frame
+
+                if datum.Label = label then
+                    datum.Parts[index]
+                else
+                    missed frame
         // Only `isBuiltBy` selects from a digest of the other kind, and must then be false.
         | Op.Select(constructor, index) when constructor.Sort.IsDigest ->
             let whole, label = operand 0, constructorName constructor

@@ -35,7 +35,10 @@ let wellTyped (program: Program) (declared: Type) (value: Term) : Term =
                 [
                     for case in cases do
                         let built = caseOf program term.Sort case.Label
-                        implies (isBuiltBy built term) (conj (List.map2 (check unfolded) case.Types (fieldsBy built term)))
+
+                        implies
+                            (isBuiltBy built term)
+                            (conj (List.map2 (check unfolded) case.Types (fieldsBy built term)))
                 ]
         | TOption item ->
             let sort = sortOf program item

@@ -129,7 +129,10 @@ and private natural (env: Env) (sort: Sort) (e: Expr) : Value =
             OrderedKeys.integers env.Program orders (termAt env (sortOf env.Program key.Type) key)
 
         Scalar(OrderedKeys.comparison op (integers a) (integers b))
-    | BuiltinCall(Builtin.Choice which, ({ Type = Mommie.Core.Model.Types.TMap(_, key) } as keys) :: orders) ->
+    | BuiltinCall(Builtin.Choice which,
+                  ({
+                       Type = Mommie.Core.Model.Types.TMap(_, key)
+                   } as keys) :: orders) ->
         let table = tableOf env sort keys
 
         let integers (item: Term) : Term list =
@@ -286,7 +289,11 @@ and private quantified (env: Env) (e: Expr) : Value =
             | vars -> image vars condition (termOf range.Inner.Locals[generator.Binder.Name])
 
         let candidates = among (conj [ range.Condition; test ])
-        let rivals = Operators.rivalsOf env.Program range.Vars range.Condition test |> Option.map among
+
+        let rivals =
+            Operators.rivalsOf env.Program range.Vars range.Condition test
+            |> Option.map among
+
         require env e.Span "CHOOSE of nothing" (isInhabited (defaultArg rivals candidates))
         require env e.Span "CHOOSE of several values" (Operators.hasAtMostOne candidates)
 

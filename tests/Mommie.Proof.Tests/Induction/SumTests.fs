@@ -28,7 +28,8 @@ let private statesOf (program: Program) : int64 =
 let private provedOf (program: Program) : Goal list =
     let samples = snd (quickScaled 25 CancellationToken.None program [])
 
-    Goal.NoErrors :: [ for property in program.Properties -> Goal.Invariant property.Name ]
+    Goal.NoErrors
+    :: [ for property in program.Properties -> Goal.Invariant property.Name ]
     |> Attempts.proved (TimeSpan.FromSeconds 60.0) samples program
 
 /// Adds to a number that a Byzantine node sends, under a guard.
@@ -87,7 +88,8 @@ let private lemmas: (string * string) list =
         "FORALL p IN N, q IN N : p.best <= q.best", "p.best <= q.best"
         "FORALL p IN N, q IN N : (1, p.best.1, p) < (q.best.1, 2, q)", "(1, p.best.1, p) < (q.best.1, 2, q)"
         "FORALL p IN N : MATCH p.last { Put: FALSE, ELSE: TRUE }", "MATCH p.last { Put: FALSE, ELSE: TRUE }"
-        "FORALL p IN N : MATCH p.last { Put(k, _): k > 0, ELSE: TRUE }", "MATCH p.last { Put(key, _): key > 0, ELSE: TRUE }"
+        "FORALL p IN N : MATCH p.last { Put(k, _): k > 0, ELSE: TRUE }",
+        "MATCH p.last { Put(key, _): key > 0, ELSE: TRUE }"
         "FORALL p IN N : MATCH p.last { Put(_, s): FORALL t IN s : t > 0, ELSE: TRUE }", "Put(_, tags)"
         "FORALL p IN N : MATCH p.last { Put(k, _): k, ELSE: 0 } >= 0", "MATCH p.last { Put(key, _): key, ELSE: 0 }"
         "FORALL p IN N : MATCH p.last { Noop: TRUE, Put: TRUE, Wrap(w): MATCH w { Only(n): n == p } }", "Wrap(inner)"

@@ -39,7 +39,9 @@ let rec private hasSort (program: Program) (sort: Sort) (value: Value) : bool =
     | Sort.Principal -> value.Kind = Kind.Principal
     | Sort.Bottom -> false
     | Sort.Opaque _ -> value.Kind = Kind.Atom || value.Kind = Kind.Term
-    | Sort.Enum name -> value.Kind = Kind.Enum && List.contains value.Text (program.FindEnum name).Members
+    | Sort.Enum name ->
+        value.Kind = Kind.Enum
+        && List.contains value.Text (program.FindEnum name).Members
     | Sort.Record name -> value.Kind = Kind.Record && value.Text = name
     | Sort.Tuple items ->
         value.Kind = Kind.Tuple
@@ -51,7 +53,8 @@ let rec private hasSort (program: Program) (sort: Sort) (value: Value) : bool =
     | Sort.Digest named -> holds Kind.Digest named
     | Sort.Map(key, item) ->
         value.Kind = Kind.Map
-        && pairs value |> Array.forall (fun (k, v) -> hasSort program key k && hasSort program item v)
+        && pairs value
+           |> Array.forall (fun (k, v) -> hasSort program key k && hasSort program item v)
 
 /// A sort with more values than this is treated as infinite.
 let private mostListed: int = 256
@@ -74,7 +77,8 @@ type Domains(program: Program, principals: Value list) =
     let construct (constructor: Constructor) (fields: Value[]) : Value =
         match constructor.Sort with
         | Sort.Record name -> record name fields
-        | Sort.Enum _ -> ofCase (constructors constructor.Sort |> List.findIndex ((=) constructor)) constructor.Label fields
+        | Sort.Enum _ ->
+            ofCase (constructors constructor.Sort |> List.findIndex ((=) constructor)) constructor.Label fields
         | Sort.Option _ -> if fields.Length = 0 then nil else some fields[0]
         | Sort.Digest named when constructor = junkOf named -> unknownDigest $"junk {fields[0].Number}"
         | Sort.Digest _ -> digest fields[0]
@@ -147,7 +151,8 @@ type Domains(program: Program, principals: Value list) =
 
                  List.collect within (List.ofSeq values))
 
-        let occurring (sort: Sort) : Value list = List.filter (hasSort program sort) parts.Value
+        let occurring (sort: Sort) : Value list =
+            List.filter (hasSort program sort) parts.Value
 
         // The machine need not build a pattern's map `*m` if nothing reads it.
         let built (sort: Sort) : Value list =
