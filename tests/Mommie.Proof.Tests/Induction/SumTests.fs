@@ -86,7 +86,7 @@ let private printed (text: string) : string =
 let private lemmas: (string * string) list =
     [
         "FORALL p IN N, q IN N : p.best <= q.best", "p.best <= q.best"
-        "FORALL p IN N, q IN N : (1, p.best.1, p) < (q.best.1, 2, q)", "(1, p.best.1, p) < (q.best.1, 2, q)"
+        "FORALL p IN N, q IN N : (1, p.best.1, p) < (q.best.1, 2, q)", "(q.best.1, 2, q) > (1, p.best.1, p)"
         "FORALL p IN N : MATCH p.last { Put: FALSE, ELSE: TRUE }", "MATCH p.last { Put: FALSE, ELSE: TRUE }"
         "FORALL p IN N : MATCH p.last { Put(k, _): k > 0, ELSE: TRUE }",
         "MATCH p.last { Put(key, _): key > 0, ELSE: TRUE }"
