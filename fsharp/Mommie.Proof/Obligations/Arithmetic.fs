@@ -98,6 +98,7 @@ let rec private exactly (ctx: Context) (e: Expr) : Formula option =
     | Binary(BinaryOp.LessEqual, a, b) -> compare "<=" a b
     | Binary(BinaryOp.Greater, a, b) -> compare ">" a b
     | Binary(BinaryOp.GreaterEqual, a, b) -> compare ">=" a b
+    | BuiltinCall(Builtin.Compare op, [ a; b ]) -> exactly ctx (Lexicographic.expanded op a b)
     | _ -> None
 
 /// The conjuncts of ASSUMEs that neither the arithmetic expresses nor the constants decide.

@@ -99,6 +99,10 @@ internal sealed partial class PlainValues
             IOption { Boxed: IOption inner } => Array([Json(inner)]),
             IOption option => Json(option.Boxed),
             IRecord record => Object(program.Parts[record.GetType()].Zip(record.FieldValues.Select(Json))),
+            ICase { FieldValues: [] } bare => Quoted(bare.Label),
+            ICase variant => Object([
+                (variant.Label, Object(variant.FieldNames.Zip(variant.FieldValues.Select(Json)))),
+            ]),
             IValueMap map => Array(map.Boxed.Select(entry => Json(entry))),
             IValueCollection items => Array(items.Boxed.Select(Json)),
             ITuple tuple => Array(Enumerable.Range(0, tuple.Length).Select(i => Json(tuple[i]))),

@@ -247,6 +247,16 @@ public readonly record struct Sample(ulong Number)
                 IsSmall = IsSmall || Number < 8,
             };
 
+    /// <summary>A case of an ENUM with fields.</summary>
+    /// <param name="count">How many cases there are.</param>
+    /// <returns>Its index.</returns>
+    public int Case(int count) => (int)(Number % (ulong)count);
+
+    /// <summary>What the fields of that case are made from. Small numbers give different cases the same fields, so that calls interact.</summary>
+    /// <param name="count">How many cases there are.</param>
+    /// <returns>The sample of the first field.</returns>
+    public Sample InCase(int count) => IsSmall ? Part(1) : new(Number / (ulong)count);
+
     /// <summary>A digest of no known value.</summary>
     /// <typeparam name="T">The RECORD or TYPE.</typeparam>
     /// <returns>The digest.</returns>

@@ -12,6 +12,7 @@ internal static class Contained
             Principal principal => wanted.Contains(principal) ? principal : null,
             IOption { IsSome: true } option => FirstOf(wanted, option.Boxed),
             IRecord record => FirstAmong(wanted, record.FieldValues),
+            ICase variant => FirstAmong(wanted, variant.FieldValues),
             IValueMap map => FirstAmong(wanted, map.Boxed.Select(entry => (object?)entry)),
             IValueCollection collection => FirstAmong(wanted, collection.Boxed),
             ITuple tuple => FirstAmong(wanted, ItemsOf(tuple)),

@@ -57,6 +57,13 @@ public static class Show
                 text.Append(record.RecordName);
                 WriteList(text, "(", record.FieldValues.Select(part), ")");
                 break;
+            case ICase { FieldValues: [] } bare:
+                text.Append(bare.Label);
+                break;
+            case ICase variant:
+                text.Append(variant.Label);
+                WriteList(text, "(", variant.FieldValues.Select(part), ")");
+                break;
             case IValueMap map:
                 WriteList(
                     text,

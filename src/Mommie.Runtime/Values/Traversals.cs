@@ -2,7 +2,7 @@ using System.ComponentModel;
 
 namespace Mommie.Runtime;
 
-/// <summary>CLOSURE and SORT.</summary>
+/// <summary>CLOSURE, SORT, GREATEST and LEAST.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class Traversals
 {
@@ -72,5 +72,58 @@ public static class Traversals
         }
 
         return sorted.Select(entry => entry.Key).ToValueSeq();
+    }
+
+    /// <summary><c>GREATEST x IN S BY k, ...</c>, in one pass.</summary>
+    /// <typeparam name="T">The type of the members.</typeparam>
+    /// <typeparam name="TKey">An integer or a tuple of keys.</typeparam>
+    /// <param name="members">The set <c>S</c>.</param>
+    /// <param name="key">The key of a member.</param>
+    /// <returns>The member with the greatest key.</returns>
+    /// <exception cref="SpecificationException">The set is empty, or two members have that key.</exception>
+    public static T Greatest<T, TKey>(IEnumerable<T> members, Func<T, TKey> key)
+        where TKey : struct, IComparable<TKey> => Extreme(members, key, "GREATEST", sign: 1);
+
+    /// <summary><c>LEAST x IN S BY k, ...</c>, in one pass.</summary>
+    /// <typeparam name="T">The type of the members.</typeparam>
+    /// <typeparam name="TKey">An integer or a tuple of keys.</typeparam>
+    /// <param name="members">The set <c>S</c>.</param>
+    /// <param name="key">The key of a member.</param>
+    /// <returns>The member with the least key.</returns>
+    /// <exception cref="SpecificationException">The set is empty, or two members have that key.</exception>
+    public static T Least<T, TKey>(IEnumerable<T> members, Func<T, TKey> key)
+        where TKey : struct, IComparable<TKey> => Extreme(members, key, "LEAST", sign: -1);
+
+    private static T Extreme<T, TKey>(IEnumerable<T> members, Func<T, TKey> key, string word, int sign)
+        where TKey : struct, IComparable<TKey>
+    {
+        ArgumentNullException.ThrowIfNull(members);
+        ArgumentNullException.ThrowIfNull(key);
+        using var rest = members.GetEnumerator();
+        if (!rest.MoveNext())
+        {
+            throw new SpecificationException($"{word} of the empty set is undefined");
+        }
+
+        var (best, bestKey, rival, isTied) = (rest.Current, key(rest.Current), rest.Current, false);
+        while (rest.MoveNext())
+        {
+            var own = key(rest.Current);
+            var order = sign * own.CompareTo(bestKey);
+            if (order > 0)
+            {
+                (best, bestKey, isTied) = (rest.Current, own, false);
+            }
+            else if (order == 0 && !EqualityComparer<T>.Default.Equals(rest.Current, best))
+            {
+                (rival, isTied) = (rest.Current, true);
+            }
+        }
+
+        return isTied
+            ? throw new SpecificationException(
+                $"{word}: {Show.Text(best)} and {Show.Text(rival)} tie at the extreme key, so the choice is undefined"
+            )
+            : best;
     }
 }

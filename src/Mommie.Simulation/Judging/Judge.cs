@@ -15,6 +15,7 @@ public abstract class Judge
     private readonly List<Invariant> invariants = [];
     private readonly List<FaultRule> faults = [];
     private readonly List<RecordText> records = [];
+    private readonly Dictionary<string, CaseLies> cases = new(StringComparer.Ordinal);
     private readonly List<Func<WireStatement, Principal, bool>> intakeTests = [];
     private readonly List<Action<Action<ExternCall>>> digesters = [];
     private readonly List<Func<IRecord, IRecord?>> views = [];
@@ -51,6 +52,9 @@ public abstract class Judge
 
     /// <summary>How the records of each type are written, by the number of the type.</summary>
     internal IReadOnlyList<RecordText> Records => records;
+
+    /// <summary>The ENUMs with fields, by the name of each case.</summary>
+    internal IReadOnlyDictionary<string, CaseLies> Cases => cases;
 
     internal PrincipalTable Principals { get; }
 
@@ -314,6 +318,19 @@ public abstract class Judge
             (s, receiver) =>
                 Patterns.IsDefinedAndTrue(() => canBeSaid(new(s.Issuer, s.Verifiers, s.Auditors, null!), receiver))
         );
+    }
+
+    /// <summary>An ENUM with fields, of which a Byzantine node may send any case.</summary>
+    /// <param name="labels">The names of its cases.</param>
+    /// <param name="make">Makes a value from a sample.</param>
+    protected void HasCases(IReadOnlyList<string> labels, Func<Sample, object> make)
+    {
+        ArgumentNullException.ThrowIfNull(labels);
+        var lies = new CaseLies(labels, make);
+        foreach (var label in labels)
+        {
+            cases[label] = lies;
+        }
     }
 
     /// <summary>Lets a PUBLISHED over several types match the statements of one of them.</summary>

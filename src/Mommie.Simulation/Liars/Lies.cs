@@ -35,7 +35,7 @@ internal sealed class Lies
         this.dice = dice;
         records = judge.Records;
         types = system.Program.RecordTypes;
-        phrases = new(system.Setting.Principals, judge.Preimages);
+        phrases = new(system.Setting.Principals, judge.Preimages, judge.Cases);
         IsSteady = dice.Next(4) == 0;
         if (IsSteady)
         {

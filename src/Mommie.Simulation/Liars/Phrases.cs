@@ -10,7 +10,12 @@ namespace Mommie.Simulation;
 /// </summary>
 /// <param name="principals">Everybody.</param>
 /// <param name="preimages">What digests stand for; null if the program has none.</param>
-internal sealed class Phrases(IReadOnlyList<Principal> principals, Preimages? preimages = null)
+/// <param name="cases">The ENUMs with fields, by the name of each case.</param>
+internal sealed class Phrases(
+    IReadOnlyList<Principal> principals,
+    Preimages? preimages,
+    IReadOnlyDictionary<string, CaseLies> cases
+)
 {
     private const int MostOfAKind = 64;
     private const int ShortestExchanged = 3;
@@ -98,6 +103,14 @@ internal sealed class Phrases(IReadOnlyList<Principal> principals, Preimages? pr
         if (before is "TRUE" or "FALSE")
         {
             return before == "TRUE" ? "FALSE" : "TRUE";
+        }
+
+        // The cases of one type do not begin alike. Half of the time, a case with fields stays what it is.
+        if (cases.TryGetValue(kind == Name ? before : kind, out var sum) && (kind == Name || dice.Next(2) == 0))
+        {
+            return dice.Next(2) == 0 && known.TryGetValue(dice.Of(sum.Labels), out var heard)
+                ? dice.Of(heard)
+                : sum.Invent(dice) ?? before;
         }
 
         if (people.Contains(before))

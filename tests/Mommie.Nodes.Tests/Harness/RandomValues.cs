@@ -31,6 +31,9 @@ internal sealed class RandomValues(Core.Model.Tree.Program program, Core.Model.T
                 return Record(random, record.Item);
             case Type.TEnum x:
                 return Any(random, program.Enums.Single(e => e.Name == x.Item).Members);
+            case Type.TSum sum:
+                var chosen = sum.cases[random.Next(sum.cases.Length)];
+                return chosen.Payload.IsEmpty ? chosen.Label : chosen.Label + Of(random, Type.NewTTuple(chosen.Types));
             case Type.TOpaque opaque:
                 return Any(
                     random,

@@ -45,6 +45,7 @@ let rec private exists (isSo: CsExpr -> bool) (e: CsExpr) =
        | TupleValue args -> List.exists inside args
        | Conditional(a, b, c) -> inside a || inside b || inside c
        | WithFields(a, fields) -> inside a || fields |> List.exists (fun (_, v) -> inside v)
+       | SwitchValue(subject, arms) -> inside subject || List.exists (snd >> inside) arms
        | Query(clauses, result) ->
            inside result
            || clauses
@@ -106,6 +107,7 @@ let internal isReference t =
     | TString
     | TRecord _
     | TPart _
+    | TSum _
     | TOpaque _
     | TDigest _
     | TSet _
@@ -195,10 +197,8 @@ let rec private combined (hashes: CsExpr list) : CsExpr =
     else
         hashes |> List.chunkBySize 8 |> List.map combined |> combined
 
-let private hashOf (cx: Context) (record: string) (f: Binder) : CsExpr =
-    let name = cx.FieldName(record, f.Name)
-
-    match f.Type with
+let private hashOf (name: string) (typ: Type) : CsExpr =
+    match typ with
     | TInt -> Invoke(Word "global::Mommie.Runtime.Integers.Hash", [], [ Word name ])
     | t when isReference t -> Word $"{name}?.GetHashCode() ?? 0"
     | _ -> Word $"{name}.GetHashCode()"
@@ -235,7 +235,9 @@ let private equalityMembers (cx: Context) (typ: string) (record: string) (fields
                 [
                     CsStatement.If(
                         Word $"{hash} == 0",
-                        [ CsStatement.Assign(Word hash, combined (List.map (hashOf cx record) fields)) ],
+                        [
+                            CsStatement.Assign(Word hash, combined (List.map2 hashOf names (fields |> List.map _.Type)))
+                        ],
                         []
                     )
                     Return(Word hash)
@@ -323,6 +325,67 @@ let private enumDeclaration (cx: Context) (e: Enum) =
             |> List.map (fun m -> Plain(simple (m + " of ENUM " + e.Name + "."), cx.Members(e.Name).Get(m, m) + ","))
     }
 
+let private caseDeclaration (cx: Context) (sum: Enum) (place: int) (case: Case) : CsDeclaration =
+    let name, own = cx.CaseName(sum.Name, case.Label), cx.TypeName sum.Name
+    let fields = cx.CaseFieldNames(sum.Name, case)
+    let face, list = "global::Mommie.Runtime.ICase", cx.Runtime "IReadOnlyList"
+
+    let declared =
+        List.map2 (fun t field -> Printer.printType (cx.Type t) + " " + field) case.Types fields
+
+    {
+        Doc = simple $"{case.Label} of ENUM {sum.Name}."
+        Head =
+            $"public sealed record {name}"
+            + (if fields.IsEmpty then
+                   ""
+               else
+                   "(" + String.concat ", " declared + ")")
+            + $" : {own}, {face}"
+        Members =
+            [
+                if fields.IsEmpty then
+                    Plain(simple "Its one value.", $"public static {own} Instance {{ get; }} = new {name}();")
+                Arrow([], $"int {face}.Index", Word(string<int> place))
+                Arrow([], $"string {face}.Label", Word(quote case.Label))
+                if not fields.IsEmpty then
+                    Arrow(
+                        [],
+                        $"{list}<string> {face}.FieldNames",
+                        CollectionOf [ for field, _ in case.Payload -> One(Word(quote field)) ]
+                    )
+
+                    Arrow([], $"{objectList cx} {face}.FieldValues", CollectionOf(List.map (Word >> One) fields))
+
+                    // The compiler's own hash is not keyed, so a Byzantine node could make values collide.
+                    if cx.Runs then
+                        Arrow(
+                            [ "<inheritdoc/>" ],
+                            "public override int GetHashCode()",
+                            combined (Word(string<int> place) :: List.map2 hashOf fields case.Types)
+                        )
+            ]
+    }
+
+/// An ENUM with fields: a closed hierarchy, so that the compiler checks that a `switch` has an arm for each case.
+let private sumDeclaration (cx: Context) (sum: Enum) : CsDeclaration =
+    {
+        Doc = doc cx sum.Doc ("ENUM " + sum.Name) sum.Span
+        Head = "public closed record " + cx.TypeName sum.Name
+        Members =
+            [
+                Plain([], $"private {cx.TypeName sum.Name}() {{ }}")
+                Arrow(
+                    simple "The value as the program writes it.",
+                    "public sealed override string ToString()",
+                    Word "global::Mommie.Runtime.Show.Text(this)"
+                )
+                yield!
+                    sum.Cases
+                    |> List.mapi (fun place case -> Nested(caseDeclaration cx sum place case))
+            ]
+    }
+
 let private opaqueDeclaration (cx: Context) (name: string) =
     {
         Doc =
@@ -346,7 +409,13 @@ let types (cx: Context) : CsDeclaration list =
     let p = cx.Program
 
     (p.OpaqueTypes |> List.map (opaqueDeclaration cx))
-    @ (p.Enums |> List.map (enumDeclaration cx))
+    @ [
+        for e in p.Enums ->
+            if e.Cases.IsEmpty then
+                enumDeclaration cx e
+            else
+                sumDeclaration cx e
+    ]
     @ (p.Records
        |> List.filter (fun r -> cx.Runs || not r.Origin.IsCarrier)
        |> List.map (recordDeclaration cx))

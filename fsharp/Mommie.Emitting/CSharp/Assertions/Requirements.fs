@@ -52,7 +52,8 @@ let private partsOf (cx: Context) (condition: Expr) : Expr list =
         match e.Node with
         | Unary(UnaryOp.Not, inner) -> operands inner
         | Binary((BinaryOp.And | BinaryOp.Or | BinaryOp.Implies), a, b) -> operands a @ operands b
-        | Binary(_, a, b) -> [ a; b ]
+        | Binary(_, a, b)
+        | BuiltinCall(Builtin.Compare _, a :: b :: _) -> [ a; b ]
         | CallFunction(_, arguments)
         | CallNodeFunction(_, _, arguments) -> arguments
         | _ -> []

@@ -74,6 +74,8 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
         @ (program.Enums |> List.map _.Name)
         @ program.OpaqueTypes
 
+    let sums: Enum list = program.Enums |> List.filter _.AsType.IsTSum
+
     // A name is reserved only if the program uses it in a position where C# refuses it.
     let among (reserved: string list) (names: string list) : string list =
         names |> List.filter (fun name -> List.contains name reserved)
@@ -82,7 +84,7 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
         Scope
             [
                 yield! transitionMembers
-                yield! among synthesizedMembers program.OpaqueTypes
+                yield! among synthesizedMembers (program.OpaqueTypes @ List.map (fun (e: Enum) -> e.Name) sums)
                 for r in program.Records do
                     yield! among ("RecordName" :: "FieldValues" :: synthesizedMembers) [ r.Name ]
 
@@ -162,6 +164,7 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
             @ (ownTypes |> List.map types.Get)
             @ List.ofArray (space.Split '.')
             @ among staticTypes memberNames
+            @ List.collect (fun (e: Enum) -> e.Members) sums
 
         among
             emitted
@@ -194,6 +197,14 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
 
                         if runs then
                             yield! hiding [ ownType "match" (n.Role + " " + t.Name) ] bound
+            ]
+
+    let triggerNames: Set<string> =
+        Set
+            [
+                for n in program.Nodes do
+                    for t in n.Transitions do
+                        for b in instanceBinders t @ List.collect patternBinders t.When -> b.Name
             ]
 
     // What a scope reserves for the classes that hold its members: no member may have the name of its class.
@@ -344,6 +355,11 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
         let wanted = if depth = 0 then name else name + string (depth + 1)
         locals.Get("own " + wanted, wanted)
 
+    /// A name that a MATCH binds. It differs from every other local, because C# refuses one that an enclosing block declares even later.
+    /// A trigger's name keeps its spelling, since hand-written bodies have it as a parameter.
+    member _.PatternVariable(name: string) : string =
+        locals.Get(key "field" name, (if triggerNames.Contains name then name + "_" else name))
+
     /// The loop variable that goes through the candidates for a FOR name.
     member _.LoopVariable(name: string, wanted: string) : string = locals.Get(key "each" name, wanted)
 
@@ -382,6 +398,33 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
 
     /// The C# name of a record's field; a part of a record uses the same.
     member this.FieldName(record: string, field: string) = this.Members(record).Member field
+
+    /// The ENUMs whose cases have fields.
+    member _.Sums: Enum list = sums
+
+    /// The names of the classes of a sum's cases, which are nested in it and so must hide no type that a field may have.
+    member private this.CaseNames(sum: string) : Map<string, string> =
+        let scope =
+            Scope(
+                "Instance" :: objectMembers
+                @ [ for t in userTypes -> (this.TypeName t).TrimStart '@' ]
+            )
+
+        Map [ for label in (program.FindEnum sum).Members -> label, scope.Local label ]
+
+    /// `Put`, inside the class of its sum.
+    member this.CaseName(sum: string, label: string) : string = this.CaseNames(sum)[label]
+
+    /// `Op.Put`
+    member this.CaseType(sum: string, label: string) : string =
+        this.TypeName sum + "." + this.CaseName(sum, label)
+
+    /// The properties for a case's fields. The class inherits the names of all cases, so no property can have one.
+    member this.CaseFieldNames(sum: string, case: Case) : string list =
+        let scope =
+            Scope(objectMembers @ [ for name in this.CaseNames(sum).Values -> name.TrimStart '@' ])
+
+        [ for field, _ in case.Payload -> scope.Member field ]
 
     /// A constant or, with the prefix `set `, a role set among the constants.
     member this.ConstantName(name: string) = this.Members("constants").Member name
@@ -463,6 +506,7 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
         | TRole _ -> Named(this.Runtime "Principal", [])
         | TRecord n
         | TEnum n
+        | TSum(n, _)
         | TOpaque n -> Named(this.TypeName n, [])
         | TPart(r, fields) -> Named(this.PartName(r, fields), [])
         | TSet t -> runtime "ValueSet" [ t ]

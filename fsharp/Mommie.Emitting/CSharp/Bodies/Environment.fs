@@ -96,6 +96,7 @@ let rec internal hasBottom t =
     | TRecord _
     | TPart _
     | TEnum _
+    | TSum _
     | TOpaque _ -> false
 
 /// An expression whose type has `anything` in it, as one of the type `wanted`. A collection of anything is empty.

@@ -111,6 +111,8 @@ let rec translate (env: Env) (wanted: Type) (e: Expr) : CsExpr =
     | StringLiteral s -> Word(Names.quote s)
     | BoolLiteral b -> Word(if b then "true" else "false")
     | Nil -> Member(TypeWord(cx.Type own), "Nil")
+    | EnumMember(_, label) when e.Type.IsTSum -> Switches.make cx e.Type label []
+    | Switches.Match(subject, arms) -> Switches.expression env (fun inner -> translate inner own) subject arms
     | EnumMember(enum, name) -> Member(cx.Qualified(cx.TypeName enum), cx.Members(enum).Get(name, name))
     | Me -> env.Me |> Option.defaultValue (Member(env.Scope, "Me"))
     | Issuer ->
@@ -389,6 +391,15 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     | Builtin.Sort, [ keys ] ->
         call traversals "Sort" [ translate env (TMap(elementOf e.Type, TSeq TInt)) keys ]
         |> convert env e.Type own
+    | Builtin.Compare op, left :: right :: orders -> Orders.comparison env (infix op) orders left right
+    | Builtin.Choice extreme, keys :: orders ->
+        Orders.choice env (enumerated env) extreme orders keys |> convert env e.Type own
+    | Builtin.MakeCase label, _ ->
+        List.map2 (translate env) (Cases.find e.Type label).Types args
+        |> Switches.make cx e.Type label
+    | Builtin.IsCase label, [ subject ] ->
+        Infix("is", sub subject, Word(Switches.pattern cx subject.Type label Map.empty))
+    | Builtin.CaseField(label, index), [ subject ] -> Switches.field env subject label index
     | Builtin.Old, [ read ] -> translate { env with IsOld = true } e.Type read |> convert env e.Type own
     | Builtin.Restarting, _ when env.Judge.IsSome -> Member(env.Judge.Value, "IsRestarting")
     | (Builtin.Old | Builtin.Restarting), _ -> cx.Unsupported(e.Span, "a claim about steps")
@@ -437,7 +448,7 @@ and private builtin env own (e: Expr) b (args: Expr list) =
     | Builtin.Honest, _ -> cx.Unsupported(e.Span, "HONEST")
     | Builtin.Correct, _ -> cx.Unsupported(e.Span, "CORRECT")
     // No wildcard, so that the compiler asks for the translation of a new built-in function.
-    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort),
+    | (Builtin.Count | Builtin.Min | Builtin.Max | Builtin.Sum | Builtin.Len | Builtin.Append | Builtin.Concat | Builtin.Slice | Builtin.Tail | Builtin.Position | Builtin.Get | Builtin.Domain | Builtin.Some | Builtin.Value | Builtin.Order | Builtin.Weight | Builtin.Digest | Builtin.Closure | Builtin.Sort | Builtin.Compare _ | Builtin.Choice _ | Builtin.IsCase _ | Builtin.CaseField _),
       _ -> cx.Unsupported(e.Span, "a built-in function with " + string args.Length + " arguments")
 
 /// A CLOSURE of the type `set`.

@@ -215,8 +215,9 @@ let internal asked (env: Env) (p: Pattern) : (CsType * CsExpr list) option =
         within -1 recordType (Word whole) (New(recordType, asked |> List.map (fun (_, f, e) -> translate env f.Type e)))
     | _ ->
         // Records tell statements apart better than numbers, and numbers better than truth values.
-        let rank (_, f: Binder, _) =
+        let rank (_, f: Binder, e: Expr) =
             match f.Type with
+            | TSum _ when e.Node.IsEnumMember -> 2
             | TBool
             | TEnum _ -> 2
             | TInt -> 1

@@ -24,6 +24,7 @@ let rec internal auditors (env: Env) (e: Expr) : CsExpr =
     | AnyoneSet -> Member(auditorsType, "Anyone")
     | NoOneSet
     | SetLiteral [] -> Member(auditorsType, "NoOne")
+    | Switches.Match(subject, arms) -> Switches.expression env auditors subject arms
     | IfThenElse(c, a, b) -> Conditional(translate env TBool c, auditors env a, auditors env b)
     | Let(b, value, body) ->
         call
@@ -193,7 +194,7 @@ let internal emitArguments (env: Env) (output: string) (args: Expr list) : CsExp
 
 /// A statement whose nested statements are translated by `nested`.
 let internal statementWith
-    (nested: Statement -> CsStatement list)
+    (nested: Env -> Statement -> CsStatement list)
     (env: Env)
     (ghosts: Set<string>)
     (s: Statement)
@@ -203,7 +204,7 @@ let internal statementWith
     let node = env.Scope
     let value (e: Expr) = translate env e.Type e
 
-    let block (body: Statement list) : CsStatement list = List.collect nested body
+    let block (body: Statement list) : CsStatement list = List.collect (nested env) body
 
     let variable name =
         Member(node, cx.VariableName(env.Role, name))
@@ -247,10 +248,13 @@ let internal statementWith
         | Some owner -> [ place; Do(set owner) ]
         | None -> [ place; CsStatement.Assign(variable name, set (variable name)) ]
     | StatementNode.If(condition, yes, no) ->
-        match block yes, block no with
-        | [], [] -> []
-        | [], no -> [ place; CsStatement.If(Prefix("!", value condition), no, []) ]
-        | yes, no -> [ place; CsStatement.If(value condition, yes, no) ]
+        match Switches.statement env (nested >> List.collect) s with
+        | Some switch -> [ place; switch ]
+        | None ->
+            match block yes, block no with
+            | [], [] -> []
+            | [], no -> [ place; CsStatement.If(Prefix("!", value condition), no, []) ]
+            | yes, no -> [ place; CsStatement.If(value condition, yes, no) ]
     | StatementNode.ForEach(b, _, _) when DeadScopes.isDead b -> []
     | StatementNode.ForEach(b, source, body) ->
         match block body with
@@ -309,5 +313,5 @@ let internal statementWith
 
 /// A statement; nothing where it only concerns ghost variables. `ghosts` are their names.
 let rec statement (env: Env) (ghosts: Set<string>) (s: Statement) : CsStatement list =
-    statementWith (statement env ghosts) env ghosts s
+    statementWith (fun inner -> statement inner ghosts) env ghosts s
     |> Derived.ifPlanned env.Context env.Scope s

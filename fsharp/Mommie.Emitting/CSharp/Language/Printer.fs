@@ -29,11 +29,13 @@ let private strength (e: CsExpr) =
         | "<"
         | "<="
         | ">"
-        | ">=" -> 10
+        | ">="
+        | "is" -> 10
         | "+"
         | "-" -> 12
         | _ -> 13
-    | WithFields _ -> 14
+    | WithFields _
+    | SwitchValue _ -> 14
     | Prefix _ -> 15
     | Word w when w.StartsWith '-' -> 15
     | Word _
@@ -92,6 +94,11 @@ and private flatExpr (e: CsExpr) : string =
         |> String.concat " "
     | CollectionOf items -> "[" + String.concat ", " (List.map (item flatExpr) items) + "]"
     | CheckedValue a -> "checked(" + flatExpr a + ")"
+    | SwitchValue(subject, arms) ->
+        let arms =
+            arms |> List.map (fun (pattern, value) -> pattern + " => " + flatExpr value)
+
+        sub 20 subject + " switch { " + String.concat ", " arms + " }"
 
 /// An argument of a call. `f(a < b, c > (d))` would read as a call of a generic method.
 and private argument print (e: CsExpr) =
@@ -212,6 +219,11 @@ and private broken indent (e: CsExpr) : string =
         |> String.concat ("\n" + pad deeper)
     | CollectionOf items -> "[" + lines (List.map (item (expr deeper)) items) + "\n" + pad indent + "]"
     | CheckedValue a -> "checked(\n" + pad deeper + expr deeper a + "\n" + pad indent + ")"
+    | SwitchValue(subject, arms) ->
+        let arms =
+            arms |> List.map (fun (pattern, value) -> pattern + " => " + expr deeper value)
+
+        $"{atLeast here 20 subject} switch\n{pad indent}{{{lines arms}\n{pad indent}}}"
     | Word _
     | TypeWord _ -> flatExpr e
 
@@ -251,6 +263,25 @@ let rec private statement indent (s: CsStatement) : string list =
            else
                [ p + "else"; p + "{" ] @ List.collect (statement (indent + 4)) no @ [ p + "}" ])
         @ [ "" ]
+    | Switch(subject, sections) ->
+        let inner = pad (indent + 4)
+
+        [
+            p + "switch (" + expr indent subject + ")"
+            p + "{"
+            for pattern, body in sections do
+                inner
+                + (if pattern = "_" then
+                       "default:"
+                   else
+                       "case " + pattern + ":")
+
+                inner + "{"
+                yield! List.collect (statement (indent + 8)) (body @ [ Do(Word "break") ])
+                inner + "}"
+            p + "}"
+            ""
+        ]
     | ForEach(t, name, source, body) ->
         [
             p + "foreach (" + printType t + " " + name + " in " + expr indent source + ")"
@@ -289,7 +320,7 @@ let private block indent (body: CsStatement list) =
     @ tidy (List.collect (statement (indent + 4)) body)
     @ [ pad indent + "}" ]
 
-let private membr (m: CsMember) : string list =
+let rec private membr (m: CsMember) : string list =
     match m with
     | Plain(d, text) -> doc 4 d @ [ pad 4 + text ]
     | Arrow(d, head, e) ->
@@ -301,8 +332,9 @@ let private membr (m: CsMember) : string list =
            else
                [ pad 4 + head + " =>"; pad 8 + expr 8 e + ";" ])
     | Method(d, head, body) -> doc 4 d @ [ pad 4 + head ] @ block 4 body
+    | Nested d -> declaration d |> List.map (fun line -> pad 4 + line.Replace("\n", "\n" + pad 4))
 
-let private declaration (d: CsDeclaration) : string list =
+and private declaration (d: CsDeclaration) : string list =
     let body =
         if List.isEmpty d.Members then
             [ d.Head + ";" ]

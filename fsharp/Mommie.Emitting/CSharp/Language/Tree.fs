@@ -40,6 +40,8 @@ type CsExpr =
     | CollectionOf of CsItem list
     /// `checked(e)`
     | CheckedValue of CsExpr
+    /// `e switch { pattern => a, _ => b }`
+    | SwitchValue of CsExpr * (string * CsExpr) list
 
 /// A clause of a query.
 and CsClause =
@@ -73,6 +75,8 @@ type CsStatement =
     | Return of CsExpr
     /// `if (c) { } else { }`
     | If of CsExpr * CsStatement list * CsStatement list
+    /// `switch (e) { case pattern: { } default: { } }`; the pattern `_` is the default
+    | Switch of CsExpr * (string * CsStatement list) list
     /// `foreach (T x in e) { }`
     | ForEach of CsType * string * CsExpr * CsStatement list
     /// `checked { }`
@@ -88,9 +92,11 @@ type CsMember =
     | Arrow of doc: string list * head: string * CsExpr
     /// `head { ... }`
     | Method of doc: string list * head: string * CsStatement list
+    /// a type inside another
+    | Nested of CsDeclaration
 
 /// A type declaration; without members it is `head;`.
-type CsDeclaration =
+and CsDeclaration =
     {
         Doc: string list
         Head: string

@@ -155,7 +155,7 @@ let private described (cx: Context) (judged: Judged) : string =
         [
             for r in p.Records |> List.filter _.Origin.IsDeclared ->
                 r.Name, List.map (fun (f: Binder) -> f.Name) r.Fields
-            for e in p.Enums -> e.Name, e.Members
+            for e in p.Enums |> List.filter _.Cases.IsEmpty -> e.Name, e.Members
         ]
         |> List.map (fun (name, own) -> $"[typeof({cx.TypeName name})] = {quoted own}")
 

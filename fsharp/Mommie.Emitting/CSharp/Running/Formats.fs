@@ -50,7 +50,7 @@ let internal composite
         :: (members |> List.map (fun m -> readerOf cx m.Format))
     )
 
-/// The format of a type as C#; `own` holds the formats of the program, and records in `later` are not made yet.
+/// The format of a type as C#; `own` holds the formats of the program, and the records and sums in `later` are not made yet.
 let rec formatOf (cx: Context) (own: string) (later: Set<string>) (t: Type) : CsExpr =
     let sub = formatOf cx own later
 
@@ -64,9 +64,11 @@ let rec formatOf (cx: Context) (own: string) (later: Set<string>) (t: Type) : Cs
     | TString -> Member(Word(cx.Runtime "Formats"), "Text")
     | TPrincipal -> Member(Word own, "Anybody")
     | TRole r -> Member(Word own, nameOf cx r)
-    | TRecord r when later.Contains r -> general "Later" [ Lambda([], Member(Word own, nameOf cx r)) ]
+    | TRecord r
+    | TSum(r, _) when later.Contains r -> general "Later" [ Lambda([], Member(Word own, nameOf cx r)) ]
     | TRecord n
     | TEnum n
+    | TSum(n, _)
     | TOpaque n -> Member(Word own, nameOf cx n)
     | TPart(r, _) -> Member(Word own, nameOf cx r)
     | TSet t -> general "Set" [ sub t ]
@@ -101,23 +103,54 @@ let private recordsIn (t: Type) : string list =
             | _ -> ()
     ]
 
-/// The records, each behind those that it contains, as far as they do not contain one another.
-let private inOrder (records: Record list) : Record list =
-    let rec place (made: Set<string>) left =
-        let isReady (r: Record) =
-            r.Fields
-            |> List.collect (fun f -> recordsIn f.Type)
-            |> List.forall (fun inside -> made.Contains inside)
+/// A record or a case: what is written as its fields.
+type private Product =
+    {
+        /// as the program writes it
+        Name: string
+        /// `RECORD Vote`
+        Title: string
+        Class: CsType
+        Fields: Binder list
+        /// the C# names of the fields
+        Properties: string list
+    }
+
+let private ofRecord (cx: Context) (r: Record) : Product =
+    {
+        Name = r.Name
+        Title = "RECORD " + r.Name
+        Class = cx.Type(TRecord r.Name)
+        Fields = r.Fields
+        Properties = [ for f in r.Fields -> cx.FieldName(r.Name, f.Name) ]
+    }
+
+let private ofCase (cx: Context) (sum: string) (case: Case) : Product =
+    {
+        Name = case.Label
+        Title = $"{case.Label} of ENUM {sum}"
+        Class = Named(cx.CaseType(sum, case.Label), [])
+        Fields = [ for name, t in case.Payload -> Mommie.Core.Model.Build.named name t ]
+        Properties = cx.CaseFieldNames(sum, case)
+    }
+
+/// The records and sums, each behind those that it contains, as far as they do not contain one another.
+let private inOrder (p: Program) (types: Type list) : Type list =
+    let rec place (made: Set<string>) (left: Type list) : Type list =
+        let isReady (t: Type) : bool =
+            Mommie.Core.Model.Digests.components (Mommie.Core.Model.Digests.fieldsIn p) t
+            |> List.collect (fun field ->
+                recordsIn field
+                @ [ for s in spelledWith field |> List.filter _.IsTSum -> show s ])
+            |> List.forall made.Contains
 
         match left with
         | [] -> []
-        | (first: Record) :: _ ->
+        | first :: _ ->
             let next = left |> List.tryFind isReady |> Option.defaultValue first
+            next :: place (made.Add(show next)) (List.except [ next ] left)
 
-            next
-            :: place (made.Add next.Name) (left |> List.filter (fun r -> r.Name <> next.Name))
-
-    place Set.empty records
+    place Set.empty types
 
 let private isSimple t =
     match t with
@@ -149,15 +182,16 @@ let private isOwn (t: Type) : bool =
     | TRecord _
     | TPart _
     | TEnum _
+    | TSum _
     | TDigest _
     | TOpaque _ -> true
 
-let private usesOwn (r: Record) =
+let private usesOwn (r: Product) =
     r.Fields |> List.exists (fun f -> List.exists isOwn (spelledWith f.Type))
 
-/// The format of one record.
-let private recordFormat (cx: Context) (later: Set<string>) (r: Record) : CsDeclaration =
-    let typ = cx.Type(TRecord r.Name)
+/// The format of one record or case.
+let private productFormat (cx: Context) (later: Set<string>) (r: Product) : CsDeclaration =
+    let typ = r.Class
 
     let scope =
         Scope(
@@ -174,13 +208,14 @@ let private recordFormat (cx: Context) (later: Set<string>) (r: Record) : CsDecl
         )
 
     let fields =
-        r.Fields
-        |> List.map (fun f ->
+        List.zip r.Fields r.Properties
+        |> List.map (fun (f, property) ->
             let local = scope.Local f.Name
             let plain = local.TrimStart '@'
 
             {|
                 Field = f
+                Property = property
                 Local = local
                 Format =
                     if isSimple f.Type then
@@ -207,13 +242,7 @@ let private recordFormat (cx: Context) (later: Set<string>) (r: Record) : CsDecl
     let write =
         fields
         |> List.map (fun f ->
-            Do(
-                Invoke(
-                    Member(f.Format, "Write"),
-                    [],
-                    [ Word "writer"; Member(Word "value", cx.FieldName(r.Name, f.Field.Name)) ]
-                )
-            ))
+            Do(Invoke(Member(f.Format, "Write"), [], [ Word "writer"; Member(Word "value", f.Property) ])))
 
     let read (name: string) source conditions =
         let made = New(typ, fields |> List.map (fun f -> Word f.Local))
@@ -255,7 +284,7 @@ let private recordFormat (cx: Context) (later: Set<string>) (r: Record) : CsDecl
         |> List.concat
 
     {
-        Doc = simple ("How RECORD " + r.Name + " is written.")
+        Doc = simple ("How " + r.Title + " is written.")
         Head =
             "internal sealed class "
             + cx.FormatName r.Name
@@ -309,12 +338,29 @@ let private recordFormat (cx: Context) (later: Set<string>) (r: Record) : CsDecl
                    ])
     }
 
+let private makeProduct (cx: Context) (r: Product) : CsExpr =
+    New(Named(cx.FormatName r.Name, []), (if usesOwn r then [ Word "this" ] else []))
+
+let private makeSum (cx: Context) (sum: Type) (cases: Case list) : CsExpr =
+    let add (format: CsExpr) (case: Case) : CsExpr =
+        let fields =
+            if case.Payload.IsEmpty then
+                Switches.make cx sum case.Label []
+            else
+                makeProduct cx (ofCase cx (show sum) case)
+
+        Invoke(Member(format, "With"), [], [ Word(quote case.Label); fields ])
+
+    List.fold
+        add
+        (New(Named("global::Mommie.Runtime.Wire.SumFormat", [ cx.Type sum ]), [ Word(quote (show sum)) ]))
+        cases
+
 /// Makes the format of a record. Nodes intern one of simple fields that is published both by itself and inside others.
 let private makeFormat (cx: Context) (r: Record) : CsExpr =
     let p = cx.Program
 
-    let plain =
-        New(Named(cx.FormatName r.Name, []), (if usesOwn r then [ Word "this" ] else []))
+    let plain = makeProduct cx (ofRecord cx r)
 
     let isNested =
         p.Records
@@ -334,7 +380,9 @@ let private makeFormat (cx: Context) (r: Record) : CsExpr =
 /// The formats of a program, and the interface that the application implements for opaque types.
 let declarations (cx: Context) : CsDeclaration list =
     let p = cx.Program
-    let records = inOrder p.Records
+
+    let compounds =
+        inOrder p ([ for r in p.Records -> TRecord r.Name ] @ [ for e in cx.Sums -> e.AsType ])
 
     let property typ name =
         Plain([ "<inheritdoc/>" ], "public " + generic "Format" typ + " " + name + " { get; }")
@@ -343,9 +391,19 @@ let declarations (cx: Context) : CsDeclaration list =
         Plain(simple doc, "public " + generic "Format" typ + " " + name + " { get; }")
 
     let laterOf =
-        ((Set.ofList (p.Records |> List.map _.Name), Map.empty), records)
-        ||> List.fold (fun (missing, found) r -> missing.Remove r.Name, found.Add(r.Name, missing))
+        ((Set.ofList (List.map show compounds), Map.empty), List.map show compounds)
+        ||> List.fold (fun (missing, found) name -> missing.Remove name, found.Add(name, missing))
         |> snd
+
+    let make (t: Type) : CsExpr =
+        match t with
+        | TSum(_, cases) -> makeSum cx t cases
+        | _ -> makeFormat cx (cx.Record(show t))
+
+    let products (t: Type) : Product list =
+        match t with
+        | TSum(name, cases) -> cases |> List.filter (_.Payload.IsEmpty >> not) |> List.map (ofCase cx name)
+        | _ -> [ ofRecord cx (cx.Record(show t)) ]
 
     let principals = cx.Runtime "Principal"
 
@@ -448,12 +506,13 @@ let declarations (cx: Context) : CsDeclaration list =
                         @ digesters
                         @ opaque
                         @ (p.Enums
+                           |> List.filter _.Cases.IsEmpty
                            |> List.map (fun e ->
                                Assign(
                                    Word(nameOf cx e.Name),
                                    Invoke(Word(cx.Runtime "Formats" + ".Enum"), [ cx.Type(TEnum e.Name) ], [])
                                )))
-                        @ (records |> List.map (fun r -> Assign(Word(nameOf cx r.Name), makeFormat cx r)))
+                        @ (compounds |> List.map (fun t -> Assign(Word(nameOf cx (show t)), make t)))
                         @ [
                             Assign(
                                 Word "Constants",
@@ -487,12 +546,13 @@ let declarations (cx: Context) : CsDeclaration list =
                 ]
                 @ (p.OpaqueTypes |> List.map (fun t -> property (cx.Type(TOpaque t)) (nameOf cx t)))
                 @ (p.Enums
-                   |> List.map (fun e -> documented ("ENUM " + e.Name + ".") (cx.Type(TEnum e.Name)) (nameOf cx e.Name)))
+                   |> List.map (fun e -> documented ("ENUM " + e.Name + ".") (cx.Type e.AsType) (nameOf cx e.Name)))
                 @ (p.Records
                    |> List.map (fun r ->
                        documented ("RECORD " + r.Name + ".") (cx.Type(TRecord r.Name)) (nameOf cx r.Name)))
         }
 
-        for r in records do
-            recordFormat cx laterOf[r.Name] r
+        for t in compounds do
+            for product in products t do
+                productFormat cx laterOf[show t] product
     ]

@@ -67,7 +67,7 @@ let rec private follow (firing: CsExpr) (env: Env) (ghosts: Set<string>) (s: Sta
             Statements.emitArguments env output args |> List.map One |> CollectionOf
 
         [ place; Do(call firing "Emit" [ Word(Names.quote output); arguments ]) ]
-    | _ -> Statements.statementWith (follow firing env ghosts) env ghosts s
+    | _ -> Statements.statementWith (fun inner -> follow firing inner ghosts) env ghosts s
     |> Derived.ifPlanned env.Context core s
 
 let private assertions (cx: Context) (n: Node) : CsExpr =

@@ -157,6 +157,15 @@ let private monitoring (env: Env) (claim: Property) (monitor: Monitor) : CsState
     :: List.map operation monitor.Operations
     @ List.map dismissal monitor.Dismissals
 
+/// Gives Byzantine nodes a way to make each case of a sum, also one that no honest node sends.
+let private varied (cx: Context) (sum: Enum) : CsStatement =
+    let sample = cx.Fresh("sample", 0)
+
+    let value =
+        StandIns.sampleOf cx (Word "Constants") Set.empty (Word sample) sum.AsType
+
+    Do(Invoke(Word "base.HasCases", [], [ texts sum.Members; Lambda([ sample ], value) ]))
+
 /// The class. An INVARIANT that has no C# is told by its name.
 let declaration (cx: Context) : CsDeclaration =
     let p = cx.Program
@@ -301,6 +310,7 @@ let declaration (cx: Context) : CsDeclaration =
                     @ monitors
                     @ faults
                     @ says
+                    @ List.map (varied cx) cx.Sums
                     @ Viewing.forJudge cx
                 )
                 Plain([ "<inheritdoc/>" ], "public " + cx.ConstantsType + " Constants { get; }")

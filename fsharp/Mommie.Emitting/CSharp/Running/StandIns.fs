@@ -10,14 +10,15 @@ open Mommie.Core.CSharp.Names
 open Mommie.Core.CSharp.Context
 open Mommie.Core.CSharp.Records
 
+let private partOf (sample: CsExpr) (i: int) : CsExpr =
+    if i = 0 then
+        sample
+    else
+        Invoke(Member(sample, "Part"), [], [ Word(string i) ])
+
 /// A value of a type, made from a `Sample`. `roles` gives the role sets; records that contain themselves end.
 let rec sampleOf (cx: Context) (constants: CsExpr) (inside: Set<string>) (sample: CsExpr) (t: Type) : CsExpr =
-    let part i =
-        if i = 0 then
-            sample
-        else
-            Invoke(Member(sample, "Part"), [], [ Word(string i) ])
-
+    let part = partOf sample
     let sub i t = sampleOf cx constants inside (part i) t
 
     let generic name (ts: Type list) args =
@@ -33,7 +34,7 @@ let rec sampleOf (cx: Context) (constants: CsExpr) (inside: Set<string>) (sample
         | TSeq t
         | TOption t -> goesRound t
         | TMap(k, v) -> goesRound k || goesRound v
-        | TTuple ts -> List.exists goesRound ts
+        | Holding ts -> List.exists goesRound ts
         | _ -> false
 
     match t with
@@ -69,6 +70,17 @@ let rec sampleOf (cx: Context) (constants: CsExpr) (inside: Set<string>) (sample
                 )
             ]
         )
+    | TSum(_, cases) ->
+        let count = Word(string<int> cases.Length)
+        let rest = Invoke(Member(sample, "InCase"), [], [ count ])
+
+        let arm (place: int) (case: Case) : string * CsExpr =
+            let fields =
+                case.Types |> List.mapi (fun i -> sampleOf cx constants inside (partOf rest i))
+
+            (if place = cases.Length - 1 then "_" else string<int> place), Switches.make cx t case.Label fields
+
+        SwitchValue(Invoke(Member(sample, "Case"), [], [ count ]), List.mapi arm cases)
     | TOpaque o -> New(Named(cx.NamedType o, []), [ Member(sample, "Name") ])
     | TDigest named -> Invoke(Member(sample, "Digest"), [ cx.Type named ], [])
     | TOption x when goesRound x -> empty t "Nil"

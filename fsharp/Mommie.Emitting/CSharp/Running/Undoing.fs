@@ -87,7 +87,12 @@ type private Finder(program: Program, node: Node) =
         match e.Node with
         | Local name -> known.Offered.Contains name
         | Field(a, _, _)
-        | TupleItem(a, _) -> isOffered known a
+        | TupleItem(a, _)
+        | BuiltinCall(Builtin.CaseField _, [ a ])
+        | BuiltinCall(Builtin.Choice _,
+                      {
+                          Node = MapComprehension(_, _, [ Generate { Source = a } ])
+                      } :: _) -> isOffered known a
         | _ -> false
 
     let generate (known: Known) (g: Generator) =
@@ -263,6 +268,18 @@ type private Finder(program: Program, node: Node) =
                 | FromPublished p -> key.Node.IsTuple && List.forall isPart (patternBinders p))
         | _ -> false
 
+    /// GREATEST and LEAST are defined for a set that is not empty, if each member is part of its own key.
+    let noSoleExtreme (known: Known) (keys: Expr) : string option =
+        match keys.Node with
+        | MapComprehension(item, key, [ Generate g ]) when
+            key = item || (key.Node.IsTuple && List.contains item (Walk.children key))
+            ->
+            if isFilled known g.Source then
+                None
+            else
+                Some $"{text g.Source} may be empty"
+        | _ -> Some "the set may be empty, or two members may tie at the extreme key"
+
     /// Only a number that a Byzantine node may have chosen is expected to overflow.
     let overflow (known: Known) (e: Expr) : string option =
         match e.Node with
@@ -302,6 +319,9 @@ type private Finder(program: Program, node: Node) =
         | ErrorKind.EmptyExtremum -> unless (isFilled known (operand 0)) $"{text (operand 0)} may be empty"
         | ErrorKind.ChooseNotUnique -> Some "CHOOSE may find no match, or more than one"
         | ErrorKind.EqualSortKeys -> Some "two members may have the same SORT keys"
+        | ErrorKind.NoSoleExtreme -> noSoleExtreme known (operand 0)
+        // A MATCH reads a field only in the arm for its case.
+        | ErrorKind.OtherCase -> None
         // Deliberate differences: no guard is recognised for these, so every range and computed quorum would be reported.
         | ErrorKind.RangeTooLarge
         | ErrorKind.EmptyQuorum -> None
@@ -335,6 +355,14 @@ type private Finder(program: Program, node: Node) =
             (generators |> List.collect (fun g -> missing known g.Source))
             @ missing (List.fold generate known generators) body
         | Choose(g, _) -> missing known g.Source
+        // The names of a MATCH hold parts of its subject.
+        | Let(b, value, body) when isOffered known value && (Cases.isSubject b || value.Node.IsBuiltinCall) ->
+            missing known value
+            @ missing
+                { known with
+                    Offered = known.Offered.Add b.Name
+                }
+                body
         | SetComprehension(head, qualifiers) -> qualified known qualifiers [ head ]
         | MapComprehension(key, value, qualifiers) -> qualified known qualifiers [ key; value ]
         // A statement for which a pattern is undefined does not match it.

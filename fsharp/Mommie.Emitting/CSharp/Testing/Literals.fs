@@ -56,6 +56,7 @@ let rec arbitrary (cx: Context) (name: CsExpr) (t: Type) : CsExpr =
     | TRecord record -> ofFields (cx.Record record).Fields
     | TPart(record, kept) -> ofFields (cx.Record(record).Fields |> List.filter (fun f -> List.contains f.Name kept))
     | TEnum enum -> enumMember cx enum (cx.Program.FindEnum enum).Members.Head
+    | TSum(_, cases) -> Switches.make cx t cases.Head.Label (List.map (arbitrary cx name) cases.Head.Types)
     | TOpaque opaque -> named cx opaque name
     | TDigest _ -> junk cx t
     | TOption _ -> Member(TypeWord(cx.Type t), "Nil")
@@ -92,6 +93,7 @@ type Writer(cx: Context) =
         | TPrincipal
         | TRole _ -> Layouts.call "Named" [] [ Word(Names.quote value.Text) ]
         | TEnum enum -> enumMember cx enum value.Text
+        | TSum(_, cases) -> Switches.make cx t value.Text (List.map2 this.Value cases[int value.Number].Types items)
         | TOpaque opaque -> named cx opaque (Word(Names.quote (nameOf value)))
         | TRecord record -> ofFields (List.zip (cx.Record record).Fields items)
         | TPart(record, kept) ->

@@ -135,6 +135,7 @@ let compute (program: Program) (d: Deployment) (cluster: Cluster) (e: Expr) : Co
         // Role sets are lists in the order of ORDER already, and nothing else that has an order is computed.
         | BuiltinCall(Builtin.Order, [ { Node = RoleSet _ } as s ]) -> sub s
         | BuiltinCall((Builtin.Count | Builtin.Len), [ s ]) -> apply "count" [ s ]
+        | BuiltinCall(Builtin.Compare op, [ a; b ]) -> sub (Lexicographic.expanded op a b)
         | SeqLiteral items
         | SetLiteral items -> apply "list" items
         | MapLiteral entries -> apply "map" (entries |> List.collect (fun (k, v) -> [ k; v ]))

@@ -10,6 +10,10 @@ open Mommie.Core.Semantics
 open Mommie.Proof.Deployment
 open Mommie.Proof.RoleSizes
 
+/// How many values of one case are tried for a constant of an ENUM with fields.
+[<Literal>]
+let private MostOfACase: int = 64
+
 /// So many members belong to all of these SUBSET roles at once.
 type Overlap = { Between: string list; Shared: int }
 
@@ -222,30 +226,49 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
                 |> Option.fold (fun _ total -> [ total ]) totals
                 |> Seq.collect (sharings c.Type (members role))
 
-            let others () =
-                match c.Type with
+            let rec others (t: Type) : Expr list =
+                match t with
                 | TBool -> [ true; false ] |> List.map (BoolLiteral >> Build.make TBool)
                 | TEnum e ->
                     program.Enums
                     |> List.filter (fun x -> x.Name = e)
                     |> List.collect _.Members
-                    |> List.map (fun m -> Build.make c.Type (EnumMember(e, m)))
-                | TRole r -> members (Some r) |> List.map (PrincipalAtom >> Build.make c.Type)
-                | TPrincipal -> members None |> List.map (PrincipalAtom >> Build.make c.Type)
-                | TSet(TRole r) -> members (Some r) |> prefixes c.Type
-                | TSet TPrincipal -> members None |> prefixes c.Type
+                    |> List.map (fun m -> Build.make t (EnumMember(e, m)))
+                | TSum(_, cases) ->
+                    let withField (field: Type) (rests: Expr list list) : Expr list list =
+                        let values =
+                            if field = TInt then
+                                List.map Build.integer [ 0L .. level ]
+                            else
+                                others field
+
+                        [
+                            for value in values do
+                                for rest in rests -> value :: rest
+                        ]
+                        |> List.truncate MostOfACase
+
+                    [
+                        for case in cases do
+                            for fields in List.foldBack withField case.Types [ [] ] ->
+                                Build.make t (Cases.make t case.Label fields)
+                    ]
+                | TRole r -> members (Some r) |> List.map (PrincipalAtom >> Build.make t)
+                | TPrincipal -> members None |> List.map (PrincipalAtom >> Build.make t)
+                | TSet(TRole r) -> members (Some r) |> prefixes t
+                | TSet TPrincipal -> members None |> prefixes t
                 | TSeq(TRole r as item) ->
                     // A schedule in which everybody has one turn.
                     [
                         members (Some r)
                         |> List.map (PrincipalAtom >> Build.make item)
                         |> SeqLiteral
-                        |> Build.make c.Type
+                        |> Build.make t
                     ]
                 | TSet(TSet(TRole r) as inner) ->
                     // One quorum of everybody, and none.
                     let everybody = members (Some r) |> prefixes inner |> List.truncate 1
-                    [ everybody; [] ] |> List.map (SetLiteral >> Build.make c.Type)
+                    [ everybody; [] ] |> List.map (SetLiteral >> Build.make t)
                 | _ -> []
 
             match c.Type, solved choice assigned isIt with
@@ -258,7 +281,7 @@ type private Finder(program: Program, deployment: Deployment, overlap: Overlap o
                     })
             | TMap(TRole r, _), _ when List.contains (Constant c.Name) weights -> weighings (Some r) |> Seq.map (set c)
             | TMap _, _ when List.contains (Constant c.Name) weights -> weighings None |> Seq.map (set c)
-            | _ -> others () |> Seq.map (set c)
+            | _ -> others c.Type |> Seq.map (set c)
         | SizeOf r ->
             let alone = total choice r.Name
 

@@ -272,6 +272,10 @@ let rec private example (program: Program) (inside: string list) (t: Type) : str
         program.TryFindEnum e
         |> Option.bind (fun x -> List.tryHead x.Members)
         |> Option.defaultValue e
+    | TSum(_, cases) ->
+        match cases.Head.Types with
+        | [] -> cases.Head.Label
+        | fields -> cases.Head.Label + again (TTuple fields)
     | TRecord r
     | TPart(r, _) ->
         program.TryFindRecord r

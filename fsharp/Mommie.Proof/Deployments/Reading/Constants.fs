@@ -52,6 +52,10 @@ let rec private introduce (scope: Scope) (program: Program) (taken: Set<string>)
             fields r
             |> List.tryFind (fun f -> f.Name = name.Text)
             |> Option.iter (fun f -> inside f.Type e)
+    | TSum(_, cases), Call(label, items) ->
+        for case in cases do
+            if case.Label = label.Text && case.Payload.Length = items.Length then
+                List.iter2 inside case.Types items
     | _, IfThenElse(_, a, b) ->
         inside t a
         inside t b

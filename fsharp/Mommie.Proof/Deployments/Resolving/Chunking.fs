@@ -18,6 +18,7 @@ let rec private parts (t: Type) : Type list =
     | TOption inner -> parts inner
     | TMap(key, value) -> parts key @ parts value
     | TTuple members -> List.collect parts members
+    | TSum(_, cases) -> cases |> List.collect _.Types |> List.collect parts
     | TBool
     | TInt
     | TString

@@ -69,7 +69,7 @@ let private mayBeNobody (program: Program) (e: Mommie.Core.Model.Tree.Expr) : bo
                 match e.Node with
                 | Mommie.Core.Model.Tree.MapAt _
                 | Mommie.Core.Model.Tree.Choose _
-                | Mommie.Core.Model.Tree.BuiltinCall(Builtin.Value, _) -> true
+                | Mommie.Core.Model.Tree.BuiltinCall((Builtin.Value | Builtin.Choice _), _) -> true
                 | Mommie.Core.Model.Tree.CallFunction(name, _) when not (opened.Contains name) ->
                     program.Functions
                     |> List.exists (fun f -> f.Name = name && isIn (opened.Add name) f.Body)

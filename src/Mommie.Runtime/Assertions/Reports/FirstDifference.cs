@@ -20,6 +20,12 @@ internal static class FirstDifference
                 a.FieldValues,
                 b.FieldValues
             ),
+            (ICase a, ICase b) when a.GetType() == b.GetType() => InFields(
+                $"{name}.",
+                a.FieldNames,
+                a.FieldValues,
+                b.FieldValues
+            ),
             (IOption { IsSome: true } a, IOption { IsSome: true } b) => Describe($"VALUE({name})", a.Boxed, b.Boxed),
             (ITuple a, ITuple b) => InFields($"{name}.", [], Items(a), Items(b)),
             (IValueMap a, IValueMap b) => InMaps(name, a, b),

@@ -143,8 +143,8 @@ let private ofBuiltin (scope: Scope) (e: Expr) (builtin: Builtin) (args: Expr li
 
         linear scope e first "visits" fix
     | BuiltinTable.Cost.Visits when builtin = Builtin.Digest -> whole scope "hashes" first
-    // Its map has the entry for the universe.
-    | BuiltinTable.Cost.Visits when builtin = Builtin.Closure -> []
+    // Its map has the entry for the set.
+    | BuiltinTable.Cost.Visits when builtin.IsClosure || builtin.IsChoice -> []
     | BuiltinTable.Cost.Visits ->
         linear scope e first "visits" (Some "Keep the total in a variable, and update it with each change.")
     | BuiltinTable.Cost.Sorts -> linear scope e first "sorts" None
