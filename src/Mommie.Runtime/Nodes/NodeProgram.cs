@@ -64,8 +64,9 @@ public abstract class NodeProgram
         ArgumentNullException.ThrowIfNull(setting);
         var sets = setting.Members.Select(m => $"{m.Key} = {{ {string.Join(", ", m.Value)} }};");
         var constants = setting.Constants.Select(c => $"{c.Key} = {c.Value};");
+        var named = NamedValues.In(this, setting);
         var carriers = OpaqueTypes.Select(t =>
-            $"{t.Name} = {{ {string.Join(", ", t.Constants.Select(c => setting.Constants[c]).Append("any" + t.Name).Distinct())} }};"
+            $"{t.Name} = {{ {string.Join(", ", t.Constants.Select(c => setting.Constants[c]).Concat(named[t.Name]).Append("any" + t.Name).Distinct())} }};"
         );
         string[] restarts = RestartingRoles.Count > 0 ? [$"RESTARTS AT MOST {int.MaxValue};"] : [];
         return $"MODEL {name} {{ {string.Join(" ", sets.Concat(carriers).Concat(constants).Concat(restarts))} }}";
@@ -159,13 +160,16 @@ public sealed class NodeSetting
     /// <summary>The numbers of the record types whose delivery by this node ends at UNTIL; null if there are none.</summary>
     internal IReadOnlySet<int>? UntilTypes { get; init; }
 
+    /// <summary>Set only while the constants are parsed for the opaque values in them.</summary>
+    internal NamedValues? NamedValues { get; init; }
+
     /// <summary>The format of a TYPE under this deployment, which may replace large values by their Merkle roots.</summary>
     /// <typeparam name="T">The emitted type.</typeparam>
     /// <param name="type">The name of the TYPE.</param>
     /// <param name="format">The application's format.</param>
     /// <returns>The format for statements and snapshots.</returns>
     public Format<T> FormatOf<T>(string type, Format<T> format)
-        where T : class => Chunks?.FormatOf(type, format) ?? format;
+        where T : class => NamedValues?.Watch(type, format) ?? Chunks?.FormatOf(type, format) ?? format;
 
     /// <summary>What computes the digests of a RECORD or TYPE under this deployment.</summary>
     /// <typeparam name="T">The emitted type.</typeparam>

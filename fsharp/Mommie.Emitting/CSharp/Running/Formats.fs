@@ -342,19 +342,17 @@ let private makeProduct (cx: Context) (r: Product) : CsExpr =
     New(Named(cx.FormatName r.Name, []), (if usesOwn r then [ Word "this" ] else []))
 
 let private makeSum (cx: Context) (sum: Type) (cases: Case list) : CsExpr =
-    let add (format: CsExpr) (case: Case) : CsExpr =
+    let added (case: Case) : string =
         let fields =
             if case.Payload.IsEmpty then
                 Switches.make cx sum case.Label []
             else
                 makeProduct cx (ofCase cx (show sum) case)
 
-        Invoke(Member(format, "With"), [], [ Word(quote case.Label); fields ])
+        $"\n                .With({quote case.Label}, {Printer.printExpr 16 fields})"
 
-    List.fold
-        add
-        (New(Named("global::Mommie.Runtime.Wire.SumFormat", [ cx.Type sum ]), [ Word(quote (show sum)) ]))
-        cases
+    let format = generic "global::Mommie.Runtime.Wire.SumFormat" (cx.Type sum)
+    Word($"new {format}({quote (show sum)})" + String.concat "" (List.map added cases))
 
 /// Makes the format of a record. Nodes intern one of simple fields that is published both by itself and inside others.
 let private makeFormat (cx: Context) (r: Record) : CsExpr =
