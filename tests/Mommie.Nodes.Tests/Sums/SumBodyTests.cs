@@ -63,5 +63,7 @@ public sealed class SumBodyTests
         Assert.Matches(report, Failure(Body.Replace(right, wrong)));
 
     private static string? Failure(string body) =>
-        Assert.Single(Store.Value.Run(Suite.Parse(body)), outcome => outcome.Skip is null).Failure;
+        Assert
+            .Single(Store.Value.Run(Suite.Parse(body)), outcome => outcome is { Name: "Replica_Apply", Skip: null })
+            .Failure;
 }

@@ -34,7 +34,7 @@ public sealed class SumTests
     public void A_value_is_its_case_and_then_its_own_fields(string text, string hex)
     {
         var bytes = Ops.TryParse(text)!;
-        Assert.Equal(hex, Convert.ToHexString(bytes));
+        Assert.Equal(hex, System.Convert.ToHexString(bytes));
         Assert.Equal(text, Ops.Read(bytes).ToString());
         Assert.Single(new HashSet<object> { Ops.Read(bytes), Ops.Read(bytes) });
     }
@@ -46,7 +46,7 @@ public sealed class SumTests
     [InlineData("0002")]
     [InlineData("FFFFFFFFFFFFFFFFFF01")]
     public void Other_bytes_are_refused(string hex) =>
-        Assert.Throws<ArgumentException>(() => Ops.Read(Convert.FromHexString(hex)));
+        Assert.Throws<ArgumentException>(() => Ops.Read(System.Convert.FromHexString(hex)));
 
     [Theory]
     [InlineData("Equals")]
