@@ -105,6 +105,19 @@ public sealed class SumTests
         Assert.Equal(["agreed(2)"], restarted.Outputs);
     }
 
+    [Theory]
+    [InlineData("Equals(1, TRUE)", 0, 2, "agreed(1)")]
+    [InlineData("Equals(2, TRUE)", 0, 2, null)]
+    [InlineData("class(1, \"x\")", 2, 2, "agreed(2)")]
+    [InlineData("class(1, \"x\")", 0, 2, null)]
+    [InlineData("Instance", 2, 2, null)]
+    public void The_search_for_a_quorum_is_pruned_by_the_right_arm(string op, int first, int second, string? output)
+    {
+        node.Hear("n1", $"Bid({op}, {first})");
+        node.Hear("n3", $"Bid({op}, {second})");
+        Assert.Equal(output, node.Outputs.SingleOrDefault());
+    }
+
     [Fact]
     public void Traces_replay()
     {
