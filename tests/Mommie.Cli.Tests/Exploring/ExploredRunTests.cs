@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Mommie.Api;
 using Xunit;
 
 namespace Mommie.Cli.Tests.Exploring;
@@ -51,6 +52,21 @@ public sealed partial class ExploredRunTests : IDisposable
         Assert.Equal("Item(n: 1) Item(n: 2) Item(n: 3)", Last(page, $"queued {other} → b"));
         await page.Take($"b.Take p = {losing}");
         Assert.Contains("Added to the end", await page.Send("save", "run"));
+    }
+
+    [Theory]
+    [InlineData("4", "a1")]
+    [InlineData("5", "a2")]
+    public void The_page_of_a_trace_shortens_the_queue_that_has_lost(string loss, string issuer)
+    {
+        var source = new SourceText("P.mommie", Explored.Pipe);
+        var (run, _) = Exploration.Open(source, "", "", null, TestContext.Current.CancellationToken);
+        Assert.NotNull(run);
+        Assert.All(["a1.Send", "a2.Send", loss], step => Assert.Empty(run.Take(step).Diagnostics));
+
+        var view = Traces.View(run.View("P.mommie").Trace, source);
+        Assert.Equal(issuer, Assert.Single(view.Losses).Statement.Issuer);
+        Assert.Equal(issuer, Assert.Single(view.Queues, queue => queue.Contents[^1].Messages.Count == 2).From);
     }
 
     [Fact]
