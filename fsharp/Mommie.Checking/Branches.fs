@@ -35,6 +35,13 @@ type Branch =
         Description: string
     }
 
+/// The case that an arm of a MATCH tests for. Unlike in a written comparison, the case has the span of the subject.
+let private armTested (condition: Expr) : string option =
+    match condition with
+    | Cases.Test(subject, label) when Walk.children condition |> List.forall (_.Span >> Span.same subject.Span) ->
+        Some label
+    | _ -> None
+
 /// Both ways of each IF, statement or expression, and the way into each FOREACH.
 let branches (body: Statement list) : Branch list =
     let all = expressions body
@@ -48,14 +55,18 @@ let branches (body: Statement list) : Branch list =
         }
 
     let both (condition: Expr) : Branch list =
-        [
-            branch condition true "the branch for TRUE"
-            branch condition false "the branch for FALSE"
-        ]
+        let ways =
+            match armTested condition with
+            | Some label -> $"the arm for {label}", $"an arm after that for {label}"
+            | None -> "the branch for TRUE", "the branch for FALSE"
+
+        [ branch condition true (fst ways); branch condition false (snd ways) ]
 
     [
         for s in Walk.statements body do
             match s.Node with
+            // The type checker has made this IF, to enclose what one statement stands for.
+            | If(condition, _, _) when Span.same condition.Span s.Span -> ()
             | If(condition, _, _) -> yield! both condition
             | ForEach(_, source, _) -> branch source true "the body of this FOREACH"
             | _ -> ()
