@@ -3,6 +3,7 @@ module Mommie.Checking.Tests.CasesAndOrders
 
 open Expecto
 open Mommie.Core.Semantics
+open Mommie.Checking.Result
 open Mommie.Checking.Tests.Programs
 
 let private verdict (name: string) (expected: string) (text: string) : Test = test name { expect expected text }
