@@ -47,6 +47,22 @@ vars ==
 ------------------------------------------------------------------------------
 \* Values.
 
+\* A is lexicographically less than B, which has as many integers.
+Precedes(A, B) ==
+  CHOOSE y \in {\E i2 \in DOMAIN m : m[i2] < n[i2] /\ (\A j \in 1..i2 - 1 : m[j] = n[j])
+                  : m \in {A}, n \in {B}} :
+    TRUE
+
+\* The key of A with the greatest value. None or several is an error.
+Greatest(A) ==
+  CHOOSE y \in {LET S == {x \in DOMAIN m : \A other \in DOMAIN m : ~Precedes(m[x], m[other])}
+                IN  IF Cardinality(S) = 1
+                    THEN CHOOSE x \in S : TRUE
+                    ELSE Assert(FALSE,
+                                <<"GREATEST: not exactly one member has the greatest key", m>>)
+                  : m \in {A}} :
+    TRUE
+
 Max(S) == CHOOSE x \in S : \A y \in S : x >= y
 
 \* A quorum has at least one member.
@@ -66,12 +82,6 @@ Remainder(m, n) ==
 
 \* The elements of S with m <= index < n, counting from 0.
 Slice(S, m, n) == SubSeq(S, IF m < 0 THEN 1 ELSE m + 1, IF n > Len(S) THEN Len(S) ELSE n)
-
-\* The one member of S; none or several is an error.
-TheOnly(S) ==
-  IF Cardinality(S) = 1
-  THEN CHOOSE x \in S : TRUE
-  ELSE Assert(FALSE, <<"CHOOSE: not exactly one member", S>>)
 
 primary(v) == OrderR[Remainder(v, Cardinality(R)) + 1]  \* ViewstampedReplication.mommie:27
 
@@ -302,12 +312,10 @@ Lead(self) ==  \* ViewstampedReplication.mommie:105
                IN  /\ <<d>> \notin fired_Lead[self]
                    /\ d.v = view[self]
                    /\ self \in q
-                   /\ LET latest ==
-                            {logs[i] : i \in {i \in q : normals[i] = Max({normals[j] : j \in q})}}
-                          v == view[self]
+                   /\ LET v == view[self]
                           ops ==
-                            TheOnly({longest \in latest :
-                                       \A other \in latest : Len(other) <= Len(longest)})
+                            Greatest([r \in {<<normals[i], logs[i]>> : i \in q} |->
+                                        <<r[1], Len(r[2])>>])[2]
                       IN  /\ fired_Lead' = [fired_Lead EXCEPT ![self] = @ \cup {<<d>>}]
                           /\ view' = [view EXCEPT ![self] = v]
                           /\ status' = [status EXCEPT ![self] = "Normal"]
@@ -325,7 +333,7 @@ Lead(self) ==  \* ViewstampedReplication.mommie:105
                                          publishedDoViewChange, publishedRecovery,
                                          publishedRecoveryResponse>>
 
-Follow(self) ==  \* ViewstampedReplication.mommie:114
+Follow(self) ==  \* ViewstampedReplication.mommie:113
   /\ started[self]
   /\ \E s \in UNION {SentStartView(self, by) : by \in Principals} :
        /\ s \in SentStartView(self, primary(s.v))
@@ -354,7 +362,7 @@ Follow(self) ==  \* ViewstampedReplication.mommie:114
                              publishedDoViewChange, publishedStartView, publishedRecovery,
                              publishedRecoveryResponse>>
 
-Respond(self) ==  \* ViewstampedReplication.mommie:124
+Respond(self) ==  \* ViewstampedReplication.mommie:123
   /\ started[self]
   /\ status[self] = "Normal"
   /\ \E p \in R :
@@ -378,7 +386,7 @@ Respond(self) ==  \* ViewstampedReplication.mommie:124
                           publishedRecovery>>
 
 \* The log comes from the primary of the latest view among the responses. That view must not precede the one on disk.
-Recover(self) ==  \* ViewstampedReplication.mommie:131
+Recover(self) ==  \* ViewstampedReplication.mommie:130
   /\ started[self]
   /\ status[self] = "Recovering"
   /\ IsPositive(f + 1) = TRUE
@@ -459,7 +467,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 \* A committed operation is in the log of every later view.
-Durable ==  \* ViewstampedReplication.mommie:139
+Durable ==  \* ViewstampedReplication.mommie:138
   \A a \in R, b \in R :
     \A c \in committed[a] :
       (status[b] = "Normal" /\ view[b] > c[1]) => Slice(log[b], 0, Len(c[2])) = c[2]

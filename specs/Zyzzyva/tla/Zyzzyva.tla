@@ -16,15 +16,15 @@ CONSTANTS
 
 VARIABLES
   byz,                   \* the Byzantine principals
-  open,                  \* VAR SET<Op>, Zyzzyva.mommie:53
-  asked,                 \* VAR SET<Op>, Zyzzyva.mommie:54
-  completed,             \* GHOST VAR SET<SEQ<Op>>, Zyzzyva.mommie:55
+  open,                  \* VAR SET<Op>, Zyzzyva.mommie:51
+  asked,                 \* VAR SET<Op>, Zyzzyva.mommie:52
+  completed,             \* GHOST VAR SET<SEQ<Op>>, Zyzzyva.mommie:53
   calls_submit,          \* how often submit was called
   fired_Fast,            \* the instances of Fast that have fired
   fired_Slow,            \* the instances of Slow that have fired
-  view,                  \* VAR Int, Zyzzyva.mommie:94
-  own,                   \* VAR Response, Zyzzyva.mommie:96
-  certified,             \* VAR Response, Zyzzyva.mommie:97
+  view,                  \* VAR Int, Zyzzyva.mommie:92
+  own,                   \* VAR Response, Zyzzyva.mommie:94
+  certified,             \* VAR Response, Zyzzyva.mommie:95
   fired_Lead,            \* the instances of Lead that have fired
   fired_Follow,          \* the instances of Follow that have fired
   fired_Acknowledge,     \* the instances of Acknowledge that have fired
@@ -49,6 +49,22 @@ vars ==
 
 \* A statement with auditors A is auditable by all of B.
 Covers(A, B) == B \subseteq A \/ ANYONE \in A
+
+\* A is lexicographically less than B, which has as many integers.
+Precedes(A, B) ==
+  CHOOSE y \in {\E i2 \in DOMAIN m : m[i2] < n2[i2] /\ (\A j \in 1..i2 - 1 : m[j] = n2[j])
+                  : m \in {A}, n2 \in {B}} :
+    TRUE
+
+\* The key of A with the greatest value. None or several is an error.
+Greatest(A) ==
+  CHOOSE y \in {LET S == {x \in DOMAIN m : \A other \in DOMAIN m : ~Precedes(m[x], m[other])}
+                IN  IF Cardinality(S) = 1
+                    THEN CHOOSE x \in S : TRUE
+                    ELSE Assert(FALSE,
+                                <<"GREATEST: not exactly one member has the greatest key", m>>)
+                  : m \in {A}} :
+    TRUE
 
 \* <<>> stands for NIL and SEQ{}, <<x>> for SOME(x) and SEQ{x}.
 UpToOne(S) == {<<>>} \cup {<<x>> : x \in S}
@@ -90,11 +106,10 @@ ops(h) == {h[i + 1] : i \in 0..Len(h) - 1}  \* Zyzzyva.mommie:32
 isPrefix(g, h) == Slice(h, 0, Len(g)) = g  \* Zyzzyva.mommie:33
 
 \* Ranks commit certificates: the longer wins, and then the later.
-outranks(a, b) ==  \* Zyzzyva.mommie:36
-  Len(a.history) > Len(b.history) \/ (Len(a.history) = Len(b.history) /\ a.v > b.v)
+rank(a) == <<Len(a.history), a.v>>  \* Zyzzyva.mommie:36
 
 \* The longest history that f + 1 of at most 2f + 1 replicas report. A client may have completed it on the fast path.
-confirmed(lasts) ==  \* Zyzzyva.mommie:40
+confirmed(lasts) ==  \* Zyzzyva.mommie:39
   LET prefixes ==
         UNION {{Slice(lasts[i].history, 0, n) : n \in 1..Len(lasts[i].history)}
                  : i \in DOMAIN lasts}
@@ -107,11 +122,9 @@ confirmed(lasts) ==  \* Zyzzyva.mommie:40
                  ELSE TheOnly({h \in common : \A g \in common : isPrefix(g, h)}))
 
 \* The history with which a view begins. The best certificate always wins, whatever the view of the f + 1 reports.
-opening(lasts, certs) ==  \* Zyzzyva.mommie:46
-  LET shown == {certs[i] : i \in DOMAIN certs}
-  IN  Strict(<<shown>>,
-             LET best == TheOnly({a \in shown : \A b \in shown : ~outranks(b, a)})
-             IN  IF isPrefix(best.history, confirmed(lasts)) THEN confirmed(lasts) ELSE best.history)
+opening(lasts, certs) ==  \* Zyzzyva.mommie:45
+  LET best == Greatest([a \in {certs[i] : i \in DOMAIN certs} |-> rank(a)])
+  IN  IF isPrefix(best.history, confirmed(lasts)) THEN confirmed(lasts) ELSE best.history
 
 ASSUME Cardinality(R) = 3 * f + 1  \* Zyzzyva.mommie:9
 
@@ -242,7 +255,7 @@ SentViewChangeAudited(n2, i2, B) ==
                        stm.by = i2 /\ n2 \in stm.to /\ Covers(stm.aud, B)}}
 
 \* The Commit records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates1_Commit(c, self) ==  \* Zyzzyva.mommie:123
+Candidates1_Commit(c, self) ==  \* Zyzzyva.mommie:121
   IF c \notin byz
   THEN SentCommit(self, c)
   ELSE LET each_k_v == {view[self]} \cap Ints
@@ -252,7 +265,7 @@ Candidates1_Commit(c, self) ==  \* Zyzzyva.mommie:123
            \cup {stm.rec : stm \in publishedCommit}
 
 \* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates2_ViewChange(by, self) ==  \* Zyzzyva.mommie:141
+Candidates2_ViewChange(by, self) ==  \* Zyzzyva.mommie:139
   IF by \notin byz
   THEN SentViewChangeAudited(self, by, R)
   ELSE LET each_w_v == {view[self]} \cap Ints
@@ -271,7 +284,7 @@ Candidates2_ViewChange(by, self) ==  \* Zyzzyva.mommie:141
            \cup {stm.rec : stm \in publishedViewChange}
 
 \* The NewView records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates3_NewView(self) ==  \* Zyzzyva.mommie:151
+Candidates3_NewView(self) ==  \* Zyzzyva.mommie:149
   IF primary(view[self]) \notin byz
   THEN SentNewView(self, primary(view[self]))
   ELSE LET each_n_v == {view[self]} \cap Ints
@@ -281,7 +294,7 @@ Candidates3_NewView(self) ==  \* Zyzzyva.mommie:151
            \cup {stm.rec : stm \in publishedNewView}
 
 \* The ViewChange records that this pattern has to try; a Byzantine node's are built field by field.
-Candidates4_ViewChange(by, self) ==  \* Zyzzyva.mommie:152
+Candidates4_ViewChange(by, self) ==  \* Zyzzyva.mommie:150
   IF by \notin byz
   THEN SeenViewChangeAudited(self, by, {self})
   ELSE LET each_w_v == {view[self]} \cap Ints
@@ -329,7 +342,7 @@ Init ==
 ------------------------------------------------------------------------------
 \* NODE Client
 
-Submit(self) ==  \* Zyzzyva.mommie:67
+Submit(self) ==  \* Zyzzyva.mommie:65
   /\ self \notin byz
   /\ calls_submit[self] < AtMost_submit
   /\ \E op \in Op :
@@ -344,7 +357,7 @@ Submit(self) ==  \* Zyzzyva.mommie:67
                       publishedResponse, publishedCommit, publishedLocalCommit, publishedViewChange,
                       publishedNewView>>
 
-Fast(self) ==  \* Zyzzyva.mommie:76
+Fast(self) ==  \* Zyzzyva.mommie:74
   /\ self \notin byz
   /\ IsPositive(3 * f + 1) = TRUE
   /\ \E s \in UNION {SentResponse(self, by) : by \in Decisive(R, 3 * f + 1)} :
@@ -363,7 +376,7 @@ Fast(self) ==  \* Zyzzyva.mommie:76
                              publishedRequest, publishedOrder, publishedResponse, publishedCommit,
                              publishedLocalCommit, publishedViewChange, publishedNewView>>
 
-Certify(self) ==  \* Zyzzyva.mommie:81
+Certify(self) ==  \* Zyzzyva.mommie:79
   /\ self \notin byz
   /\ IsPositive(2 * f + 1) = TRUE
   /\ \E s \in UNION {SentResponseAudited(self, by, R) : by \in Decisive(R, 2 * f + 1)} :
@@ -379,7 +392,7 @@ Certify(self) ==  \* Zyzzyva.mommie:81
                       fired_Enter, publishedRequest, publishedOrder, publishedResponse,
                       publishedLocalCommit, publishedViewChange, publishedNewView>>
 
-Slow(self) ==  \* Zyzzyva.mommie:87
+Slow(self) ==  \* Zyzzyva.mommie:85
   /\ self \notin byz
   /\ IsPositive(2 * f + 1) = TRUE
   /\ \E k \in UNION {SentLocalCommit(self, by) : by \in Decisive(R, 2 * f + 1)} :
@@ -401,7 +414,7 @@ Slow(self) ==  \* Zyzzyva.mommie:87
 ------------------------------------------------------------------------------
 \* NODE Replica
 
-isProved(self, w) ==  \* Zyzzyva.mommie:99
+isProved(self, w) ==  \* Zyzzyva.mommie:97
   /\ w.last.v < w.v
   /\ \/ w.cert = nothing
      \/ /\ w.cert.v < w.v
@@ -409,7 +422,7 @@ isProved(self, w) ==  \* Zyzzyva.mommie:99
         /\ LET rec == w.cert
            IN  Cardinality({by \in R : rec \in SeenResponseAudited(self, by, R)}) >= 2 * f + 1
 
-Lead(self) ==  \* Zyzzyva.mommie:107
+Lead(self) ==  \* Zyzzyva.mommie:105
   /\ self \notin byz
   /\ \E req \in UNION {SentRequestAudited(self, by, R) : by \in Principals} :
        \E v \in {view[self]} :
@@ -437,7 +450,7 @@ Lead(self) ==  \* Zyzzyva.mommie:107
                                fired_Enter, publishedRequest, publishedCommit, publishedLocalCommit,
                                publishedViewChange, publishedNewView>>
 
-Follow(self) ==  \* Zyzzyva.mommie:116
+Follow(self) ==  \* Zyzzyva.mommie:114
   /\ self \notin byz
   /\ own[self].v = view[self]
   /\ \E req \in UNION {SeenRequestAudited(self, by, R) : by \in Principals} :
@@ -466,7 +479,7 @@ Follow(self) ==  \* Zyzzyva.mommie:116
                                     publishedCommit, publishedLocalCommit, publishedViewChange,
                                     publishedNewView>>
 
-Acknowledge(self) ==  \* Zyzzyva.mommie:122
+Acknowledge(self) ==  \* Zyzzyva.mommie:120
   /\ self \notin byz
   /\ own[self].v = view[self]
   /\ \E c \in C :
@@ -478,7 +491,7 @@ Acknowledge(self) ==  \* Zyzzyva.mommie:122
                  /\ <<c, k>> \notin fired_Acknowledge[self]
                  /\ isPrefix(k.history, own[self].history))
             = TRUE
-         /\ LET taken == outranks([v |-> k.v, history |-> k.history], certified[self])
+         /\ LET taken == Precedes(rank(certified[self]), rank([v |-> k.v, history |-> k.history]))
             IN  /\ fired_Acknowledge' = [fired_Acknowledge EXCEPT ![self] = @ \cup {<<c, k>>}]
                 /\ certified' = [certified EXCEPT ![self] = IF taken
                                                             THEN [v |-> k.v, history |-> k.history]
@@ -493,7 +506,7 @@ Acknowledge(self) ==  \* Zyzzyva.mommie:122
                                publishedRequest, publishedOrder, publishedResponse, publishedCommit,
                                publishedViewChange, publishedNewView>>
 
-Leave(self) ==  \* Zyzzyva.mommie:131
+Leave(self) ==  \* Zyzzyva.mommie:129
   /\ self \notin byz
   /\ \E v \in {view[self]} :
        LET view1 == v + 1
@@ -510,7 +523,7 @@ Leave(self) ==  \* Zyzzyva.mommie:131
                           fired_Enter, publishedRequest, publishedOrder, publishedResponse,
                           publishedCommit, publishedLocalCommit, publishedNewView>>
 
-Announce(self) ==  \* Zyzzyva.mommie:140
+Announce(self) ==  \* Zyzzyva.mommie:138
   /\ self \notin byz
   /\ own[self].v < view[self]
   /\ IsPositive(2 * f + 1) = TRUE
@@ -558,7 +571,7 @@ Announce(self) ==  \* Zyzzyva.mommie:140
                                               publishedOrder, publishedCommit, publishedLocalCommit,
                                               publishedViewChange>>
 
-Enter(self) ==  \* Zyzzyva.mommie:150
+Enter(self) ==  \* Zyzzyva.mommie:148
   /\ self \notin byz
   /\ own[self].v < view[self]
   /\ primary(view[self]) = primary(view[self])
@@ -628,7 +641,7 @@ Spec == Init /\ [][Next]_vars
 \* Properties.
 
 \* Of two histories that clients have completed, one is a prefix of the other.
-Agreement ==  \* Zyzzyva.mommie:158
+Agreement ==  \* Zyzzyva.mommie:156
   \A c \in C, d \in C : \A g \in completed[c], h \in completed[d] : isPrefix(g, h) \/ isPrefix(h, g)
 
 ==============================================================================

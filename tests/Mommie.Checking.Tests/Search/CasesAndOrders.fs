@@ -62,7 +62,7 @@ NODE Store IN D {
   TRANSITION Take WHEN [_, ME, NOONE] Request r @@{ stored <- stored UNION { r.op }; @@}
 }
 INVARIANT I : FORALL d IN D : {{claim}}
-MODEL m { S = { s }; D = { d1 }; Key = { x, y }; }"""
+MODEL m { S = { s }; D = { d1 }; Key = { x }; }"""
 
 /// A Byzantine node must put into a case what only an honest node has computed.
 let private guessing (field: string) (secret: string) : string =
@@ -88,8 +88,8 @@ let private lies: Test list =
     [
         verdict "no honest node sends the case" "holds" (store "CRASH" neverDeletes)
         verdict "a Byzantine node does" "violated" (store "BYZANTINE" neverDeletes)
-        verdict "no case has a stray field" "holds" (store "BYZANTINE" "COUNT(d.stored) <= 7")
-        verdict "every value is a lie" "violated" (store "BYZANTINE" "COUNT(d.stored) <= 6")
+        verdict "no case has a stray field" "holds" (store "BYZANTINE" "COUNT(d.stored) <= 4")
+        verdict "every value is a lie" "violated" (store "BYZANTINE" "COUNT(d.stored) <= 3")
         verdict "a digest is learned from a case" "violated" (guessing "DIGEST<Block>" "DIGEST(Block(7))")
         verdict "so is the result of an EXTERN" "violated" (guessing "Ticket" "issue()")
     ]
