@@ -39,6 +39,12 @@ Min(S2) == CHOOSE x \in S2 : \A y \in S2 : x <= y
 \* A quorum has at least one member.
 IsPositive(n) == n > 0 \/ Assert(FALSE, <<"a quorum of this many issuers", n>>)
 
+\* A is lexicographically less than B, which has as many integers.
+Precedes(A, B) ==
+  CHOOSE y \in {\E i2 \in DOMAIN m2 : m2[i2] < n[i2] /\ (\A j2 \in 1..i2 - 1 : m2[j2] = n[j2])
+                  : m2 \in {A}, n \in {B}} :
+    TRUE
+
 majority == (Cardinality(S) \div 2) + 1  \* Raft.mommie:19
 
 ------------------------------------------------------------------------------
@@ -124,8 +130,7 @@ Hear(self) ==  \* Raft.mommie:58
       /\ LET t == r.term
              taken == t > currentTerm[self]
              taken2 ==
-               \/ r.lastTerm > termAt(self, last(self))
-               \/ r.lastTerm = termAt(self, last(self)) /\ r.lastIndex >= last(self)
+               ~Precedes(<<r.lastTerm, r.lastIndex>>, <<termAt(self, last(self)), last(self)>>)
          IN  /\ fired_Hear' = [fired_Hear EXCEPT ![self] = @ \cup {<<c, r>>}]
              /\ currentTerm' = [currentTerm EXCEPT ![self] = IF taken THEN t ELSE @]
              /\ votedFor' = [votedFor EXCEPT ![self] = IF taken2
