@@ -14,7 +14,7 @@ let private change
     (name: string, written: ModelItem list)
     : ChangedModel * Problem list =
     let changed = Variants.change "MOM8001" program written given
-    let items = changed.Kept @ changed.Given
+    let items = changed.Items
 
     // A condition that stays may undo a wider one, so the report shows it. Setting it again changes nothing.
     let shown =

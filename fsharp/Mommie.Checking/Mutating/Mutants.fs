@@ -104,6 +104,8 @@ let private spanOf (change: Change) : Span =
     | Change.Conjunct e
     | Change.Argument e
     | Change.Comparison(_, e, _)
+    | Change.Extreme(_, e)
+    | Change.TieBreak(e, _)
     | Change.Issuer e -> e.Span
     | Change.Constraint span
     | Change.Stable span -> span
@@ -164,6 +166,17 @@ let private editOf (file: File) (change: Change) : Edit =
         let word = file.Find("STABLE", first)
         edit "stable" (word, word + 1) (file.Spelling(word + 1)) (fun _ -> "drops STABLE")
     | Change.Issuer _ -> edit "issuer" (first, last) "_" (fun e -> $"accepts any issuer instead of `{e}`")
+    | Change.TieBreak(_, rival) ->
+        let text = rival |> Option.fold (fun _ e -> file.Quote(file.Range e.Span)) "0"
+        edit "tie-break" (first, last) text (fun e -> $"no longer breaks ties by `{e}`")
+    | Change.Extreme(extreme, _) ->
+        let word = file.Find(Spelling.extremeName extreme, first)
+        let other = if extreme.IsGreatest then "LEAST" else "GREATEST"
+        let whole = file.Quote(first, last)
+
+        { edit "extreme" (word, word) other (fun written -> $"has {other} for {written} in `{whole}`") with
+            Subject = whole
+        }
     | Change.Comparison(op, left, right) ->
         let written, other =
             match op with

@@ -22,6 +22,10 @@ type Change =
     | Stable of Span
     | Comparison of BinaryOp * left: Expr * right: Expr
     | Issuer of Expr
+    /// GREATEST for LEAST, or the reverse
+    | Extreme of Extreme * choice: Expr
+    /// The last member of a tuple, or the last key, no longer counts. It becomes its rival, or without one 0.
+    | TieBreak of Expr * rival: Expr option
 
 /// `Owner` names the declaration or member, such as `Replica.Commit`.
 type Site = { Owner: string; Change: Change }
@@ -38,7 +42,13 @@ let rec private inExpr (e: Expr) : Change list =
     match e.Node with
     | Binary(BinaryOp.And, _, _) -> inCondition e
     | Binary(BinaryOp.Less | BinaryOp.LessEqual | BinaryOp.Greater | BinaryOp.GreaterEqual as op, a, b) ->
-        Change.Comparison(op, a, b) :: all [ a; b ]
+        [
+            Change.Comparison(op, a, b)
+            match a.Node, b.Node with
+            | Tuple left, Tuple right -> Change.TieBreak(List.last right, Some(List.last left))
+            | _ -> ()
+            yield! all [ a; b ]
+        ]
     | IfThenElse(condition, a, b) -> inCondition condition @ all [ a; b ]
     | Known p
     | Published p -> inPattern true p
@@ -48,7 +58,13 @@ let rec private inExpr (e: Expr) : Change list =
     | Quantified(_, generators, body) -> all [ for g in generators -> g.Source ] @ inExpr body
     | Choose(g, body) -> all [ g.Source; body ]
     | Closure(g, start, step) -> all [ g.Source; start; step ]
-    | ChooseBy(_, g, keys)
+    | ChooseBy(extreme, g, keys) ->
+        [
+            Change.Extreme(extreme, e)
+            if keys.Length > 1 then
+                Change.TieBreak(List.last keys, None)
+            yield! all (g.Source :: keys)
+        ]
     | Sort(g, keys) -> all (g.Source :: keys)
     | Match(subject, arms) -> all (subject :: List.map snd arms)
     | Binary(_, a, b)

@@ -23,7 +23,7 @@ let private fixOf (kind: ErrorKind) : string =
         "Make the condition true of exactly one member, and guard it with EXISTS if there may be none."
     | ErrorKind.EqualSortKeys -> "Add a key that tells any two members apart."
     | ErrorKind.NoSoleExtreme ->
-        "Guard it with `set != {}`. If members may tie, add a key that tells them apart, or choose among the values that you need of them."
+        "If members tie, choose among the values that you need of them, which a set has once, or add a key. If the set may be empty, test `set != {}` first."
     | ErrorKind.EmptyQuorum -> "Require one issuer or more; if the number is computed, use `MAX({ 1, n })`."
     | ErrorKind.NoSuchVariable -> "Read it only at honest nodes that have it: `FORALL p IN HONEST(S) : ...`."
     | ErrorKind.OutsideUniverse

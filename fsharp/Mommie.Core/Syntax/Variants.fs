@@ -15,40 +15,13 @@ let private MostMembers = 1000L
 let lineOf (item: ModelItem) : string =
     Regex.Replace(Printer.printModelItem item, @"\n\s*", " ")
 
-let rec private conjuncts (e: Expr) : Expr list =
-    match e.Node with
-    | Binary(BinaryOp.And, left, right) -> conjuncts left @ conjuncts right
-    | _ -> [ e ]
-
-/// What a condition of a BOUND limits, and whether from above.
-let private limited (condition: Expr) : Expr * bool =
-    match condition.Node with
-    | Binary((BinaryOp.Less | BinaryOp.LessEqual | BinaryOp.Equal | BinaryOp.In | BinaryOp.SubsetEq), left, _) ->
-        left, true
-    | Binary((BinaryOp.Greater | BinaryOp.GreaterEqual), left, _) -> left, false
-    | _ -> condition, true
-
-/// What remains of a BOUND's condition without the conjuncts that have these limits.
-let rec private without (limits: (Expr * bool) list) (e: Expr) : Expr option =
-    match e.Node with
-    | Binary(BinaryOp.And, left, right) ->
-        match without limits left, without limits right with
-        | Some l, Some r ->
-            Some
-                { e with
-                    Node = Binary(BinaryOp.And, l, r)
-                }
-        | l, r -> Option.orElse l r
-    | _ when List.contains (limited e) limits -> None
-    | _ -> Some e
-
 /// What remains of a MODEL's item once `given` is set.
-let private remainder (given: ModelItem) (item: ModelItem) : ModelItem option =
+let private remainder (variables: Set<string>) (given: ModelItem) (item: ModelItem) : ModelItem option =
     let unless (isReplaced: bool) : ModelItem option = if isReplaced then None else Some item
 
     match given, item with
     | Bound(conditions, _), Bound(old, span) ->
-        match List.choose (without (conditions |> List.collect conjuncts |> List.map limited)) old with
+        match List.choose (BoundChanges.without variables conditions) old with
         | [] -> None
         | rest -> Some(Bound(rest, span))
     | Bind(a, _), Bind(b, _)
@@ -160,7 +133,18 @@ type private Members(code: string, program: Program, written: ModelItem list, it
             let further: string seq =
                 match parent with
                 | Some all -> Seq.except old all
-                | None -> successors owner old |> Seq.filter taken.Add
+                | None ->
+                    // A SUBSET OF role may already list the new members.
+                    let awaited =
+                        parents
+                        |> Map.filter (fun _ above -> above = Some owner)
+                        |> Map.keys
+                        |> Seq.collect (listed items)
+                        |> Seq.except old
+                        |> set
+
+                    successors owner old
+                    |> Seq.filter (fun name -> taken.Add name || awaited.Contains name)
 
             chosen[owner] <-
                 List.filter (fun name -> List.contains name kept) old
@@ -193,6 +177,8 @@ type private Members(code: string, program: Program, written: ModelItem list, it
 [<RequireQualifiedAccess>]
 type Changed =
     {
+        /// all of them. A given item stands where the first one stood that it replaces, and otherwise at the end.
+        Items: ModelItem list
         /// what remains of its own
         Kept: ModelItem list
         Given: ModelItem list
@@ -201,17 +187,48 @@ type Changed =
 
 /// Sets the `given` items among the `written` ones. Errors get this code.
 let change (code: string) (program: Program) (written: ModelItem list) (given: ModelItem list) : Changed =
-    let kept =
-        List.fold (fun items item -> List.choose (remainder item) items) written given
+    let remainder = remainder (BoundChanges.variablesOf program)
 
+    let rests =
+        [
+            for item in written -> List.fold (fun rest one -> Option.bind (remainder one) rest) (Some item) given
+        ]
+
+    let kept = List.choose id rests
     let members = Members(code, program, written, kept @ given)
     let named, problems = given |> List.map members.Named |> List.unzip
 
+    let placeOf (one: ModelItem) : int =
+        written
+        |> List.tryFindIndex (fun item -> remainder one item <> Some item)
+        |> Option.defaultValue written.Length
+
     {
+        Items =
+            [
+                for place, rest in List.indexed rests do
+                    for item in Option.toList rest -> place, item
+            ]
+            @ [ for item in named -> placeOf item, item ]
+            |> List.sortBy fst
+            |> List.map snd
         Kept = kept
         Given = named
         Problems = List.concat problems
     }
+
+/// `--set` prints the conditions that stay. A variant is not reported like that, so it must say whether it means to keep them.
+let private unclearBounds (program: Program) (changed: Changed) : Diagnostic list =
+    [
+        for old, condition in BoundChanges.doubtful (BoundChanges.variablesOf program) changed.Kept changed.Given ->
+            Diagnostic.error
+                "MOM2616"
+                condition.Span
+                "this condition does not replace an inherited one that limits the same variable"
+            |> Diagnostic.withRelated old.Span "this one would still limit the search"
+            |> Diagnostic.withMend
+                "To replace that condition, write it with other numbers. To keep it too, repeat it in this BOUND. To drop it, write the MODEL in full."
+    ]
 
 let private modelName (d: Declaration) : string option =
     match d with
@@ -240,8 +257,8 @@ let expand (program: Program) : Program * Diagnostic list =
                     inherited (name.Text :: waiting) original
                     |> Option.map (fun written ->
                         let changed = change "MOM2616" program written given
-                        problems.AddRange changed.Problems
-                        changed.Kept @ changed.Given)
+                        problems.AddRange(changed.Problems @ unclearBounds program changed)
+                        changed.Items)
 
             expanded[d]
         | _ -> None

@@ -295,7 +295,7 @@ let rec private phrase (style: Style) (term: Term) : Phrase =
         match term, deadlineIn style.Program term with
         | CaseTest(case, value), _ -> matching style (case, value) yes (fun _ -> atom "TRUE") (atom "FALSE")
         | _, Some(deadline, state) -> atom (stateText style.Program deadline (phrase style deadline).Text state)
-        | _, None -> infix comparisonLevel "==" (operand 0) (operand 1)
+        | _, None -> comparison style "==" term
     | _, Op.LessOrEqual -> comparison style "<=" term
     | _, Op.Add ->
         match term.Arguments[1].Op with
@@ -465,7 +465,7 @@ and private negation (style: Style) (formula: Term) : Phrase =
     | Op.Equal when (deadlineIn style.Program formula).IsNone ->
         match formula with
         | CaseTest(case, value) -> matching style (case, value) yes (fun _ -> atom "FALSE") (atom "TRUE")
-        | _ -> infix comparisonLevel "!=" (operand 0) (operand 1)
+        | _ -> comparison style "!=" formula
     | Op.LessOrEqual -> comparison style ">" formula
     | Op.AtLeast _ -> infix comparisonLevel "<" (size style formula) (operand 1)
     | Op.Exists vars when (wildcards style vars formula.Arguments[0]).IsNone ->

@@ -236,6 +236,9 @@ and private standard (custom: Custom option) (world: World) (t: Type) (e: JsonEl
         match List.ofSeq (e.EnumerateObject()) with
         | [ only ] when isKind JsonValueKind.Object only.Value ->
             within (fun () -> "." + abbreviated 60 only.Name) (fun () -> case only.Name (only.Value.EnumerateObject()))
+        | [ only ] when not (only.NameEquals "type") ->
+            within (fun () -> "." + abbreviated 60 only.Name) (fun () ->
+                expected "an object with the case's fields by name" only.Value)
         | all ->
             match all |> List.partition _.NameEquals("type") with
             | [ tag ], rest -> case (text tag.Value) rest

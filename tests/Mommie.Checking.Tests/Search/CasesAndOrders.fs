@@ -150,7 +150,7 @@ INVARIANT Small : FORALL p IN P : p.n <= 1
 MODEL wide = fixed WITH { P = 3; BOUND n <= 9; }
 MODEL bug { P = { p1 }; fix = FALSE; BOUND n <= 2, n >= 0; }
 MODEL fixed = bug WITH { fix = TRUE; }
-MODEL written { P = { p1, p2, p3 }; fix = TRUE; BOUND n >= 0, n <= 9; }"""
+MODEL written { P = { p1, p2, p3 }; fix = TRUE; BOUND n >= 0; BOUND n <= 9; }"""
 
         let models = program.Models
 
@@ -162,6 +162,37 @@ MODEL written { P = { p1, p2, p3 }; fix = TRUE; BOUND n >= 0, n <= 9; }"""
         Expect.equal { models[0] with Name = "written" } models[3] "the items"
     }
 
+let private bounded (original: string) (variant: string) : string =
+    $$"""PROGRAM T ROLE Peer P;
+NODE Peer IN P { VAR Int n <- 0; VAR Int other <- 0; TRANSITION Step WHERE n < 9 REPEATS @@{ n <- n + 1; @@} }
+INVARIANT Small : FORALL p IN P : p.n < 4
+MODEL wide = narrow WITH { BOUND {{variant}}; }
+MODEL narrow { P = { p1 }; BOUND {{original}}; }"""
+
+let private bounds: Test list =
+    [
+        for original, variant in
+            [
+                "FORALL p IN P : p.n <= 2", "FORALL p IN P : p.n <= 5"
+                "2 >= n", "n <= 5"
+                "ME != p1 || n <= 2", "ME != p1 || n <= 5"
+                "n >= 0 && n <= 2", "n <= 5"
+            ] do
+            verdict $"{variant} replaces {original}" "violated" (bounded original variant)
+
+        verdict "a bound on another variable stays" "holds" (bounded "n <= 2" "other <= 5")
+        verdict "so does one that is repeated" "holds" (bounded "p1.n <= 2" "n <= 5, p1.n <= 2")
+
+        for original, variant in [ "p1.n <= 2", "n <= 5"; "n <= 2", "FORALL p IN P : p.n <= 5" ] do
+            test $"{variant} beside {original} is refused" {
+                let tree =
+                    fst (Mommie.Core.Syntax.Parser.parseProgram "p" (bounded original variant))
+
+                let codes = snd (Mommie.Core.Typing.Typing.check tree.Value) |> List.map _.Code
+                Expect.equal codes [ "MOM2616" ] "the errors"
+            }
+    ]
+
 [<Tests>]
 let tests: Test =
     testList
@@ -172,4 +203,5 @@ let tests: Test =
             testList "bodies" bodies
             shown
             variants
+            testList "inherited bounds" bounds
         ]

@@ -164,7 +164,10 @@ public sealed class ImportTests : IDisposable
     {
         WriteProgram(Programs.Failing);
         var (traces, pages) = (scratch.PathOf("traces"), scratch.PathOf("pages"));
-        Assert.Contains($"line 7 of {module}", Tool.Run("verify", program, "--trace", traces, "--html", pages).Output);
+        Assert.Contains(
+            $"line 7 of {module}",
+            Tool.Run("verify", program, "--verbose", "--trace", traces, "--html", pages).Output
+        );
         Assert.Contains("PUBLISH [ME, N, NOONE]", File.ReadAllText(Directory.GetFiles(pages).Single()));
         Assert.Contains("Counting.mommie\"", Tool.Run("verify", program, "--format", "json").Output);
 

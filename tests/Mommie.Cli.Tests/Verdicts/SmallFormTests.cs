@@ -83,9 +83,9 @@ public sealed class SmallFormTests : IDisposable
     [InlineData("p.m MINUS { TRUE } == p.m", "without the keys in the set S")]
     [InlineData("rank(p) < rank(q)", "p < q")]
     [InlineData("p - q < 0", "p < q")]
-    [InlineData("(1, p) < (1, q)", "or a principal of one role")]
+    [InlineData("(TRUE, p) < (TRUE, q)", "a principal of one role")]
     [InlineData("p.s[1 .. 2] == p.s", "TAIL(s)")]
-    [InlineData("MIN(P) == 0", "p <= q")]
+    [InlineData("MIN(P) == 0", "LEAST p IN S BY p")]
     [InlineData("FORALL r IN Q : p < r", "Only the principals of one role are ordered")]
     public void A_foreign_form_is_told_ours(string claim, string ours) =>
         Assert.Contains(ours, Verify(claim, ExitCode.Input).Split("fix:")[1]);

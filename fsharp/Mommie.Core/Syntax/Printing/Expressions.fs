@@ -265,8 +265,8 @@ and private atom (e: Expr) : Doc =
     | NoOneSet NoOneSpelling.None -> Text "NONE"
     | AnyoneSet -> Text "ANYONE"
     | Identifier x -> Text x
-    | Call(f, args) -> Concat [ Text f.Text; inParens (List.map expr args) ]
-    | BuiltinCall(b, args) -> Concat [ Text(builtinName b); inParens (List.map expr args) ]
+    | Call(f, args) -> Concat [ Text f.Text; inParens (listed args) ]
+    | BuiltinCall(b, args) -> Concat [ Text(builtinName b); inParens (listed args) ]
     | Field(e, f) -> Concat [ after e; Text("." + f.Text) ]
     | TupleItem(e, i) -> Concat [ after e; Text("." + string i) ]
     | Index(e, k) -> Concat [ after e; Text "["; expr k; Text "]" ]
@@ -301,6 +301,15 @@ and private atom (e: Expr) : Doc =
     | IfThenElse _
     | Always _
     | Eventually _ -> parens (expr e)
+
+/// Arguments. No comma follows the last, so GREATEST and LEAST need no parentheses there.
+and listed (args: Expr list) : Doc list =
+    args
+    |> List.mapi (fun i e ->
+        if i = args.Length - 1 && e.Node.IsChooseBy then
+            closed e
+        else
+            expr e)
 
 and private entry (k, v) = Concat [ expr k; Text ": "; expr v ]
 

@@ -37,7 +37,7 @@ let private arguments (args: Expr list) =
             Concat
                 [
                     Text "("
-                    nest (Concat [ SoftLine; commas (List.map expr args) ])
+                    nest (Concat [ SoftLine; commas (listed args) ])
                     SoftLine
                     Text ")"
                 ]

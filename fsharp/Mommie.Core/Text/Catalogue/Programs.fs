@@ -227,7 +227,8 @@ let private models =
             "MOM2616",
             "invalid variant of a MODEL",
             "`MODEL n = m WITH { ... }` needs a MODEL `m` that does not itself derive from `n`. A number in place of a role's members \
-             may be at most 1,000, and no more than the role has of which it is a SUBSET.",
+             may be at most 1,000, and no more than the role has of which it is a SUBSET. If a variant's BOUND limits a variable in another \
+             way than its original does, the narrower limit would win unnoticed, so the variant must replace or repeat the inherited one.",
             "PROGRAM P\nMODEL fixed = bug WITH { }"
         ]
 

@@ -306,7 +306,15 @@ let withFields
             infer scope None e |> ignore
 
         if not (isError t) then
-            error ctx "MOM2106" span $"expected a record before WITH, found {show t}" "Only records have fields."
+            error
+                ctx
+                "MOM2106"
+                span
+                $"expected a record before WITH, found {show t}"
+                (if t.IsTSum then
+                     "Name the fields with MATCH, and build the case anew."
+                 else
+                     "Only records have fields.")
 
         wrong span
 

@@ -61,6 +61,10 @@ let comparison
         refuse
             "principals of one role"
             "Only the principals of one role are ordered, as in its ORDER. Give both sides the type of that role."
+    | None when left.Type.IsTTuple && (ranking ctx.Symbols.Parents left.Type left.Type).IsNone ->
+        refuse
+            "tuples of ordered values"
+            $"Each member must be {ordered}. Turn a Bool, an ENUM or an OPTION into one with IF or MATCH."
     | None when left.Type.IsTTuple || right.Type.IsTTuple ->
         refuse "tuples of the same ordered types" $"Give both sides the same shape. Each member may be {ordered}."
     | None when left.Type.IsTRecord && right.Type.IsTRecord ->

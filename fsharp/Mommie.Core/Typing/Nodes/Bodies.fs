@@ -142,7 +142,10 @@ let private publish (ctx: Context) (scope: Scope) (span: Span) (p: S.Publish) : 
                     "MOM2403"
                     p.Record.Span
                     $"expected a record to publish, found {show t}"
-                    "Publish a record: PUBLISH [ME, V, A] X(...);"
+                    (if t.IsTSum then
+                         $"Wrap the case in a record: RECORD X {{ {show t} value; }}, and PUBLISH [ME, V, A] X(...);"
+                     else
+                         "Publish a record: PUBLISH [ME, V, A] X(...);")
 
             ""
 

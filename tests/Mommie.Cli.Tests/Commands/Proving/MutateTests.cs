@@ -124,6 +124,36 @@ public sealed class MutateTests
             Mutants(Store).Select(m => m.Description.Replace("`(p.n > top || FALSE)`", "`p.n > top || FALSE`"))
         );
 
+    [Fact]
+    public void Orders_and_the_arms_of_a_MATCH_get_bugs_too()
+    {
+        const string Ranked = """
+            PROGRAM Ranked
+            ROLE Peer P;
+            ENUM State { Idle, Best(Int n) }
+            NODE Peer IN P {
+              VAR State state <- Idle;
+              TRANSITION Pick WHERE (0, 2) > (0, 1) @@{
+                MATCH state { Idle { state <- Best(GREATEST i IN 1 .. 2 BY 0, i); } ELSE { } }
+              @@}
+            }
+            INVARIANT Two : FORALL p IN P : p.state != Best(1)
+            REACHABLE Picked : EXISTS p IN P : p.state != Idle
+            MODEL one { P = { a }; }
+            """;
+        Assert.Equal(
+            [
+                ("condition", "survived"),
+                ("comparison", "survived"),
+                ("tie-break", "caught"),
+                ("assignment", "caught"),
+                ("extreme", "caught"),
+                ("tie-break", "evaluation error"),
+            ],
+            Mutants(Ranked).Select(m => (m.Kind, m.Result))
+        );
+    }
+
     [Theory]
     [InlineData(Election)]
     [InlineData(Store)]

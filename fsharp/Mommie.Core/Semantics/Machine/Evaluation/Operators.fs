@@ -96,7 +96,7 @@ let private compareKeys (orders: Value[]) (left: Value) (right: Value) : int =
     order
 
 /// The only key of the map with the extreme value.
-let private chosen (span: Span) (extreme: Extreme) (orders: Value[]) (keys: Value) : Value =
+let private chosen (program: Program, span: Span) (extreme: Extreme) (orders: Value[]) (keys: Value) : Value =
     let word = Mommie.Core.Syntax.Spelling.extremeName extreme
     let sign = if extreme.IsGreatest then 1 else -1
 
@@ -111,13 +111,14 @@ let private chosen (span: Span) (extreme: Extreme) (orders: Value[]) (keys: Valu
                 else
                     a)
 
-        if
+        match
             all
-            |> Array.exists (fun (other, its) -> Value.Same(its, key) && not (Value.Same(other, best)))
-        then
-            noValue ErrorKind.NoSoleExtreme span $"{word}: two members have the {word.ToLowerInvariant()} key"
-        else
-            best
+            |> Array.tryFind (fun (other, its) -> Value.Same(its, key) && not (Value.Same(other, best)))
+        with
+        | None -> best
+        | Some(other, _) ->
+            let show = Show.value program
+            noValue ErrorKind.NoSoleExtreme span $"{word}: {show best} and {show other} tie at the key {show key}"
 
 /// Adds to `found` every value of the target type in `v`, which has type `t`.
 let rec private collect (world: World) (target: Type) (found: ResizeArray<Value>) (t: Type) (v: Value) : unit =
@@ -226,7 +227,8 @@ let builtin (span: Span) (b: Builtin) (args: Code[]) : Code =
             match compareKeys [| for order in orders -> order ctx |] left right with
             | 0 -> ofBool (op.IsLessEqual || op.IsGreaterEqual)
             | order -> ofBool ((order < 0) = (op.IsLess || op.IsLessEqual))
-    | Builtin.Choice extreme -> fun ctx -> chosen span extreme [| for order in args[1..] -> order ctx |] (a ctx)
+    | Builtin.Choice extreme ->
+        fun ctx -> chosen (ctx.World.Program, span) extreme [| for order in args[1..] -> order ctx |] (a ctx)
     | Builtin.IsCase label -> fun ctx -> ofBool ((a ctx).Text = label)
     | Builtin.CaseField(label, index) ->
         fun ctx ->

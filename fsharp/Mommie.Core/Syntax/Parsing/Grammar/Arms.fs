@@ -2,13 +2,24 @@
 module internal Mommie.Core.Syntax.Parsing.Arms
 
 open FParsec
+open Mommie.Core.Text
 open Mommie.Core.Syntax.Tree
 open Mommie.Core.Syntax.Parsing.Tokens
 open Mommie.Core.Syntax.Parsing.Reading
 
 /// `Put(k, _)`, `Put` or `ELSE`
 let arm: P<Arm> =
-    let field: P<Name option> = (name |>> Some) <|> (token '_' >>% None)
+    let field: P<Name option> =
+        fun s ->
+            if peek s = Identifier && peekAt s 1 = '(' then
+                Diagnostic.error
+                    "MOM1035"
+                    (spanHere s)
+                    $"expected a name for the field, found `{peekText s}(`: arms do not nest"
+                |> Diagnostic.withMend "Name the field, and take it apart with another MATCH in the arm."
+                |> refuse s
+            else
+                ((name |>> Some) <|> (token '_' >>% None)) s
 
     (spanned (keyword "ELSE") |>> fun struct ((), span) -> Arm.Else span)
     <|> (name .>>. opt (parenthesised field) |>> Arm.Case)
