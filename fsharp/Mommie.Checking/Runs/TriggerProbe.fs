@@ -116,12 +116,11 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             |> Seq.forall (fun ((name, _), argument) ->
                 wanted.TryFind name |> Option.forall (fun v -> datum world argument = v))
 
-        if trigger.Input < 0 || (deliver && trigger.Arguments.Length = 0) then
-            [ [||] ]
-        elif deliver then
-            Seq.filter isWanted trigger.Calls
-        else
-            state[instance.Queues[trigger.Input]].Items |> Seq.truncate 1 |> Seq.map _.Items
+        // The machine of a PROPERTY has no queue for an input that is not FAIR.
+        match Array.tryItem trigger.Input instance.Queues with
+        | Some queue when not deliver && queue >= 0 -> state[queue].Items |> Seq.truncate 1 |> Seq.map _.Items
+        | _ when trigger.Input < 0 || trigger.Arguments.Length = 0 -> [ [||] ]
+        | _ -> Seq.filter isWanted trigger.Calls
 
     let run (trigger: Trigger.Trigger) (state: State, held: Value[]) (ask: unit -> bool) : bool =
         current <- Some trigger
