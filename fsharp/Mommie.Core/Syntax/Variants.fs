@@ -16,12 +16,12 @@ let lineOf (item: ModelItem) : string =
     Regex.Replace(Printer.printModelItem item, @"\n\s*", " ")
 
 /// What remains of a MODEL's item once `given` is set.
-let private remainder (variables: Set<string>) (given: ModelItem) (item: ModelItem) : ModelItem option =
+let private remainder (program: Program) (given: ModelItem) (item: ModelItem) : ModelItem option =
     let unless (isReplaced: bool) : ModelItem option = if isReplaced then None else Some item
 
     match given, item with
     | Bound(conditions, _), Bound(old, span) ->
-        match List.choose (BoundChanges.without variables conditions) old with
+        match List.choose (BoundChanges.without program conditions) old with
         | [] -> None
         | rest -> Some(Bound(rest, span))
     | Bind(a, _), Bind(b, _)
@@ -187,7 +187,7 @@ type Changed =
 
 /// Sets the `given` items among the `written` ones. Errors get this code.
 let change (code: string) (program: Program) (written: ModelItem list) (given: ModelItem list) : Changed =
-    let remainder = remainder (BoundChanges.variablesOf program)
+    let remainder = remainder program
 
     let rests =
         [
@@ -220,7 +220,7 @@ let change (code: string) (program: Program) (written: ModelItem list) (given: M
 /// `--set` prints the conditions that stay. A variant is not reported like that, so it must say whether it means to keep them.
 let private unclearBounds (program: Program) (changed: Changed) : Diagnostic list =
     [
-        for old, condition in BoundChanges.doubtful (BoundChanges.variablesOf program) changed.Kept changed.Given ->
+        for old, condition in BoundChanges.doubtful program changed.Kept changed.Given ->
             Diagnostic.error
                 "MOM2616"
                 condition.Span

@@ -165,6 +165,7 @@ MODEL written { P = { p1, p2, p3 }; fix = TRUE; BOUND n >= 0; BOUND n <= 9; }"""
 let private bounded (original: string) (variant: string) : string =
     $$"""PROGRAM T ROLE Peer P;
 NODE Peer IN P { VAR Int n <- 0; VAR Int other <- 0; TRANSITION Step WHERE n < 9 REPEATS @@{ n <- n + 1; @@} }
+RECORD Note { Int k; } FUNCTION Bool early() = FORALL p IN P : p.n <= 1;
 INVARIANT Small : FORALL p IN P : p.n < 4
 MODEL wide = narrow WITH { BOUND {{variant}}; }
 MODEL narrow { P = { p1 }; BOUND {{original}}; }"""
@@ -183,7 +184,25 @@ let private bounds: Test list =
         verdict "a bound on another variable stays" "holds" (bounded "n <= 2" "other <= 5")
         verdict "so does one that is repeated" "holds" (bounded "p1.n <= 2" "n <= 5, p1.n <= 2")
 
-        for original, variant in [ "p1.n <= 2", "n <= 5"; "n <= 2", "FORALL p IN P : p.n <= 5" ] do
+        verdict
+            "the rest of a conjunction applies to no further NODE"
+            "violated"
+            """PROGRAM T ROLE Leader L; ROLE Follower F;
+NODE Leader IN L { VAR Int term <- 0; VAR Int n <- 0; }
+NODE Follower IN F { VAR Int n <- 0; TRANSITION Step WHERE n < 4 REPEATS @@{ n <- n + 1; @@} }
+INVARIANT Small : FORALL p IN F : p.n < 3
+MODEL wide = narrow WITH { BOUND term <= 2; }
+MODEL narrow { L = { l1 }; F = { f1 }; BOUND term <= 1 && n <= 1; }"""
+
+        for original, variant in
+            [
+                "p1.n <= 2", "n <= 5"
+                "n <= 2", "FORALL p IN P : p.n <= 5"
+                "early()", "n <= 5"
+                "n IN -1 .. 1", "n >= -4"
+                "n >= -1", "n IN -4 .. 4"
+                "!PUBLISHED [_, _, _] Note m {{ WHERE m.k > 1; }}", "!PUBLISHED [_, _, _] Note m {{ WHERE m.k >= 5; }}"
+            ] do
             test $"{variant} beside {original} is refused" {
                 let tree =
                     fst (Mommie.Core.Syntax.Parser.parseProgram "p" (bounded original variant))

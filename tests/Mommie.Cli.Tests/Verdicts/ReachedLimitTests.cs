@@ -60,9 +60,10 @@ public sealed class ReachedLimitTests
     }
 
     [Theory]
-    [InlineData(1, true)]
-    [InlineData(2, false)]
-    public void The_limit_of_a_queue_is_reported_if_it_cut_off_a_run(int limit, bool isReported)
+    [InlineData(1, "", true)]
+    [InlineData(2, "", false)]
+    [InlineData(1, "START both;", true)]
+    public void The_limit_of_a_queue_is_reported_if_it_cut_off_a_run(int limit, string start, bool isReported)
     {
         var program = $$"""
             PROGRAM Pipe
@@ -76,10 +77,12 @@ public sealed class ReachedLimitTests
               TRANSITION Take WHEN [_, ME, NOONE] Item @@{ taken <- taken + 1; @@}
             }
             INVARIANT Few : FORALL n IN N : n.taken <= 2
-            MODEL m { N = { a }; INPUT put AT MOST 2; LINK AT MOST {{limit}}; }
+            MODEL m { N = { a }; INPUT put AT MOST 2; LINK AT MOST {{limit}}; {{start}} }
+            MODEL wide { N = { a }; INPUT put AT MOST 2; }
+            SCENARIO both IN wide { ...; EXPECT a.taken == 2; }
             """;
 
-        var output = Tool.RunWith(program, "verify", "-", "--verbose").Output;
+        var output = Tool.RunWith(program, "verify", "-", "--model", "m", "--verbose").Output;
 
         Assert.Contains("holds in MODEL m", output);
         Assert.Equal(isReported, output.Contains("a run ends when a queue is longer", StringComparison.Ordinal));

@@ -131,8 +131,8 @@ let describe (resolved: ResolvedModel) (first: Plan) (others: Check list) : Line
 /// The lines without the limits that a MODEL which holds has never reached. `notes` are those of its searches for invariants and
 /// PROPERTYs, and `isCut` says whether they left a state unexplored.
 ///
-/// A REACHABLE has a search of its own, of which nothing is known here. It may fill a queue that the others leave out. But *sinks* keeps
-/// every loop whose order may matter, with all that it reads, so that search meets no longer loop unless it has larger values.
+/// A REACHABLE or a START has a search of its own, of which nothing is known here. It may fill a queue that the others leave out. But
+/// *sinks* keeps every loop whose order may matter, with all that it reads, so that search meets no longer loop unless it has larger values.
 let reached (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list, isCut: bool) (lines: Lines) : Lines =
     let hasOwnSizes (goal: Reachable) : bool =
         Bounding.describe (resolved.Plan(Check.Reachable goal, allReductions))
@@ -140,7 +140,7 @@ let reached (resolved: ResolvedModel) (first: Plan) (notes: LieLog.Note list, is
 
     let unreached: string list =
         [
-            if resolved.Goals.IsEmpty && not isCut then
+            if resolved.Goals.IsEmpty && resolved.Model.Opening.IsNone && not isCut then
                 yield! ofQueues first.Program first.Model |> List.map _.Text
 
             if
