@@ -175,6 +175,7 @@ let tests: Test =
                     "ChooseStrictMaximum"
                     "DeadlineVolatile"
                     "EmptyRole"
+                    "GreatestOfNothing"
                     "KnownElse"
                     "PureOfEmptyRole"
                 ]
