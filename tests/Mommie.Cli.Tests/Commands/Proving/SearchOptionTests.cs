@@ -103,9 +103,9 @@ public sealed class SearchOptionTests
     [Fact]
     public void A_condition_that_outlasts_a_wider_bound_is_shown() =>
         Assert.Contains(
-            "BOUND 1 >= count; BOUND count <= 4;",
+            "BOUND n1.count <= 1; BOUND count <= 4;",
             Tool.RunWith(
-                Programs.Counter(Programs.Holding, "BOUND 1 >= count;"),
+                Programs.Counter(Programs.Holding, "BOUND n1.count <= 1;"),
                 "verify",
                 "-",
                 "--set",

@@ -16,13 +16,13 @@ public sealed class SetOptionTests : IDisposable
     [Theory]
     [InlineData("", "INPUT add AT MOST 1;", "N = { n1, n2 }; INPUT add AT MOST 1;")]
     [InlineData("", "INT 0 .. 3", "N = { n1, n2 }; INPUT add AT MOST 2; INT 0 .. 3;")]
-    [InlineData("INT 0 .. 1; DEPTH 1;", "INT 0 .. 3; N = 1", "INPUT add AT MOST 2; DEPTH 1; INT 0 .. 3; N = { n1 };")]
-    [InlineData("", "N = 4", "INPUT add AT MOST 2; N = { n1, n2, n3, n4 };")]
-    [InlineData("BOUND n2.count <= 1;", "N = 1", "INPUT add AT MOST 2; BOUND n2.count <= 1; N = { n2 };")]
+    [InlineData("INT 0 .. 1; DEPTH 1;", "INT 0 .. 3; N = 1", "N = { n1 }; INPUT add AT MOST 2; INT 0 .. 3; DEPTH 1;")]
+    [InlineData("", "N = 4", "N = { n1, n2, n3, n4 }; INPUT add AT MOST 2;")]
+    [InlineData("BOUND n2.count <= 1;", "N = 1", "N = { n2 }; INPUT add AT MOST 2; BOUND n2.count <= 1;")]
     [InlineData(
         "INPUT add AT MOST 0 FOR { n1 };",
         "INPUT add AT MOST 1",
-        "N = { n1, n2 }; INPUT add AT MOST 0 FOR { n1 }; INPUT add AT MOST 1;"
+        "N = { n1, n2 }; INPUT add AT MOST 1; INPUT add AT MOST 0 FOR { n1 };"
     )]
     [InlineData(
         "BOUND count < 1 && count >= 0, n1.count <= 1; BOUND count == 0;",
