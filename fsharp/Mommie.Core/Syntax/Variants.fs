@@ -230,6 +230,19 @@ let private unclearBounds (program: Program) (changed: Changed) : Diagnostic lis
                 "To replace that condition, write it with other numbers. To keep it too, repeat it in this BOUND. To drop it, write the MODEL in full."
     ]
 
+/// A limit with FOR takes precedence, so a variant's limit without one could apply to no node.
+let private unclearCalls (changed: Changed) : Diagnostic list =
+    [
+        for given in changed.Given do
+            for kept in changed.Kept do
+                match given, kept with
+                | InputAtMost(name, _, None), InputAtMost(old, _, Some nodes) when name.Text = old.Text ->
+                    Diagnostic.error "MOM2616" name.Span "this limit does not replace an inherited one with FOR"
+                    |> Diagnostic.withRelated nodes.Span "these nodes would keep their limit"
+                    |> Diagnostic.withMend $"Add `{lineOf kept}` to the variant, with the number that you mean."
+                | _ -> ()
+    ]
+
 let private modelName (d: Declaration) : string option =
     match d with
     | Model(name, _, _, _)
@@ -257,7 +270,7 @@ let expand (program: Program) : Program * Diagnostic list =
                     inherited (name.Text :: waiting) original
                     |> Option.map (fun written ->
                         let changed = change "MOM2616" program written given
-                        problems.AddRange(changed.Problems @ unclearBounds program changed)
+                        problems.AddRange(changed.Problems @ unclearBounds program changed @ unclearCalls changed)
                         changed.Items)
 
             expanded[d]

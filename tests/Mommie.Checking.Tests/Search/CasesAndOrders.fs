@@ -212,6 +212,27 @@ MODEL narrow { L = { l1 }; F = { f1 }; BOUND term <= 1 && n <= 1; }"""
             }
     ]
 
+let private calling (variant: string) : string =
+    $$"""PROGRAM T ROLE Peer P;
+NODE Peer IN P { VAR Int n <- 0; INPUT up(); TRANSITION Up ON up() @@{ n <- n + 1; @@} }
+INVARIANT Small : FORALL p IN P : p.n < 3
+MODEL wide = narrow WITH { {{variant}} }
+MODEL narrow { P = { p1 }; INPUT up AT MOST 1 FOR P; }"""
+
+let private calls: Test list =
+    [
+        test "a limit beside an inherited one with FOR is refused" {
+            let tree =
+                fst (Mommie.Core.Syntax.Parser.parseProgram "p" (calling "INPUT up AT MOST 3;"))
+
+            let codes = snd (Mommie.Core.Typing.Typing.check tree.Value) |> List.map _.Code
+            Expect.equal codes [ "MOM2616" ] "the errors"
+        }
+
+        verdict "the same FOR replaces it" "violated" (calling "INPUT up AT MOST 3 FOR P;")
+        verdict "one that is repeated stays" "holds" (calling "INPUT up AT MOST 3; INPUT up AT MOST 1 FOR P;")
+    ]
+
 [<Tests>]
 let tests: Test =
     testList
@@ -223,4 +244,5 @@ let tests: Test =
             shown
             variants
             testList "inherited bounds" bounds
+            testList "inherited limits of calls" calls
         ]
