@@ -67,19 +67,36 @@ let private ask
 let private isProved (result: Outcome.Result) : bool =
     not (ProofAttempts.proofsOf result).IsEmpty
 
+let private isContradictory (result: Outcome.Result) : bool =
+    ProofAttempts.failuresOf result
+    |> List.exists (fun (_, failure) -> failure.Obstacle.IsContradictory)
+
 /// The error if nothing satisfies the assumptions, or the warning if that is not known. Either way, no proof may be attempted.
 let unsatisfied (job: Job) (solver: Solver.ISolver) : Diagnostic option =
     let hasInstance () : bool =
         not (Mommie.Checking.Refutation.writtenModels job.Alone).IsEmpty
         || not (Seq.isEmpty (Mommie.Checking.Refutation.smallModels job.Cancel job.Alone))
 
+    // A proof may also assume that no bound of FAULTS is negative, and that no quorum is empty.
+    let premises = Mommie.Checking.Refutation.premises job.Alone
+
+    let given (facts: Expr list) : Outcome.Result =
+        ask (job, solver) job.Alone facts (Build.truth true)
+
     match List.rev job.Assumed with
-    | [] -> None
+    | [] when premises.IsEmpty -> None
     | _ when hasInstance () -> None
+    // The prover itself reports ASSUMEs that contradict each other.
+    | [] when isContradictory (given premises) && not (isContradictory (given [])) ->
+        Diagnostic.error
+            "MOM3204"
+            (Load.wholeFile job.Source.Path)
+            "ASSUME forces a quorum size below 1 or a negative bound in FAULTS, so a proof would be vacuous"
+        |> Diagnostic.withMend "Correct the ASSUME, or the size that depends on it."
+        |> Some
+    | [] -> None
     | last :: others ->
-        // A proof may also assume that no bound of FAULTS is negative, and that no quorum is empty.
-        let result =
-            ask (job, solver) job.Alone (Mommie.Checking.Refutation.premises job.Alone) (Build.truth true)
+        let result = given premises
 
         let subject =
             if others.IsEmpty then
@@ -97,10 +114,7 @@ let unsatisfied (job: Job) (solver: Solver.ISolver) : Diagnostic option =
 
         if isProved result && result.Doubtful.IsEmpty then
             None
-        elif
-            ProofAttempts.failuresOf result
-            |> List.exists (fun (_, failure) -> failure.Obstacle.IsContradictory)
-        then
+        elif isContradictory result then
             Diagnostic.error
                 "MOM3204"
                 last.Place

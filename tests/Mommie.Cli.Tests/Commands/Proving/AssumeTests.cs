@@ -91,6 +91,15 @@ public sealed class AssumeTests : IDisposable
     }
 
     [Fact]
+    public void Nothing_is_proved_if_the_programs_own_ASSUME_empties_a_quorum()
+    {
+        var program = Counter.Replace("P >= 1", "P >= f", StringComparison.Ordinal) + "ASSUME f == 0;\n";
+        var output = Prove(ExitCode.Input, program);
+        Assert.Contains("error MOM3204", output);
+        Assert.DoesNotContain("proved for every size", output);
+    }
+
+    [Fact]
     public void Nothing_is_proved_if_no_instance_of_an_assumption_is_found()
     {
         var output = Prove(ExitCode.Undecided, Counter, "--assume", "fix", "--assume", "f * f == 1000000");
