@@ -244,7 +244,7 @@ public readonly record struct Sample(ulong Number)
             ? this
             : new(unchecked((Number + (ulong)part) * 0x9E3779B97F4A7C15 + 1442695040888963407))
             {
-                IsSmall = IsSmall || Number < 8,
+                IsSmall = IsSmall || Number <= ushort.MaxValue,
             };
 
     /// <summary>A case of an ENUM with fields.</summary>

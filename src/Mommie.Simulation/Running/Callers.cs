@@ -25,6 +25,7 @@ internal sealed class Caller
     private readonly SwarmWeights weights;
     private readonly TimeSpan pause;
     private readonly CallTally tally;
+    private readonly int distinctCalls;
     private int left;
 
     internal Caller(
@@ -35,9 +36,12 @@ internal sealed class Caller
         Weather weather,
         IReadOnlyList<Seat> seats,
         CallTally tally,
-        int extraCalls
+        int extraCalls,
+        int cases
     )
     {
+        // Few, so that some calls are alike, but as many for each case of the program's ENUMs with fields.
+        distinctCalls = 8 * Math.Max(1, cases);
         this.tally = tally;
         this.scheduler = scheduler;
         this.dice = dice;
@@ -89,7 +93,7 @@ internal sealed class Caller
         if (left > 0 && !seat.Loop.IsStopped)
         {
             left--;
-            Submit(seat, seat.Node.Example(input, Number()));
+            Submit(seat, seat.Node.Example(input, dice.Next(distinctCalls)));
         }
     }
 
@@ -110,9 +114,6 @@ internal sealed class Caller
             seat.Node.Call(call);
         }
     }
-
-    // Small numbers, so that some calls are alike.
-    private int Number() => dice.Next(8);
 
     private void Any(List<(Seat Seat, NodeRole Role)> open)
     {

@@ -165,7 +165,8 @@ internal sealed class SimulatedRun
             weather,
             seats,
             Calls,
-            hasTinyQuotas ? CallsToFillQuotas : 0
+            hasTinyQuotas ? CallsToFillQuotas : 0,
+            judge.Cases.Count
         );
         intruder = intrudes ? new(system, judge, statements, overheard, Faults, scheduler, dice.Other(8), seats) : null;
         if (meddles && Faults.Lying.Count > 0)

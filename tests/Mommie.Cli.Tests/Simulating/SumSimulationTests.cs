@@ -37,6 +37,31 @@ public sealed class SumSimulationTests : IDisposable
         Assert.True(replay.Code == ExitCode.Ok, replay.Output + replay.Error);
     }
 
+    [Theory]
+    [InlineData("Op op", "op")]
+    [InlineData("Op op, Int n", "op, n")]
+    [InlineData("Int n, Op op", "n, op")]
+    public void Calls_reach_the_fields_of_the_last_of_many_cases(string parameters, string names)
+    {
+        var program = scratch.Write(
+            "Many.mommie",
+            $$"""
+            PROGRAM Many
+            ROLE Peer P;
+            ENUM Op { A, B, C, D, E, F, G, H, I, J, Last(Int key) }
+            NODE Peer IN P {
+              VAR Op last <- A;
+              INPUT submit({{parameters}});
+              TRANSITION Take ON submit({{names}}) @@{ last <- op; @@}
+            }
+            INVARIANT Never : FORALL p IN P : p.last != Last(1)
+            """
+        );
+        var deployment = scratch.Write("lan.deploy", "DEPLOYMENT lan FOR Many\n");
+        var run = Tool.Run("simulate", program, "--deployment", deployment, "--steps", "20000", "--allow-unproved");
+        Assert.True(run.Code == ExitCode.Refuted, run.Output + run.Error);
+    }
+
     [Fact]
     public void A_cluster_takes_every_case_and_its_traces_replay()
     {
