@@ -233,7 +233,7 @@ let private explored
     let cut =
         [
             if e.Cut then
-                $"{Mommie.Core.Model.Links.cutsIn model} cut off some runs: states outside it were checked, but not explored further"
+                BoundLines.cutOff model
         ]
 
     let timely = if answers.IsEmpty then [] else Timeouts.describe model

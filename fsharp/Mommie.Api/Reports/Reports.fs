@@ -83,6 +83,8 @@ type TraceStep =
 type StoryStep =
     {
         Step: TraceStep
+        /// The names that ON and FOR bind; empty if only the trace is at hand.
+        Chosen: IReadOnlyList<string>
         /// The statements behind its KNOWNs, other than those that its trigger uses.
         Known: IReadOnlyList<StepStatement>
         /// Its changes in words: `0 -> 1`, `adds 3`.

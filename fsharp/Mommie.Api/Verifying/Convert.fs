@@ -170,6 +170,17 @@ let story
     let lines: (string * string) list -> IReadOnlyList<NamedValue> =
         list (fun (name, value) -> { Name = name; Value = value })
 
+    let chosenBy (step: Trace.Step) : string list =
+        [
+            for node in Option.toList program |> List.collect _.Nodes do
+                for transition in node.Transitions do
+                    if transition.Name = step.Transition then
+                        for binder in
+                            Option.fold (fun _ -> snd) [] transition.On
+                            @ List.map (fun (g: Mommie.Core.Model.Tree.Generator) -> g.Binder) transition.Picks do
+                            binder.Name
+        ]
+
     let steps =
         trace
             {
@@ -195,6 +206,7 @@ let story
                             }
                         else
                             steps[i]
+                    Chosen = strings (chosenBy s.Step)
                     Known = list statement s.Known
                     Changes = lines s.Changes
                     Digests = lines s.Digests
@@ -384,6 +396,9 @@ let chosenBounds (item: Restrictions.Unwritten -> string) (limits: Restrictions.
     |> List.distinct
     |> strings
 
+let limits (all: Restrictions.Limit list) : IReadOnlyList<Limit> =
+    all |> list (fun l -> { Text = l.Text; Widen = l.Widen })
+
 /// The result of a MODEL of the program in the text.
 let model
     (source: SourceText)
@@ -432,7 +447,7 @@ let model
         Remarks = strings r.Remarks
         LeftOut = Shortfalls.convert r.LeftOut
         HasByzantine = program.Faults |> List.exists _.Kind.IsByzantine
-        Limits = r.Limits |> list (fun l -> { Text = l.Text; Widen = l.Widen })
+        Limits = limits r.Limits
         ChosenBounds = chosenBounds (Search.WiderBounds.item 1 []) r.Limits
         Widened = ""
         HasGap = false

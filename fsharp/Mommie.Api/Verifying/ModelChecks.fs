@@ -138,7 +138,7 @@ type ModelChecker
         | None -> own
         | Some(Search.WiderBounds.Outcome.Holds(widening, result)) ->
             { own with
-                Report = WiderSearch.holding (widening, result) own.Result own.Report
+                Report = WiderSearch.holding (program, model) (widening, result) own.Result own.Report
                 Diagnostics = own.Diagnostics @ WiderSearch.furtherGaps (widening, result) own.Diagnostics
             }
         | Some(Search.WiderBounds.Outcome.Unfinished _) when request.Cancel.IsCancellationRequested -> own

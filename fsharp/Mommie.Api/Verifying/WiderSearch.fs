@@ -16,6 +16,7 @@ let private asWidened (widening: WiderBounds.Widening) : string =
 
 /// The report of a MODEL that also holds one step wider.
 let holding
+    (program: Program, model: Model)
     (widening: WiderBounds.Widening, wider: Result.ModelResult)
     (first: Result.ModelResult)
     (report: ModelReport)
@@ -24,14 +25,21 @@ let holding
         $"""the MODEL also holds with {asWidened widening} ({Budgets.counted wider.DistinctStates "state"})"""
 
     let reachedOnlyThere =
-        wider.Bounds
-        |> List.filter ((=) Mommie.Core.Semantics.SkippedChecks.someOrders)
+        Mommie.Core.Semantics.BoundLines.whenReached program model
         |> List.except report.Restrictions
+
+    let further (lines: string list) : string list =
+        List.filter (fun text -> List.contains text reachedOnlyThere) lines @ [ line ]
 
     { report with
         ChosenBounds = Convert.chosenBounds (WiderBounds.item 2 widening.Integers) first.Limits
-        Restrictions = Convert.strings (List.ofSeq report.Restrictions @ reachedOnlyThere @ [ line ])
-        Remarks = Convert.strings (List.ofSeq report.Remarks @ [ line ])
+        Restrictions = Convert.strings (List.ofSeq report.Restrictions @ further wider.Bounds)
+        Remarks = Convert.strings (List.ofSeq report.Remarks @ further wider.Remarks)
+        Limits =
+            Convert.limits (
+                first.Limits
+                @ List.filter (fun limit -> List.contains limit.Text reachedOnlyThere) wider.Limits
+            )
     }
 
 /// The gaps that only the wider MODEL has, such as a link that a second call blocks. It may hold for that reason alone.

@@ -56,6 +56,11 @@ let private publishes (record: string) (body: Statement list) : bool =
         | PublishStatement p -> p.RecordType = record
         | _ -> false)
 
+let private cites (record: string) (body: Statement list) : bool =
+    Walk.publishesIn body
+    |> List.collect Walk.citedPatterns
+    |> List.exists (Views.matches record)
+
 /// The bodies of the honest nodes' transitions, without what the constants switch off. That includes a transition which waits for a
 /// record type that only such code publishes.
 let private switchedOn (started: Started) (state: State) : Map<Site, Statement list> =
@@ -162,7 +167,10 @@ type Dependencies(started: Started, state: State) =
             List.collect (ofPattern anyIssuer) t.When
 
         match status with
-        | Status.Optional
+        // A citation would promise it the statements that it may use.
+        | Status.Optional ->
+            List.collect Views.typesOf t.When
+            |> List.collect (fun record -> sites (fun _ _ body -> cites record body))
         | Status.Crashed -> []
         | Status.Disabled {
                               Need = Need.Statements(p, Some lacking)

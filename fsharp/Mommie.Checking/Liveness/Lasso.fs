@@ -127,7 +127,8 @@ let private follow (started: Started) placements (recording: Recording) : Result
                     (at + 1)
                     world.Model.Span
                     $"{s.Node} has no such step here: no enabled transition is named {named} and binds these values"
-            | _ when outside next -> refused (at + 1) world.Model.Span "the step leads out of BOUND"
+            | _ when outside next ->
+                refused (at + 1) world.Model.Span $"the step leads out of {Mommie.Core.Model.Links.cutsIn world.Model}"
             | _ ->
                 places.Add(next.ToArray())
                 links.Add(found.ToArray())

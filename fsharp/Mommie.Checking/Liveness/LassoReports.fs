@@ -112,7 +112,13 @@ let violation
                     Value = TraceValue.Datum.Int(int64 steps)
                 }
             ]
-        | _ -> StuckReasons.find started (graph, lasso) case run
+        | _ ->
+            // The run is a violation with or without its reasons.
+            try
+                StuckReasons.find started (graph, lasso) case run
+            with
+            | Interrupted
+            | TooLarge _ -> []
 
     {
         Kind = ViolationKind.Temporal

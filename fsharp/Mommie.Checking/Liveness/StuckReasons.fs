@@ -211,12 +211,16 @@ let find (started: Started) (graph: Graph, lasso: Cycles.Lasso) (case: Case) (ru
 
     let nodeAt ((i, _): Site) : Value = world.Instances[i].Principal
 
-    let firesIn (steps: Step list) (site: Site) : bool =
-        steps
-        |> List.exists (fun step ->
-            step.Kind.IsTransition
-            && step.Node = (nodeAt site).Text
-            && step.Transition = (transitionAt site).Name)
+    let isFiring (site: Site) (step: Step) : bool =
+        step.Kind.IsTransition
+        && step.Node = (nodeAt site).Text
+        && step.Transition = (transitionAt site).Name
+
+    let firesIn (steps: Step list) (site: Site) : bool = List.exists (isFiring site) steps
+
+    let lastInVain (site: Site) : Step option =
+        List.tryFindBack (isFiring site) run.Steps
+        |> Option.filter (fun step -> step.Changes.IsEmpty && step.Published.IsEmpty && step.Emitted.IsEmpty)
 
     let optional (site: Site) : Line option =
         possible |> List.tryFind (fst >> (=) (Some site)) |> Option.map snd
@@ -278,10 +282,16 @@ let find (started: Started) (graph: Graph, lasso: Cycles.Lasso) (case: Case) (ru
         | Status.Disabled _ when (transitionAt b.Site).Passes.IsSome -> None
         | Status.Disabled found when isUnfairInput b.Site -> say Rank.Remote found.Message
         | Status.Disabled found ->
-            match found.Standing with
-            | Standing.Blocked -> say Rank.Blocked found.Message
-            | Standing.Idle -> say Rank.Idle found.Message
-            | Standing.Done -> say Rank.Remote found.Message
+            let loss =
+                LossBlame.ofMessages world.Program run.Steps (nodeAt b.Site).Text (transitionAt b.Site)
+
+            match loss, found.Standing, lastInVain b.Site with
+            | Some why, _, _ -> say Rank.Lost why
+            | _, Standing.Blocked, _ -> say Rank.Blocked found.Message
+            | _, Standing.Idle, _ -> say Rank.Idle found.Message
+            | _, Standing.Done, Some step ->
+                say Rank.Idle $"it had no effect in step {step.Number}, and has fired for all that it matches"
+            | _, Standing.Done, None -> say Rank.Remote found.Message
 
     [
         for site, line in possible do

@@ -21,12 +21,14 @@ let private evaluate (started: Started) (node: Instance) (e: Expr) : bool option
 
     try
         Some(isTrue (code ctx))
-    with NoValue _ ->
-        None
+    with
+    | NoValue _
+    | TooLarge _ -> None
 
 /// The value that a condition has at the node in every state, if it follows from ME and the constants.
 let rec valueOf (started: Started) (node: Instance) (e: Expr) : bool option =
     let inner: Expr -> bool option = valueOf started node
+    let functions = node.Plan.Node.Functions @ started.World.Program.Functions
 
     let either (a: bool option) (b: bool option) : bool option =
         match a, b with
@@ -37,8 +39,8 @@ let rec valueOf (started: Started) (node: Instance) (e: Expr) : bool option =
 
     let negated: Expr -> bool option = inner >> Option.map not
 
-    let isConstant () : bool =
-        (Reads.through (node.Plan.Node.Functions @ started.World.Program.Functions) [ e ]).IsEmpty
+    let isConstant (e: Expr) : bool =
+        (Reads.through functions [ e ]).IsEmpty
         && (Walk.freeNames (fun visitor -> Walk.expr visitor e)).IsEmpty
         && not (Walk.exists _.Node.IsIssuer e)
 
@@ -47,13 +49,52 @@ let rec valueOf (started: Started) (node: Instance) (e: Expr) : bool option =
     | Binary(BinaryOp.Or, a, b) -> either (inner a) (inner b)
     | Binary(BinaryOp.Implies, a, b) -> either (negated a) (inner b)
     | Binary(BinaryOp.And, a, b) -> either (negated a) (negated b) |> Option.map not
-    | _ when isConstant () -> evaluate started node e
-    | CallNodeFunction(_, name, _) -> inner (node.Plan.Node.FindFunction name).Body
+    | _ when isConstant e -> evaluate started node e
+    | IfThenElse(condition, yes, no) ->
+        match inner condition with
+        | Some taken -> inner (if taken then yes else no)
+        | None -> inner yes |> Option.filter (fun value -> inner no = Some value)
+    | Let(name, value, body) when isConstant value ->
+        let replace (place: Expr) : Expr option =
+            match place.Node with
+            | Local used when used = name.Name -> Some value
+            | _ -> None
+
+        inner (Rewrite.expr (Rewrite.replacing replace) body)
+    | Let(_, _, body) -> inner body
+    | CallNodeFunction(_, name, arguments)
+    | CallFunction(name, arguments) ->
+        let called = functions |> List.find (fun f -> f.Name = name)
+        inner (Inline.lets e (Inline.suffixed $"'{name}" called arguments))
     | _ -> None
 
-/// Whether the transition's WHERE is false at the node in every state.
+/// Conditions without which the trigger has no match: its WHEREs, and that its sets have enough members.
+let private requirements (t: Transition) : Expr list =
+    let has (least: Expr) (members: Expr) : Expr =
+        Build.test BinaryOp.GreaterEqual (Build.countOf members) least
+
+    [
+        yield! Option.toList t.Where
+
+        for pick in t.Picks do
+            has (Build.integer 1L) pick.Source
+
+        for p in t.When do
+            yield! p.Where
+
+            match p.Issuer with
+            | AtLeast(_, members, Threshold.Members count)
+            | ExactlyMany(_, members, count) -> has count members
+            | AtLeast(_, members, Threshold.Weight _)
+            | OneOf(_, members) -> has (Build.integer 1L) members
+            | AnyIssuer
+            | ThePrincipal _
+            | AllOf _ -> ()
+    ]
+
+/// Whether the transition's trigger is false at the node in every state.
 let isOff (started: Started) (node: Instance) (t: Transition) : bool =
-    t.Where |> Option.bind (valueOf started node) = Some false
+    requirements t |> List.exists (fun e -> valueOf started node e = Some false)
 
 /// The statements of a body, nested ones included, without the branches that the node never takes.
 let rec statements (started: Started) (node: Instance) (body: Statement list) : Statement list =

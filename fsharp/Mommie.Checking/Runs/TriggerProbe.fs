@@ -49,10 +49,15 @@ let private partsOf (program: Program) (e: Expr) : Expr list =
         | Unary(_, a) -> [ a ]
         | _ -> []
 
-    sides
-    @ (Walk.all e
-       |> Seq.filter (fun part -> part.Node.IsVariable || part.Node.IsLocal)
-       |> List.ofSeq)
+    let free = Walk.freeNames (fun visitor -> Walk.expr visitor e)
+
+    let isRead (part: Expr) : bool =
+        match part.Node with
+        | Variable _ -> true
+        | Local name -> free.Contains name
+        | _ -> false
+
+    sides @ List.filter isRead (List.ofSeq (Walk.all e))
     |> List.distinctBy (Show.expr program)
     |> List.filter (fun part ->
         match part.Node with
@@ -63,6 +68,9 @@ let private partsOf (program: Program) (e: Expr) : Expr list =
         | EnumMember _
         | SetLiteral [] -> false
         | _ -> true)
+
+/// A question is asked at no more matches than this. Quorums and lies have millions, and the first ones explain as much as the rest.
+let private mostMatches: int = 5_000
 
 /// One transition at one node. Only matches that agree with the bindings `wanted` count. `held` is what the node holds, by tracked type.
 ///
@@ -125,6 +133,11 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
     let run (trigger: Trigger.Trigger) (state: State, held: Value[]) (ask: unit -> bool) : bool =
         current <- Some trigger
         compiled.Clear()
+        let asked: int ref = ref 0
+
+        let isLast () : bool =
+            asked.Value <- asked.Value + 1
+            asked.Value > mostMatches || ask ()
 
         calls trigger state
         |> Seq.exists (fun call ->
@@ -141,7 +154,8 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
 
             trigger.Match ctx (fun () ->
                 ctx.Held <- held
-                agrees wanted && ask ()))
+                agrees wanted && isLast ()))
+        && asked.Value <= mostMatches
 
     // What the trigger uses of tracked types is held when the conditions are read.
     let takeIn () : unit =

@@ -66,7 +66,7 @@ let private ofMove
                  $"""{Show.expr world.Program e} is false wherever it is enabled, as with {String.concat ", " shown}""")
             )
         | Some f, _ -> reasons.Add((0, $"it fails: {f.Message}"))
-        | None, _ -> reasons.Add((1, "it leads out of BOUND"))
+        | None, _ -> reasons.Add((1, $"it leads out of {Links.cutsIn world.Model}"))
 
     machine.Move(move, Plain state, ViewVisit note)
 

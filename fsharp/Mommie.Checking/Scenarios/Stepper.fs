@@ -403,7 +403,7 @@ type Stepper private (started: Start.Started, starts: State[]) =
                     if claim.Judge(choice.Move, Plain before, Plain state).IsSome then
                         $"{claim.Claim.Name} is violated by the last step"
             if not (bound (Plain this.State)).IsTrue then
-                "the state is outside BOUND"
+                $"the state is outside {Mommie.Core.Model.Links.cutsIn world.Model}"
         ]
 
     /// The first violation of an invariant in the run, and the number of steps that lead to it.

@@ -73,7 +73,7 @@ public sealed class BlockerTests
     public void A_pattern_without_a_match_shows_what_was_published_instead() =>
         Assert.EndsWith(
             "matches nothing with round = 1; published to it: Reply(0) from s1 and s2",
-            Assert.Single(Stuck(Rounds(InPattern, "PUBLISH [ME, c, NOONE] Reply(0);")))
+            Stuck(Rounds(InPattern, "PUBLISH [ME, c, NOONE] Reply(0);"))[0]
         );
 
     [Fact]
@@ -118,6 +118,121 @@ public sealed class BlockerTests
             """;
 
         Assert.Equal("n1.Resume never fires: WHERE !held is false with held = TRUE", Stuck(program)[0]);
+    }
+
+    private static string Door(string transition) =>
+        $$"""
+            PROGRAM Door
+            ROLE Node N;
+            CONST Bool manual;
+            CONST SET<Node> keepers;
+            RECORD Knock { Int times; }
+            FUNCTION Bool permits(Bool flag, Int load) = flag && load < 9;
+            NODE Node IN N {
+              VAR Bool open <- FALSE;
+              VAR SET<Int> loads <- { 1, 2 };
+              INIT @@{ PUBLISH [ME, N, NOONE] Knock(1); @@}
+              TRANSITION Force {{transition}} @@{ open <- TRUE; @@}
+              TRANSITION Open WHEN [_, ME, NOONE] Knock k WHERE EXISTS load IN loads : load < k.times @@{ open <- TRUE; @@}
+            }
+            PROPERTY Opens : FORALL n IN N : EVENTUALLY n.open
+            MODEL m { N = { n1 }; manual = FALSE; keepers = {}; }
+            """;
+
+    [Theory]
+    [InlineData("WHERE permits(manual, COUNT(loads))")]
+    [InlineData("WHERE IF manual THEN !open ELSE FALSE")]
+    [InlineData("WHERE LET allowed = manual : allowed && !open")]
+    [InlineData("WHEN [_, ME, NOONE] Knock k {{ WHERE manual; }}")]
+    [InlineData("FOR Node keeper IN keepers")]
+    [InlineData("WHEN [keeper keepers == 1, ME, NOONE] Knock")]
+    [InlineData("WHEN [N >= 2, ME, NOONE] Knock")]
+    public void A_transition_is_left_out_however_the_constants_switch_it_off(string trigger) =>
+        Assert.StartsWith("n1.Open never fires", Assert.Single(Stuck(Door(trigger))));
+
+    [Fact]
+    public void A_false_condition_shows_no_value_for_a_name_that_it_binds() =>
+        Assert.EndsWith("is false with loads = {1, 2}, k = Knock(1)", Assert.Single(Stuck(Door("WHERE manual"))));
+
+    [Fact]
+    public void A_message_that_a_link_has_lost_comes_first()
+    {
+        const string Program = """
+            PROGRAM Call
+            ROLE Peer P;
+            RECORD Ring { }
+            RECORD Answer { }
+            LINK Ring;
+            NODE Peer IN P {
+              VAR Bool rang <- FALSE;
+              VAR Bool heard <- FALSE;
+              INPUT dial();
+              TRANSITION Dial ON dial() @@{ rang <- TRUE; PUBLISH [ME, P MINUS { ME }, NOONE] Ring(); @@}
+              TRANSITION Lift WHEN [p P == 1, ME, NOONE] Ring @@{ PUBLISH [ME, p, NOONE] Answer(); @@}
+              TRANSITION Hear WHEN [_, ME, NOONE] Answer @@{ heard <- TRUE; @@}
+            }
+            PROPERTY Heard : FORALL p IN P : p.rang LEADSTO p.heard
+            MODEL m { P = { p1, p2 }; LOSSES AT MOST 1; INPUT dial AT MOST 1; }
+            """;
+
+        Assert.Equal("p2.Lift never fires: Ring() was lost, and p1 does not publish it again", Stuck(Program)[0]);
+    }
+
+    [Theory]
+    [InlineData("RELAY [n, _, B] Deed {{ d; }} TO B;")]
+    [InlineData("PUBLISH [ME, B, NOONE] Cover() CITING [n, _, B] Deed {{ d; }};")]
+    public void The_transition_that_would_forward_a_statement_is_named(string forward)
+    {
+        var program = $$"""
+            PROGRAM Sale
+            ROLE Notary N;
+            ROLE Agent A;
+            ROLE Buyer B;
+            RECORD Deed { }
+            RECORD Cover { }
+            NODE Notary IN N { INIT @@{ PUBLISH [ME, A, B] Deed(); @@} }
+            NODE Agent IN A {
+              VAR Bool paid <- FALSE;
+              TRANSITION Pass WHEN [n N == 1, ME, B] Deed d WHERE paid @@{ {{forward}} @@}
+            }
+            NODE Buyer IN B {
+              VAR Bool owns <- FALSE;
+              TRANSITION Take WHEN [n N == 1, _, B] Deed @@{ owns <- TRUE; @@}
+            }
+            PROPERTY Sold : FORALL b IN B : EVENTUALLY b.owns
+            MODEL m { N = { n1 }; A = { a1 }; B = { b1 }; }
+            """;
+
+        Assert.Contains("a1.Pass never fires: WHERE paid is false with paid = FALSE", Stuck(program));
+    }
+
+    [Fact]
+    public void A_transition_that_has_fired_in_vain_is_named() =>
+        Assert.Contains(Stuck(Rounds(InPattern, $"IF (a.r == 0 || ME == ORDER(S)[0]) {{ {Reply} }}")), line =>
+            line.StartsWith("s2.Answer never fires again: it had no effect in step ", StringComparison.Ordinal)
+        );
+
+    // The servers have 2^25 subsets.
+    [Fact]
+    public void Why_does_not_list_the_parts_of_a_large_quorum()
+    {
+        string[] servers = [.. Enumerable.Range(1, 25).Select(i => $"s{i}")];
+        using var scratch = new Scratch();
+        var program = scratch.Write(
+            "Crowd.mommie",
+            $$"""
+            PROGRAM Crowd
+            ROLE Client C;
+            ROLE Server S;
+            RECORD Vote { }
+            NODE Client IN C { VAR Int n <- 0; TRANSITION Count WHEN [S >= 25, ME, NOONE] Vote v @@{ n <- n + 1; @@} }
+            NODE Server IN S { INIT @@{ PUBLISH [ME, C, NOONE] Vote(); @@} }
+            MODEL m { C = { c1 }; S = { {{string.Join(", ", servers)}} }; }
+            """
+        );
+        var commands = string.Concat(servers.Select(s => $"{s}.INIT\n")) + "c1.Count\nwhy c1.Count\n";
+
+        Assert.Contains("c1.Count: Count has fired already", Tool.RunWith(commands, "explore", program).Output);
     }
 
     [Fact]

@@ -43,6 +43,29 @@ public sealed class ShortCounterexampleTests
             Tool.RunWith(Forged, "verify", "-").Output
         );
 
+    [Theory]
+    [InlineData("ON lend(to) ANDWHEN [by M == 1, ME, NOONE] Leave")]
+    [InlineData("WHEN [by M == 1, ME, NOONE] Leave FOR Member to IN M")]
+    public void A_chosen_value_is_shown_even_if_it_is_also_an_issuer(string trigger)
+    {
+        var program = $$"""
+            PROGRAM Loans
+            ROLE Member M;
+            ROLE Desk D;
+            RECORD Leave { }
+            NODE Member IN M { INIT @@{ PUBLISH [ME, D, NOONE] Leave(); @@} }
+            NODE Desk IN D {
+              VAR Bool circular <- FALSE;
+              INPUT lend(Member to);
+              TRANSITION Lend {{trigger}} @@{ circular <- to == by; @@}
+            }
+            INVARIANT Straight : FORALL d IN D : !d.circular
+            MODEL m { M = { m1 }; D = { d1 }; }
+            """;
+
+        Assert.Contains("d1: Lend(to = m1) on Leave() from m1", Tool.RunWith(program, "verify", "-").Output);
+    }
+
     [Fact]
     public void A_lost_reply_and_an_ignored_request_are_told_as_such()
     {

@@ -46,6 +46,36 @@ public sealed class WiderBoundTests
         Assert.Equal(Verdict.Ok, Verification.Verify(Cell(claim, AllWritten)).Verdict);
     }
 
+    // The second call sends two messages.
+    [Theory]
+    [InlineData("LINK AT MOST 1;", "LINK AT MOST", true)]
+    [InlineData("BOUND calls <= 1;", "BOUND", false)]
+    public void A_limit_that_cuts_only_the_wider_search_is_listed(string item, string name, bool limitsQueues)
+    {
+        var program = $$"""
+            PROGRAM Burst
+            ROLE Peer P;
+            RECORD Tick { }
+            LINK Tick;
+            NODE Peer IN P {
+              VAR Int calls <- 0;
+              VAR Int ticks <- 0;
+              INPUT go();
+              TRANSITION Go ON go()
+              @@{ calls <- calls + 1; PUBLISH [ME, P, NOONE] Tick(); IF (calls == 2) { PUBLISH [ME, P, NOONE] Tick(); } @@}
+              TRANSITION Take WHEN [_, ME, NOONE] Tick @@{ ticks <- ticks + 1; @@}
+            }
+            INVARIANT Few : FORALL p IN P : p.ticks <= p.calls
+            MODEL m { P = { p1 }; {{item}} }
+            """;
+
+        var model = Verification.Verify(program).Models[0];
+
+        Assert.Contains(model.Restrictions, line => line.StartsWith($"{name} cut off", StringComparison.Ordinal));
+        Assert.Equal(limitsQueues, model.Restrictions.Contains("a run ends when a queue is longer than 1"));
+        Assert.Equal(limitsQueues, model.Limits.Any(limit => limit.Widen == "LINK AT MOST n;"));
+    }
+
     [Fact]
     public void The_integers_inside_a_constant_are_the_programs_own()
     {

@@ -128,6 +128,16 @@ let describe (resolved: ResolvedModel) (first: Plan) (others: Check list) : Line
         All = List.map _.Text limits @ bounds |> List.distinct
     }
 
+/// The line of a search that has left a state unexplored.
+let cutOff (model: Model) : string =
+    $"{Mommie.Core.Model.Links.cutsIn model} cut off some runs: states outside it were checked, but not explored further"
+
+/// The lines that a MODEL which holds has only if a search has reached their limits.
+let whenReached (program: Program) (model: Model) : string list =
+    SkippedChecks.someOrders
+    :: cutOff model
+    :: List.map _.Text (ofQueues program model)
+
 /// The lines without the limits that a MODEL which holds has never reached. `notes` are those of its searches for invariants and
 /// PROPERTYs, and `isCut` says whether they left a state unexplored.
 ///

@@ -48,7 +48,7 @@ internal static partial class BriefTraceText
     {
         var step = told.Step;
         List<StepStatement> received = [.. step.Used, .. told.Known];
-        var bindings = step.Number == 0 ? step.Bindings : [.. step.Bindings.Where(b => !Repeats(b.Value, step.Used))];
+        var bindings = step.Bindings.Where(b => told.Chosen.Contains(b.Name) || !Repeats(b.Value, step.Used)).ToList();
         var title = Words.Title(step, bindings);
         var uses = Received(step.Used.Where(s => !s.Lie));
         var trigger = uses.Length == 0 ? "" : $"{(step.Transition == "receives" ? "" : " on")} {uses}";
