@@ -61,8 +61,8 @@ public sealed class NameCollisionTests
         {
             { "Hash Use", "TYPE $; EXTERN PURE $ ~(Int ii);", "" },
             { "Exception ArgumentException StatementTable RecordName Equals var field", "RECORD $ { Int aa; }", "" },
-            { "Role Line State", "ENUM $ { A# } EXTERN $ x#();", "VAR $ v# <- A#;" },
-            { "Program Types Judge Formats PFormats Application", "ROLE $ S#; NODE $ IN S# { }", "" },
+            { "Role Line State Monitoring", "ENUM $ { A# } EXTERN $ x#();", "VAR $ v# <- A#;" },
+            { "Program Types Judge Formats formats PFormats Application", "ROLE $ S#; NODE $ IN S# { }", "" },
             { "example saved hue option value witness assertions srvCore onGoCalls pFunctions", "", "VAR Int $ <- 0;" },
             { "commit begin calls published outputs at assert require", "", "VAR Int $ <- 0;" },
             { "perform assigned wasAssigned emit pOutline", "", "VAR Int $ <- 0;" },

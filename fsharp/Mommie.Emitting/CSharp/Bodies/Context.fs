@@ -347,6 +347,10 @@ type Context(lowered: Lowering.Lowered<Lowering.ForCSharp>, sourceFile: string, 
     /// A type of the generated tests. They are emitted last, so that no other name depends on them.
     member _.TestType(wanted: string) : string = types.Get(key "test" wanted, wanted)
 
+    /// Such a type for a role. Two roles may differ only in the case of their first letters.
+    member _.TestTypeOf(role: string, suffix: string) : string =
+        types.Get(key ("test of " + role) suffix, pascal role + suffix)
+
     /// A local of the program.
     member _.Local(name: string) = locals.Local name
 

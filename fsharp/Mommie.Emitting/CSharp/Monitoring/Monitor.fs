@@ -27,8 +27,8 @@ let private runtime (name: string) : string =
 let private monitorType (cx: Context) : string =
     cx.TestType(pascal cx.Program.Name + "Monitor")
 
-let private watchType (cx: Context) (n: Node) : string = cx.TestType(pascal n.Role + "Watch")
-let private snapshotType (cx: Context) (n: Node) : string = cx.TestType(pascal n.Role + "Snapshot")
+let private watchType (cx: Context) (n: Node) : string = cx.TestTypeOf(n.Role, "Watch")
+let private snapshotType (cx: Context) (n: Node) : string = cx.TestTypeOf(n.Role, "Snapshot")
 
 let private reader (cx: Context) (n: Node) : string =
     $"global::System.Func<{snapshotType cx n}?>?"
@@ -165,7 +165,7 @@ let private described (cx: Context) (judged: Judged) : string =
                 $"""({quote r.Set}, [.. constants.InOrder(constants.{cx.RoleSetName r.Name})], {if (p.TryFindNode r.Name).IsSome then "true" else "false"})"""
         ]
 
-    "new()\n        "
+    "constants is null ? throw new global::System.ArgumentNullException(nameof(constants)) : new()\n        "
     + stacked
         2
         "{}"
@@ -257,7 +257,7 @@ let file (options: Emit.Options) (judged: Judged) (others: string list) (p: Prog
             Name = name
             Verb = "emit-asserts"
             // Users write their bodies in the program's namespace, and may well have a ServerSnapshot of their own.
-            Namespace = options.Namespace + ".Monitoring"
+            Namespace = options.Namespace + "." + cx.TestType "Monitoring"
             Usings = []
             Declarations =
                 [
