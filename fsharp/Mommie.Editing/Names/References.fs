@@ -106,8 +106,8 @@ let private declarations (symbols: Symbols) (p: Program) : Reference list =
 
     declared NameKind.Program None p.Name :: globals @ ofNodes @ written
 
-/// The names of SCENARIOs, and the MODELs, transitions and claims that they and EXPECT lines name.
-let private scenarios (p: Program) : Reference list =
+/// The names of SCENARIOs, and what they and EXPECT lines name. `declared` are the program's declarations.
+let private scenarios (declared: Reference list) (p: Program) : Reference list =
     let named (select: Declaration -> Name list) : Name list = List.collect select p.Declarations
 
     let referring (kind: NameKind) (targets: Name list) (name: Name) : Reference list =
@@ -121,6 +121,15 @@ let private scenarios (p: Program) : Reference list =
                         Meaning = None
                         Kind = kind
                     }
+        ]
+
+    let declaredIn (role: string option) (name: Name) : Reference list =
+        [
+            for r in declared |> List.filter (fun r -> r.Name = name.Text) do
+                match r.Meaning with
+                | Some(OfProgram _) when role.IsNone -> { r with At = name.Span }
+                | Some(OfNode(owner, _)) when role = Some owner -> { r with At = name.Span }
+                | _ -> ()
         ]
 
     let titles =
@@ -170,9 +179,19 @@ let private scenarios (p: Program) : Reference list =
             match declaration with
             | Expectation(expected, subjects, _, _) ->
                 for subject in subjects do
+                    yield! declaredIn None subject.Head
+
                     match subject with
-                    | [ role; transition ] -> yield! referring NameKind.Transition (transitionsOf role) transition
-                    | _ -> yield! List.collect (referring NameKind.Property claims) subject
+                    | [ role; own ] ->
+                        yield! referring NameKind.Transition (transitionsOf role) own
+                        yield! declaredIn (Some role.Text) own
+                    | _ ->
+                        yield!
+                            List.collect
+                                (fun name ->
+                                    referring NameKind.Property claims name
+                                    @ referring NameKind.Transition transitions name)
+                                subject
 
                 match expected with
                 | Expected.Violated model -> yield! referring NameKind.Model models model
@@ -192,7 +211,8 @@ let private scenarios (p: Program) : Reference list =
 /// The names of a program in the order of the text. One that stands for several things at once, as an INPUT of several NODEs in a
 /// MODEL, is there once for each.
 let all (symbols: Symbols) (uses: Use seq) (p: Program) : Reference[] =
-    let own = declarations symbols p @ scenarios p
+    let declared = declarations symbols p
+    let own = declared @ scenarios declared p
     let fields = Dictionary<struct (string * string), Span>()
     let properties = Dictionary<string, Span>()
 

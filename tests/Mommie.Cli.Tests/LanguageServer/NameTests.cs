@@ -90,6 +90,30 @@ public sealed class NameTests
         }
     }
 
+    [Theory]
+    [InlineData("Peer")]
+    [InlineData("Note")]
+    [InlineData("ready")]
+    [InlineData("Take")]
+    public async Task Renaming_reaches_the_names_in_EXPECT_lines(string word)
+    {
+        await using var editor = await Editor.StartAsync();
+        const string Text = """
+            PROGRAM P ROLE Peer S; RECORD Note { }
+            NODE Peer IN S { FUNCTION Bool ready() = FALSE; TRANSITION Take WHEN [_, ME, NOONE] Note WHERE ready() }
+            MODEL m { S = { s1 }; }
+            EXPECT UNFIRED Peer.Take;
+            EXPECT VIOLATED Take IN m;
+            EXPECT UNSEARCHED Note, Peer.ready;
+            """;
+        await editor.OpenAsync("untitled:1", Text);
+
+        var edit = await RenameAsync(editor, "untitled:1", word, "other");
+        await editor.ApplyAsync("untitled:1", edit["changes"]!["untitled:1"]!);
+
+        Assert.Equal(Text.Replace(word, "other"), editor.TextOf("untitled:1"));
+    }
+
     [Fact]
     public async Task Unreserved_words_are_keywords_only_where_they_name_nothing()
     {
