@@ -83,7 +83,7 @@ internal static class Samples
                     [new("cause", "a == b is false"), new("with", "a = 1"), new("with", "b = 2")],
                     "",
                     [],
-                    [new(Start, [], [], []), new(Step, [], [new("r2.nextSeqNo", "0 -> 1")], [])],
+                    [new(Start, [], [], [], []), new(Step, [], [], [new("r2.nextSeqNo", "0 -> 1")], [])],
                     -1,
                     [],
                     [],

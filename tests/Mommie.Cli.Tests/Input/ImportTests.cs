@@ -321,7 +321,7 @@ public sealed class ImportTests : IDisposable
         Assert.Contains($"{module}(16,1,16,1): error MOM6021", Tool.Run(simulate).Output);
 
         File.WriteAllText(module, Module.Replace("count + 1", "1 / count"));
-        Assert.Contains("at line 11 of lib/Counting.mommie", Tool.Run(simulate).Output);
+        Assert.Contains($"{module}(11,1,11,1): error MOM6021", Tool.Run(simulate).Output);
     }
 
     private static string[] Errors(string path) =>

@@ -60,6 +60,8 @@ public sealed class DriftingClockTests
         var outcome = Simulate(
             scratch.Write("Sleeper.mommie", Sleeper),
             scratch.Write("sleeper.deploy", deployment),
+            "--members",
+            "S=1,W=1",
             "--check",
             invariant
         );

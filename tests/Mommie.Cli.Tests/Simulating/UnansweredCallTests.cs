@@ -51,7 +51,7 @@ public sealed class UnansweredCallTests
     {
         var output = Run("simulate", "", Undefined, "--steps", "200").Output;
         Assert.Matches(@"\(6,.*error MOM6021: Serve at .*1 is not a key", output);
-        Assert.Matches(@"\n0 of \d+ calls answered", output);
+        Assert.Matches(@"\n0 of \d+ calls? answered", output);
     }
 
     [Fact]

@@ -162,6 +162,11 @@ internal sealed class WorkCounter
                     .WithExpressionBody(ArrowExpressionClause(ParseExpression("throw new NotSupportedException()")))
                 : base.VisitMethodDeclaration(node);
 
+        public override SyntaxNode? VisitPropertyDeclaration(PropertyDeclarationSyntax node) =>
+            node.Modifiers.Any(SyntaxKind.PartialKeyword)
+                ? ParseMemberDeclaration($"static {node.Type} {node.Identifier} => throw new NotSupportedException();")
+                : base.VisitPropertyDeclaration(node);
+
         private static bool IsLoop(SyntaxNode? node) =>
             node is ForStatementSyntax or CommonForEachStatementSyntax or WhileStatementSyntax or DoStatementSyntax;
     }

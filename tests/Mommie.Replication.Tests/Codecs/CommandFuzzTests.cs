@@ -92,6 +92,9 @@ public sealed partial class CommandFuzzTests
         }
 
         var corpus = Corpus(format);
+
+        // The process inspects each type once, at a cost that depends on this assembly and not on the input.
+        DirectReplica.Execute(DirectReplica.Of(() => new Machine(), log, format), "c1", corpus);
         for (var sent = 0; sent < CommandsPerSeed; sent += BatchSize)
         {
             var batch = Array.ConvertAll(random.GetItems(corpus, BatchSize), call =>
