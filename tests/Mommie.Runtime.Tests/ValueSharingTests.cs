@@ -222,8 +222,22 @@ public sealed class ValueSharingTests
         // All of these have the hash 0 as long values; as members of one set they would take minutes.
         var chosen = Enumerable.Range(0, 200_000).Select(i => ((long)i << 32) | (uint)i).ToList();
         Assert.All(chosen, i => Assert.Equal(0, i.GetHashCode()));
-        Assert.InRange(chosen.Select(Integers.Hash).Distinct().Count(), 190_000, 200_000);
+        Assert.InRange(chosen.Select(i => Integers.Hash(i)).Distinct().Count(), 190_000, 200_000);
         Assert.Equal(200_000, chosen.ToValueSet().Count);
+    }
+
+    // Random numbers would take about 3,220 of the 8,192 slots.
+    [Fact]
+    public void Consecutive_integers_spread_over_a_table_under_every_key()
+    {
+        var random = new Random(1);
+        Assert.All(Enumerable.Range(0, 300).Select(_ => (ulong)random.NextInt64() | 1).ToList(), key =>
+            Assert.InRange(
+                Enumerable.Range(1, 4096).DistinctBy(i => ((uint)Integers.Hash(i, key) * 2654435769u) >> 19).Count(),
+                3000,
+                4096
+            )
+        );
     }
 
     private sealed record StrongBox((ValueSet<long> Set, ValueMap<long, long> Map) Value);

@@ -18,7 +18,16 @@ public static class Integers
     /// </summary>
     /// <param name="number">A number.</param>
     /// <returns>Its hash.</returns>
-    public static int Hash(long number) => (int)(((ulong)number * Key) >> 32);
+    public static int Hash(long number) => Hash(number, Key);
+
+    // The product alone is linear, so some keys crowd consecutive numbers into a few slots of a table. The rest is a bijection, and so
+    // adds no collisions.
+    internal static int Hash(long number, ulong key)
+    {
+        var hash = (uint)(((ulong)number * key) >> 32);
+        hash = (hash ^ (hash >> 16)) * 0x85EBCA6B;
+        return (int)(hash ^ (hash >> 13));
+    }
 
     /// <summary><c>a + b</c>.</summary>
     /// <param name="a">A number.</param>
