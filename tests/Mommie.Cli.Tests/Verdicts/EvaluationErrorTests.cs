@@ -87,12 +87,13 @@ public sealed class EvaluationErrorTests
     [MemberData(nameof(Defined))]
     public void Tlc_raises_no_other_error(string transition) => Agree(transition, ExitCode.Ok);
 
-    // With a MODEL selected, a transition that never fires is no gap.
     private static void Agree(string transition, ExitCode expected)
     {
-        Assert.Equal(expected, Tool.RunWith(Program(transition), "verify", "-", "--model", "m").Code);
+        // Some of the triggers are false.
+        var program = Program(transition) + "\nEXPECT UNFIRED Peer.Step;";
+        Assert.Equal(expected, Tool.RunWith(program, "verify", "-").Code);
         TlcTests.NeedsTlc();
-        var tlc = Tool.RunWith(Program(transition), "tlc", "-", "--model", "m", "--workers", "1");
+        var tlc = Tool.RunWith(program, "tlc", "-", "--workers", "1");
         Assert.True(tlc.Code == expected, tlc.Output);
         Assert.Equal(expected == ExitCode.Refuted, tlc.Output.Contains("MOM4009", StringComparison.Ordinal));
     }
