@@ -28,7 +28,7 @@ build_plain() {
         rm -rf "$fresh"
         mkdir -p "$fresh"
         publish "$fresh" || show_errors "$fresh"
-        tar -cf "$fresh/projects.tar" --exclude src/Mommie.Cli/bin --exclude .config/lint/node_modules fsharp src \
+        tar -cf "$fresh/projects.tar" --exclude src/Mommie.Cli/bin --exclude node_modules fsharp src \
             specs/Services docs/glossary.md docs/language-card.md LICENSE global.json Directory.Build.props .config .paket paket-files paket.*
 
         # Sources that changed meanwhile must not be found under the old name.
