@@ -69,12 +69,8 @@ let private load () =
 
             let tryName (name: string) =
                 try
-                    handle <-
-                        if IO.Path.IsPathRooted name then
-                            NativeLibrary.Load name
-                        else
-                            NativeLibrary.Load(name, assembly, Nullable())
-
+                    // The overload that takes only a path does not give the loader's reason.
+                    handle <- NativeLibrary.Load(name, assembly, Nullable())
                     loadedFrom <- name
                     true
                 with

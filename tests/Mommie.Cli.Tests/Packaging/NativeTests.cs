@@ -32,6 +32,28 @@ public sealed partial class NativeTests : IDisposable
         );
     }
 
+    [Fact]
+    public void A_build_is_named_by_its_sources_and_not_by_installed_packages()
+    {
+        string Name() =>
+            Run(
+                "",
+                "bash",
+                "-c",
+                ". \"$0\"; fingerprint . 2>/dev/null",
+                Repository.PathOf("scripts", "fingerprint.sh")
+            ).Output;
+
+        scratch.Write(".config/tool/package.json", "{}");
+        var before = Name();
+
+        scratch.Write(".config/tool/node_modules/peer/index.js", "");
+        Assert.Equal(before, Name());
+
+        scratch.Write("src/Main.cs", "");
+        Assert.NotEqual(before, Name());
+    }
+
     [Fact, Long]
     public void Its_commands_print_and_write_the_same()
     {
@@ -50,7 +72,7 @@ public sealed partial class NativeTests : IDisposable
             ["verify", mutex, "--model", "two", "--format", "sarif"],
             ["verify", mutex, "--model", "two", "--checkpoint", "saved"],
             ["verify", mutex, "--model", "two", "--shard", "1/2"],
-            ["prove", mutex],
+            ["prove", mutex, "--workers", "1"],
             ["mutate", mutex, "--model", "two"],
             ["gate", Repository.PathOf("specs", "PrimaryBackup")],
             ["emit-tla", mutex, "-o", "out"],
@@ -70,10 +92,11 @@ public sealed partial class NativeTests : IDisposable
         }
     }
 
-    [GeneratedRegex(@" *\b\d+(\.\d+| m?s\b)")]
-    private static partial Regex Times { get; }
+    // Which lemmas a proof uses depends on the order in which its workers finish.
+    [GeneratedRegex(@" *\b\d+(\.\d+| m?s\b| lemmas?\b)")]
+    private static partial Regex Varying { get; }
 
-    /// <summary>The exit code, and the standard output without times, followed by the files in <c>out</c>.</summary>
+    /// <summary>The exit code, and the standard output without what varies, followed by the files in <c>out</c>.</summary>
     private (int Code, string Output) Run(string folder, string program, params string[] arguments)
     {
         var directory = Directory.CreateDirectory(Path.Combine(scratch.Root, folder, "out"));
@@ -89,7 +112,7 @@ public sealed partial class NativeTests : IDisposable
         var files = directory.GetFiles("*", SearchOption.AllDirectories).Select(file => file.FullName).Order();
         return (
             process.ExitCode,
-            (folder == "" ? output : Times.Replace(output, "")) + string.Concat(files.Select(File.ReadAllText))
+            (folder == "" ? output : Varying.Replace(output, "")) + string.Concat(files.Select(File.ReadAllText))
         );
     }
 }

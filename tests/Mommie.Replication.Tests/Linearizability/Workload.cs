@@ -50,7 +50,7 @@ internal sealed class Workload(Uri store) : IDisposable
         while (!stop.IsCancellationRequested)
         {
             var key = $"key{random.Next(ContendedKeys)}";
-            var value = $"value{Interlocked.Increment(ref values)}";
+            var value = $"VALUE{Interlocked.Increment(ref values)}";
             await (
                 random.Next(20) switch
                 {
