@@ -171,7 +171,9 @@ MODEL m { R = { w, x, y, z }; }"
                     let text' = Text.Encoding.Latin1.GetString body
 
                     let older =
-                        Text.Encoding.Latin1.GetBytes(text'.Replace("checkpoint 7", "checkpoint 1"))
+                        Text.Encoding.Latin1.GetBytes(
+                            Text.RegularExpressions.Regex.Replace(text', @"checkpoint \d", "checkpoint 1")
+                        )
 
                     File.WriteAllBytes(path, Array.append older (Security.Cryptography.SHA256.HashData older))
                     let refused = checkWith { walking 1 with Resume = Some path } text
