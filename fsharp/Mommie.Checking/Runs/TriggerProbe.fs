@@ -101,6 +101,7 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
 
     let whole: Lazy<Trigger.Trigger> = lazy (compile t.When plan.Steps.Length)
     let mutable current: Trigger.Trigger option = None
+    let mutable asked: int = 0
     let compiled = Dictionary<Expr, Context.Context -> Value>(HashIdentity.Reference)
 
     let valueOf (e: Expr) : Value =
@@ -133,11 +134,11 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
     let run (trigger: Trigger.Trigger) (state: State, held: Value[]) (ask: unit -> bool) : bool =
         current <- Some trigger
         compiled.Clear()
-        let asked: int ref = ref 0
+        asked <- 0
 
         let isLast () : bool =
-            asked.Value <- asked.Value + 1
-            asked.Value > mostMatches || ask ()
+            asked <- asked + 1
+            asked > mostMatches || ask ()
 
         calls trigger state
         |> Seq.exists (fun call ->
@@ -155,7 +156,14 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             trigger.Match ctx (fun () ->
                 ctx.Held <- held
                 agrees wanted && isLast ()))
-        && asked.Value <= mostMatches
+        && asked <= mostMatches
+
+    /// A reason that speaks of all the matches of the last question, with a caveat if some were not tried.
+    let ofAllTried (reason: Reason) : Reason =
+        if asked > mostMatches then
+            at reason.Span $"{reason.Message}; only the first {mostMatches:N0} matches were tried"
+        else
+            reason
 
     // What the trigger uses of tracked types is held when the conditions are read.
     let takeIn () : unit =
@@ -270,7 +278,7 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             if this.Matches(state, held, (fun () -> counts () && holds ())) then
                 None
             else
-                values.Value |> Option.map (fun shown -> e, isFalse e shown)
+                values.Value |> Option.map (fun shown -> e, ofAllTried (isFalse e shown))
 
         List.indexed this.Conditions |> List.tryPick refute
 
@@ -289,4 +297,5 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             this.Matches(state, held, (fun () -> true))
             && not (this.Matches(state, held, isFree)))
         |> Option.map (fun p ->
-            at p.Span $"UNLESS {Show.pattern program p} matches what {instance.Principal.Text} holds")
+            at p.Span $"UNLESS {Show.pattern program p} matches what {instance.Principal.Text} holds"
+            |> ofAllTried)

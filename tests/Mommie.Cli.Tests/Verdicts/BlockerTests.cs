@@ -154,6 +154,21 @@ public sealed class BlockerTests
     public void A_false_condition_shows_no_value_for_a_name_that_it_binds() =>
         Assert.EndsWith("is false with loads = {1, 2}, k = Knock(1)", Assert.Single(Stuck(Door("WHERE manual"))));
 
+    // Only the last of the 6,400 matches passes the first condition.
+    [Fact]
+    public void A_condition_is_not_called_false_for_matches_that_were_not_tried()
+    {
+        static string Pairs(int most) =>
+            $"FOR Int a IN 1 .. {most} FOR Int b IN 1 .. {most} WHERE a + b == {2 * most} && a < COUNT(loads)";
+
+        Assert.Contains(Stuck(Door(Pairs(80))), line =>
+            line.EndsWith("; only the first 5,000 matches were tried", StringComparison.Ordinal)
+        );
+        Assert.Contains(Stuck(Door(Pairs(8))), line =>
+            line.EndsWith("is false with a = 8, COUNT(loads) = 2, loads = {1, 2}", StringComparison.Ordinal)
+        );
+    }
+
     [Fact]
     public void A_message_that_a_link_has_lost_comes_first()
     {
