@@ -114,6 +114,23 @@ let internal renamed (rename: string -> string) (options: Options) : Options =
             |> Option.map (fun report p -> report { p with Search = rename p.Search })
     }
 
+/// Whether a search that has done this much reports its progress. The first reports come early, since a search of few states may be slow.
+let internal isProgressDue (count: int64) : bool =
+    count &&& (count - 1L) = 0L || count &&& 4095L = 0L
+
+/// Reports the progress of a search that has no depth. `waiting` is negative if it has no queue.
+let internal reportProgress (options: Options) (model: string, search: string) (states: int64, waiting: int64) : unit =
+    for report in Option.toList options.Progress do
+        report
+            {
+                Model = model
+                Search = search
+                Distinct = states
+                Generated = states
+                Depth = 0
+                Waiting = waiting
+            }
+
 /// All reductions, no limits.
 let defaults =
     {

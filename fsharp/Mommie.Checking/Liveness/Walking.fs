@@ -56,6 +56,13 @@ let private replays (plan: Plan) (v: Violation) : bool =
 /// Random walks through the machine of a temporal property. Where what is owed is not all counted they could show nothing.
 [<Sealed>]
 type PropertyWalks private (options: Options, plan: Plan, started: Started, walker: Walks.Walker) =
+    // Walks beside a search leave the progress line to it.
+    let report () : unit =
+        if options.Manner.IsSimulation then
+            reportProgress
+                options
+                (plan.Model.Name, $"random walks for PROPERTY {plan.Live.Value.Property.Name}")
+                (walker.Steps, -1L)
 
     /// None where walks could say nothing: the search says why.
     static member On(options: Options, plan: Plan, started: Started) : PropertyWalks option =
@@ -90,7 +97,7 @@ type PropertyWalks private (options: Options, plan: Plan, started: Started, walk
     /// Takes walks until so many are taken, or so many steps: what is violated by one, and `replay` accepts.
     member _.Take(walks: Walks, steps: int64) : Violation option =
         try
-            Walks.find options.Cancel walker walks steps
+            Walks.find (options.Cancel, report) walker walks steps
             |> Option.bind (Shortening.among options started >> snd)
             |> Option.filter (replays plan)
         with

@@ -278,7 +278,12 @@ type Walker(started: Started, placements: (Value * Value) list) =
         |> Option.map (fun _ -> List.ofSeq states)
 
 /// Takes the walks, or as many as fit into so many steps: the states of the first that violates the property.
-let find (cancel: CancellationToken) (walker: Walker) (walks: Result.Walks) (steps: int64) : State list option =
+let find
+    (cancel: CancellationToken, beforeWalk: unit -> unit)
+    (walker: Walker)
+    (walks: Result.Walks)
+    (steps: int64)
+    : State list option =
     let clock = System.Diagnostics.Stopwatch.StartNew()
 
     let last =
@@ -296,6 +301,8 @@ let find (cancel: CancellationToken) (walker: Walker) (walks: Result.Walks) (ste
           && walker.Steps < last
           && walker.CanStart
           && not cancel.IsCancellationRequested do
+        beforeWalk ()
+
         found <-
             try
                 walker.Walk(walks, number)

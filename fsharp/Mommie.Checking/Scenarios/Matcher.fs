@@ -79,17 +79,8 @@ type Matcher(options: Result.Options, started: Start.Started, steps: ScenarioSte
             raise (StoppedException "cancelled")
         elif visited > limit then
             raise (StoppedException $"the limit of {limit} states was reached")
-        elif visited % 4096L = 0L then
-            for report in Option.toList options.Progress do
-                report
-                    {
-                        Model = world.Model.Name
-                        Search = "SCENARIO"
-                        Distinct = visited
-                        Generated = visited
-                        Depth = 0
-                        Waiting = -1L
-                    }
+        elif Result.isProgressDue visited then
+            Result.reportProgress options (world.Model.Name, "SCENARIO") (visited, -1L)
 
     /// The next position, from each point's steps. `isNew` is asked once for each state.
     let advance (isNew: uint64 -> bool) (successors: Point -> (StepId * int[]) seq) (points: Point list) : Point list =

@@ -7,6 +7,7 @@ open System
 open System.Collections.Generic
 open Mommie.Core.Semantics.World
 open Mommie.Core.Semantics.Start
+open Mommie.Checking
 open Mommie.Checking.Search.Visited
 open Mommie.Checking.Search.Request
 open Mommie.Checking.Search.Worker
@@ -60,7 +61,7 @@ let run (most: int option) (request: Request) : Found =
     let mutable fault: Fault option = None
     let mutable cut = false
     let mutable depth = 0
-    let mutable sinceLooked = 0
+    let mutable looks = 0L
 
     let watchMemory () =
         if GC.GetTotalMemory false > request.Memory then
@@ -84,11 +85,12 @@ let run (most: int option) (request: Request) : Found =
         if fault.IsNone then
             fault <- worker.Fault
 
-        sinceLooked <- sinceLooked + 1
+        looks <- looks + 1L
 
-        if sinceLooked = 4096 then
-            sinceLooked <- 0
+        if Result.isProgressDue looks then
             report stack.Count
+
+        if looks % 4096L = 0L then
             watchMemory ()
 
     initial request.Started request.Placements (fun state ->

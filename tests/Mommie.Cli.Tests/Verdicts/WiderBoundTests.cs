@@ -215,10 +215,23 @@ public sealed class WiderBoundTests
         Assert.Contains("MODEL m, invariants (cannot hold until it writes RESTARTS AT MOST 1;)", lines);
     }
 
+    // A search of few states may still be slow, so it must not wait for thousands before it gives its name.
+    [Theory]
+    [InlineData(80)]
+    [InlineData(2)]
+    public void Progress_says_which_search_it_counts(int size) =>
+        Assert.Equal(["SCENARIO Once", "invariants", "PROPERTY Stays", "REACHABLE Full"], Searches(size, new()));
+
     [Fact]
-    public void Progress_says_which_search_it_counts()
+    public void Progress_says_which_property_is_walked() =>
+        Assert.Equal(
+            ["SCENARIO Once", "random walks", "random walks for PROPERTY Stays", "REACHABLE Full"],
+            Searches(2, new() { Simulate = 10 })
+        );
+
+    private static string[] Searches(int size, VerifyOptions options)
     {
-        const string Program = """
+        var program = $$"""
             PROGRAM Grid
             ROLE Node N;
             NODE Node IN N {
@@ -226,19 +239,24 @@ public sealed class WiderBoundTests
               INPUT step();
               TRANSITION Step ON step() @@{ x <- x + 1; @@}
             }
-            INVARIANT Small : FORALL n IN N : n.x <= 80
+            INVARIANT Small : FORALL n IN N : n.x <= {{size}}
             PROPERTY Stays : FORALL n IN N : EVENTUALLY n.x >= 0
-            REACHABLE Full : FORALL n IN N : n.x == 80
-            MODEL m { N = { a, b }; INPUT step AT MOST 80; }
+            REACHABLE Full : FORALL n IN N : n.x == {{size}}
+            SCENARIO Once IN m { a.Step; }
+            MODEL m { N = { a, b }; INPUT step AT MOST {{size}}; }
             """;
         var lines = new List<string>();
 
-        Verifier.Verify(new SourceText("P.mommie", Program), [], new(), new Collector(lines), CancellationToken.None);
+        Verifier.Verify(new SourceText("P.mommie", program), [], options, new Collector(lines), CancellationToken.None);
 
-        Assert.Equal(
-            ["MODEL m, invariants", "MODEL m, PROPERTY Stays", "MODEL m, REACHABLE Full"],
-            lines.Where(line => line.StartsWith("MODEL m,", StringComparison.Ordinal)).Distinct()
-        );
+        const string Model = "MODEL m, ";
+        return
+        [
+            .. lines
+                .Where(line => line.StartsWith(Model, StringComparison.Ordinal))
+                .Select(line => line[Model.Length..])
+                .Distinct(),
+        ];
     }
 
     [Fact]

@@ -222,17 +222,6 @@ type Explorer(started: Started) =
     let mutable kept = 0L
     let mutable expanded = 0L
 
-    let report (builder: Builder) (tell: Progress -> unit) : unit =
-        tell
-            {
-                Model = started.World.Model.Name
-                Search = "PROPERTY"
-                Distinct = int64 builder.Count
-                Generated = int64 builder.Count
-                Depth = 0
-                Waiting = int64 (builder.Count - builder.Expanded)
-            }
-
     let build
         (among: uint64 -> bool)
         (enough: int -> bool)
@@ -243,6 +232,12 @@ type Explorer(started: Started) =
         initial started [ placement ] builder.AddInitial
 
         while not builder.IsDone do
+            if isProgressDue (int64 builder.Expanded) then
+                reportProgress
+                    options
+                    (started.World.Model.Name, "PROPERTY")
+                    (int64 builder.Count, int64 (builder.Count - builder.Expanded))
+
             builder.Expand()
             expanded <- expanded + 1L
 
@@ -251,9 +246,6 @@ type Explorer(started: Started) =
                     builder.Stop "cancelled"
                 elif enough builder.Count then
                     builder.Stop "enough was found"
-
-                if builder.Expanded &&& 4095 = 0 then
-                    Option.iter (report builder) options.Progress
 
             if int64 builder.Count >= limit then
                 builder.Stop $"the limit of {limit} states was reached in the liveness search"
