@@ -21,6 +21,10 @@ type Used =
 /// This many combinations of a body's choices are part of the match that fired it. Further ones count as work of their own.
 let private freeCombinations: int64 = 1024L
 
+/// A loop can be interrupted after this many iterations, those of inner loops included. Shorter ones finish, so that a violation can
+/// still be reported after a cancellation.
+let private uninterruptedIterations: int64 = 1_000_000L
+
 /// Memoises parts of a move for the model checker.
 type IMemoiser =
     /// The result of `evaluate`, or of an earlier call in the same move of the same node, whose successors are then visited again. Both must
@@ -76,6 +80,17 @@ type Context(world: World, liar: Universe.Liar) =
 
     /// The values of the local names of the unit being evaluated, by slot.
     member val Frame: Value[] = [||] with get, set
+
+    /// How many members the quantifiers, comprehensions, FORs and FOREACHs have visited.
+    member val Iterations: int64 = 0L with get, set
+
+    /// Binds a slot to the next member of a loop, which began when `Iterations` was `since`.
+    member this.Iterate(since: int64, slot: int, item: Value) : unit =
+        this.Frame[slot] <- item
+        this.Iterations <- this.Iterations + 1L
+
+        if this.Iterations - since > uninterruptedIterations then
+            checkInterrupt world
 
     /// The local node, and where its variables start; null and 0 in properties.
     member val Me: Value = absent with get, set

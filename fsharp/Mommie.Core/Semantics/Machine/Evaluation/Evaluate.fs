@@ -142,11 +142,12 @@ type Compiler(world: World) =
 
             fun ctx next ->
                 let items = (source ctx).Items
+                let since = ctx.Iterations
                 let mutable i = 0
                 let mutable stop = false
 
                 while not stop && i < items.Length do
-                    ctx.Frame[slot] <- items[i]
+                    ctx.Iterate(since, slot, items[i])
                     stop <- next ()
                     i <- i + 1
 

@@ -30,7 +30,7 @@ let rec private permutations (items: Value list) : Value list list =
 
 /// The orders in which a FOREACH is tried besides the canonical one: all of at most `most` members, otherwise the reverse and each
 /// exchange of neighbours.
-let private otherOrders (most: int) (items: Value[]) : Value[] list =
+let private otherOrders (most: int) (items: Value[]) : Value[] seq =
     let swapped i =
         let copy = Array.copy items
         copy[i] <- items[i + 1]
@@ -41,9 +41,9 @@ let private otherOrders (most: int) (items: Value[]) : Value[] list =
         permutations (List.ofArray items)
         |> List.tail
         |> List.rev
-        |> List.map Array.ofList
+        |> Seq.map Array.ofList
     else
-        Array.rev items :: List.map swapped [ 0 .. items.Length - 2 ]
+        Seq.append [ Array.rev items ] (Seq.init (items.Length - 1) swapped)
 
 /// A RETIRE's pattern as a test of single statements: running nodes ignore the size of a quorum.
 let private singly (p: Pattern) : Pattern =
@@ -333,6 +333,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
 
         fun ctx ->
             let items = (source ctx).Items
+            let since = ctx.Iterations
 
             for enter, _ in checks do
                 enter ctx
@@ -343,7 +344,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                         check (Array.take count items) ctx
 
                     if count < items.Length then
-                        ctx.Frame[slot] <- items[count]
+                        ctx.Iterate(since, slot, items[count])
                         inner ctx
 
             if isOrdered || items.Length < 2 then
@@ -379,7 +380,7 @@ and private statement (compiler: Compiler) (scope: Scope) (s: Statement) : Actio
                         | None -> run order
                         | Some code ->
                             for item in order do
-                                ctx.Frame[slot] <- item
+                                ctx.Iterate(since, slot, item)
                                 code ctx
 
                         ctx.State

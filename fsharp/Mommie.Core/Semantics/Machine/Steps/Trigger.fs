@@ -232,10 +232,12 @@ let private matcher
                 let slot = scope.Slot g.Binder.Name
 
                 fun ctx next ->
+                    let since = ctx.Iterations
+
                     valueOr [||] ctx (fun () -> (source ctx).Items)
                     |> ctx.Extent.Order
                     |> Array.exists (fun v ->
-                        ctx.Frame[slot] <- v
+                        ctx.Iterate(since, slot, v)
                         next ())
             | Order.MatchPattern(i, later) ->
                 let p = t.Transition.When[i]
