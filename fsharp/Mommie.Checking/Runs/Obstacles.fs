@@ -173,7 +173,7 @@ type private Finder(started: Started, index: int, transition: int, state: State,
                  Standing.Blocked
              elif probe.Matches(state, most, isNews) then
                  Standing.Idle
-             elif probe.Matches(state, most, isRepetition) then
+             elif not probe.IsCutShort && probe.Matches(state, most, isRepetition) then
                  Standing.Done
              else
                  Standing.Idle)
@@ -394,6 +394,10 @@ type private Finder(started: Started, index: int, transition: int, state: State,
             with
             | NoValue(_, message, _)
             | TooLarge(message, _) -> Some(obstacle Need.Unknown Standing.Idle (at t.Span message)))
+        |> Option.map (fun found ->
+            { found with
+                Message = probe.WithCaveat found.Message
+            })
 
 /// The obstacle of a node's transition, both by index; None if none is found. `sure` is what the node holds or is promised, by tracked
 /// type, and `past` has the steps that have led to the state.

@@ -260,3 +260,4 @@ type Explainer(started: Started, machine: Step.Machine) =
             | NoValue(span, message, _) -> Some(at span message)
             | TooLarge(message, _) -> Some(at t.Span message))
         |> Option.defaultWith (fun () -> at t.Span $"{t.Name} is not enabled at {node.Text}")
+        |> fun reason -> at reason.Span (probe.WithCaveat reason.Message)

@@ -101,7 +101,7 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
 
     let whole: Lazy<Trigger.Trigger> = lazy (compile t.When plan.Steps.Length)
     let mutable current: Trigger.Trigger option = None
-    let mutable asked: int = 0
+    let mutable isCutShort: bool = false
     let compiled = Dictionary<Expr, Context.Context -> Value>(HashIdentity.Reference)
 
     let valueOf (e: Expr) : Value =
@@ -134,11 +134,12 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
     let run (trigger: Trigger.Trigger) (state: State, held: Value[]) (ask: unit -> bool) : bool =
         current <- Some trigger
         compiled.Clear()
-        asked <- 0
+        let asked: int ref = ref 0
 
         let isLast () : bool =
-            asked <- asked + 1
-            asked > mostMatches || ask ()
+            asked.Value <- asked.Value + 1
+            isCutShort <- isCutShort || asked.Value > mostMatches
+            asked.Value > mostMatches || ask ()
 
         calls trigger state
         |> Seq.exists (fun call ->
@@ -156,14 +157,7 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             trigger.Match ctx (fun () ->
                 ctx.Held <- held
                 agrees wanted && isLast ()))
-        && asked <= mostMatches
-
-    /// A reason that speaks of all the matches of the last question, with a caveat if some were not tried.
-    let ofAllTried (reason: Reason) : Reason =
-        if asked > mostMatches then
-            at reason.Span $"{reason.Message}; only the first {mostMatches:N0} matches were tried"
-        else
-            reason
+        && asked.Value <= mostMatches
 
     // What the trigger uses of tracked types is held when the conditions are read.
     let takeIn () : unit =
@@ -192,6 +186,16 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             at t.Span $"{deadline} cannot pass before a shorter deadline that was set earlier"
         | Some deadline -> at t.Span $"{deadline} is not running with the duration {t.Delay.Value.Duration}"
         | None -> at e.Span $"""WHERE {Show.expr program e} is false{if values = "" then "" else " with " + values}"""
+
+    /// Whether some question so far was not asked at every match.
+    member _.IsCutShort: bool = isCutShort
+
+    /// The explanation, with a caveat if a match that was not tried might contradict it.
+    member _.WithCaveat(explanation: string) : string =
+        if isCutShort then
+            $"{explanation}; only the first {mostMatches:N0} matches were tried"
+        else
+            explanation
 
     /// The conjuncts of WHERE.
     member val Conditions: Expr list = t.Where |> Option.map Walk.conjuncts |> Option.defaultValue []
@@ -278,7 +282,7 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             if this.Matches(state, held, (fun () -> counts () && holds ())) then
                 None
             else
-                values.Value |> Option.map (fun shown -> e, ofAllTried (isFalse e shown))
+                values.Value |> Option.map (fun shown -> e, isFalse e shown)
 
         List.indexed this.Conditions |> List.tryPick refute
 
@@ -297,5 +301,4 @@ type Probe(started: Started, index: int, transition: int, wanted: Map<string, Da
             this.Matches(state, held, (fun () -> true))
             && not (this.Matches(state, held, isFree)))
         |> Option.map (fun p ->
-            at p.Span $"UNLESS {Show.pattern program p} matches what {instance.Principal.Text} holds"
-            |> ofAllTried)
+            at p.Span $"UNLESS {Show.pattern program p} matches what {instance.Principal.Text} holds")

@@ -169,6 +169,34 @@ public sealed class BlockerTests
         );
     }
 
+    // Two issuers agree only on the last of the 6,400 matches, and each of the others has one.
+    [Fact]
+    public void A_count_of_issuers_says_if_matches_were_not_tried()
+    {
+        static string Count(int most) =>
+            Stuck(
+                $$"""
+                PROGRAM Tally
+                ROLE Client C;
+                ROLE Server S;
+                RECORD Vote { Int sum; }
+                NODE Server IN S {
+                  INIT @@{ PUBLISH [ME, C, NOONE] Vote(IF ME == ORDER(S)[0] THEN 0 ELSE 1); @@}
+                }
+                NODE Client IN C {
+                  VAR Bool done <- FALSE;
+                  TRANSITION Count WHEN [S >= 3, ME, NOONE] Vote v FOR Int a IN 1 .. {{most}} FOR Int b IN 1 .. {{most}}
+                  WHERE v.sum == 0 || a + b == {{2 * most}} @@{ done <- TRUE; @@}
+                }
+                PROPERTY Ends : FORALL c IN C : EVENTUALLY c.done
+                MODEL m { C = { c1 }; S = { s1, s2, s3 }; }
+                """
+            )[0];
+
+        Assert.EndsWith("has 2 of 3 issuers: s2, s3; it lacks s1", Count(8));
+        Assert.EndsWith("; only the first 5,000 matches were tried", Count(80));
+    }
+
     [Fact]
     public void A_message_that_a_link_has_lost_comes_first()
     {

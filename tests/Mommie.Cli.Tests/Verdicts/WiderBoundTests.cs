@@ -229,6 +229,20 @@ public sealed class WiderBoundTests
             Searches(2, new() { Simulate = 10 })
         );
 
+    [Fact]
+    public void A_depth_first_search_reports_before_its_end()
+    {
+        var lines = new List<string>();
+        var program = new SourceText(
+            "P.mommie",
+            Cell("c.calls >= 0", "INT 0 .. 1; INPUT add AT MOST 2; RESTARTS AT MOST 1;")
+        );
+
+        Verifier.Verify(program, [], new() { DepthFirst = true }, new Collector(lines), CancellationToken.None);
+
+        Assert.True(lines.Count(line => line == "MODEL m, invariants") > 1, string.Join("\n", lines));
+    }
+
     private static string[] Searches(int size, VerifyOptions options)
     {
         var program = $$"""
