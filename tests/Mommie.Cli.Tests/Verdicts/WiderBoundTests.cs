@@ -210,67 +210,15 @@ public sealed class WiderBoundTests
         var program = Cell("c.total + c.calls >= 0", "INT 0 .. 60; INPUT add AT MOST 9;");
         var options = new VerifyOptions { Budgets = new Dictionary<string, long> { ["wider"] = 1 } };
 
-        Verifier.Verify(new SourceText("P.mommie", program), [], options, new Collector(lines), CancellationToken.None);
+        Verifier.Verify(
+            new SourceText("P.mommie", program),
+            [],
+            options,
+            new ProgressCollector(lines),
+            CancellationToken.None
+        );
 
         Assert.Contains("MODEL m, invariants (cannot hold until it writes RESTARTS AT MOST 1;)", lines);
-    }
-
-    // A search of few states may still be slow, so it must not wait for thousands before it gives its name.
-    [Theory]
-    [InlineData(80)]
-    [InlineData(2)]
-    public void Progress_says_which_search_it_counts(int size) =>
-        Assert.Equal(["SCENARIO Once", "invariants", "PROPERTY Stays", "REACHABLE Full"], Searches(size, new()));
-
-    [Fact]
-    public void Progress_says_which_property_is_walked() =>
-        Assert.Equal(
-            ["SCENARIO Once", "random walks", "random walks for PROPERTY Stays", "REACHABLE Full"],
-            Searches(2, new() { Simulate = 10 })
-        );
-
-    [Fact]
-    public void A_depth_first_search_reports_before_its_end()
-    {
-        var lines = new List<string>();
-        var program = new SourceText(
-            "P.mommie",
-            Cell("c.calls >= 0", "INT 0 .. 1; INPUT add AT MOST 2; RESTARTS AT MOST 1;")
-        );
-
-        Verifier.Verify(program, [], new() { DepthFirst = true }, new Collector(lines), CancellationToken.None);
-
-        Assert.True(lines.Count(line => line == "MODEL m, invariants") > 1, string.Join("\n", lines));
-    }
-
-    private static string[] Searches(int size, VerifyOptions options)
-    {
-        var program = $$"""
-            PROGRAM Grid
-            ROLE Node N;
-            NODE Node IN N {
-              VAR Int x <- 0;
-              INPUT step();
-              TRANSITION Step ON step() @@{ x <- x + 1; @@}
-            }
-            INVARIANT Small : FORALL n IN N : n.x <= {{size}}
-            PROPERTY Stays : FORALL n IN N : EVENTUALLY n.x >= 0
-            REACHABLE Full : FORALL n IN N : n.x == {{size}}
-            SCENARIO Once IN m { a.Step; }
-            MODEL m { N = { a, b }; INPUT step AT MOST {{size}}; }
-            """;
-        var lines = new List<string>();
-
-        Verifier.Verify(new SourceText("P.mommie", program), [], options, new Collector(lines), CancellationToken.None);
-
-        const string Model = "MODEL m, ";
-        return
-        [
-            .. lines
-                .Where(line => line.StartsWith(Model, StringComparison.Ordinal))
-                .Select(line => line[Model.Length..])
-                .Distinct(),
-        ];
     }
 
     [Fact]
@@ -284,67 +232,5 @@ public sealed class WiderBoundTests
         );
         Assert.Contains("inputs use integers 0 .. 1", Verify(program, "--verbose").Output);
         Assert.DoesNotContain("bound", Verify(Cell("c.calls == 0")).Output);
-    }
-
-    [Fact]
-    public void The_time_limit_ends_a_search_that_has_no_end()
-    {
-        const string Endless = """
-            PROGRAM Endless
-            ROLE Clock C;
-            NODE Clock IN C { VAR Int n <- 0; TRANSITION Tick REPEATS @@{ n <- n + 1; @@} }
-            INVARIANT Rises : FORALL c IN C : c.n >= 0
-            MODEL m { C = { c1, c2 }; }
-            """;
-
-        var outcome = Verify(Endless, "--time-limit", "1s");
-
-        Assert.Equal(ExitCode.Undecided, outcome.Code);
-        Assert.Matches("m +undecided: the time limit was reached", outcome.Output);
-        Assert.DoesNotContain("interrupted", outcome.Output);
-    }
-
-    private const string Costly = "EXISTS a IN 1 .. 100000 : EXISTS b IN 1 .. 100000 : a + b < x";
-    private const string Trivial = "INVARIANT I : FORALL n IN N : n.x >= 0";
-
-    private static string Looping(string transition, string claim) =>
-        $$"""
-            PROGRAM Looping
-            ROLE Node N;
-            NODE Node IN N { VAR Int x <- 0; TRANSITION Step {{transition}} }
-            {{claim}}
-            MODEL m { N = { n1 }; }
-            """;
-
-    [Theory, Integration]
-    [InlineData($"WHERE {Costly}", Trivial)]
-    [InlineData("FOR Int a IN 1 .. 100000 FOR Int b IN 1 .. 100000 FOR Int c IN 1 .. x", Trivial)]
-    [InlineData("@@{ FOREACH (a IN 1 .. 100000) { FOREACH (b IN 1 .. 100000) { x <- 1; } } @@}", Trivial)]
-    [InlineData("", $"INVARIANT I : FORALL n IN N : LET x = n.x : !({Costly})")]
-    [InlineData("", $"PROPERTY P : FORALL n IN N : EVENTUALLY (LET x = n.x : {Costly})")]
-    public void The_time_limit_ends_an_evaluation_that_takes_hours(string transition, string claim) =>
-        Assert.Matches(
-            "m +undecided: .*the time limit was reached",
-            Verify(Looping(transition, claim), "--time-limit", "1s").Output
-        );
-
-    // The search never runs the body. Only the explanation asks whether its condition is constant.
-    [Fact, Integration]
-    public void A_violation_is_reported_if_the_time_limit_ends_its_explanation()
-    {
-        var program = Looping(
-            $"WHERE x > 0 @@{{ IF ({Costly.Replace("< x", "< 0")}) {{ x <- 2; }} @@}}",
-            "PROPERTY P : FORALL n IN N : EVENTUALLY n.x == 2"
-        );
-
-        var outcome = Verify(program, "--time-limit", "15s");
-
-        Assert.Equal(ExitCode.Refuted, outcome.Code);
-        Assert.DoesNotContain("stuck", outcome.Output);
-    }
-
-    private sealed class Collector(List<string> lines) : IProgress<Api.Progress>
-    {
-        public void Report(Api.Progress value) => lines.Add(value.What);
     }
 }
